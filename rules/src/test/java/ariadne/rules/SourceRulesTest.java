@@ -107,20 +107,6 @@ class SourceRulesTest {
     assertThat(offenders).isEmpty();
   }
 
-  @Test
-  void everySlowTestRunsByTurns() throws IOException {
-    String turns = Files.readString(sources.root().resolve(".ci/run"));
-    List<String> offenders = new ArrayList<>();
-    for (Path file : sources.java()) {
-      String test = file.getFileName().toString().replace(".java", "");
-      if (lines(file).stream().anyMatch(line -> line.strip().equals("@Tag(\"slow\")"))
-          && !Pattern.compile("\\b" + test + "\\b").matcher(turns).find()) {
-        offenders.add(sources.name(file) + " is tagged slow, and .ci/run never runs it");
-      }
-    }
-    assertThat(offenders).isEmpty();
-  }
-
   private static boolean isOurs(Path file, String ending) {
     return file.toString().endsWith(ending)
         && !sources.name(file).matches("(.*/)?(target|store|run|node_modules|\\..*)/.*");

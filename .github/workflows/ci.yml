@@ -1,0 +1,85 @@
+# Which checks exist, and what they need, is in .ci/steps. This file only says when they run.
+name: CI
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+    inputs:
+      tier:
+        type: choice
+        options: [nightly, release]
+
+permissions:
+  contents: read
+
+jobs:
+  # A change is one job. The other tiers get a job for each step.
+  plan:
+    runs-on: ubuntu-24.04
+    outputs:
+      jobs: ${{ steps.plan.outputs.jobs }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - id: plan
+        env:
+          TIER: >-
+            ${{ inputs.tier || github.event_name == 'schedule' && 'nightly'
+            || github.ref_type == 'tag' && 'release' || '' }}
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+        run: |
+          if [[ -n $TIER ]]; then
+            jobs=$(.ci/run --list "--$TIER" | cut -d ' ' -f 1)
+          elif git cat-file -e "$BASE^{commit}"; then
+            jobs="--base $BASE"
+          fi
+          echo "jobs=$(jq -cRn '[inputs]' <<<"${jobs:-}")" >>"$GITHUB_OUTPUT"
+
+  run:
+    needs: plan
+    runs-on: ubuntu-24.04
+    # The steps install Debian's packages, and mount and unshare as root.
+    container:
+      image: debian:12
+      options: --privileged --init
+    strategy:
+      fail-fast: false
+      matrix:
+        arguments: ${{ fromJSON(needs.plan.outputs.jobs) }}
+    steps:
+      - run: |
+          apt-get update -qq
+          apt-get install -y -qq bzip2 ca-certificates curl git npm procps python3
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: mamba-org/setup-micromamba@v2
+      - env:
+          ARGUMENTS: ${{ matrix.arguments }}
+        run: echo "$ARGUMENTS" | xargs .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failed-${{ strategy.job-index }}
+          path: |
+            target/ci
+            **/target/surefire-reports
+            **/target/test.log
+
+  # macOS has bash 3.2, in which the launcher has to work.
+  macos:
+    runs-on: macos-15
+    steps:
+      - uses: actions/checkout@v5
+      - run: /bin/bash ariadne --version && /bin/bash ariadne help
