@@ -1,5 +1,6 @@
 package ariadne.checker;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.checker.history.History;
@@ -48,6 +49,7 @@ class AmbiguousKeysTest {
     assertThat(check(cas("[7 [5 1]]"))).isInstanceOf(Verdict.Invalid.class);
   }
 
+  @Tag("slow")
   @Test
   void a_valid_history_whose_values_are_pairs_is_never_invalid() {
     long seed = TestSeeds.next("pairs");

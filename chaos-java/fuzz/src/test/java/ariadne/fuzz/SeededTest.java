@@ -1,5 +1,6 @@
 package ariadne.fuzz;
 
+import org.junit.jupiter.api.Tag;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,13 @@ class SeededTest {
   @ParameterizedTest
   @MethodSource("targets")
   void noInputBreaksATarget(FuzzTarget target, int rounds) throws Exception {
+    new FuzzRounds(target).run(rounds / 10);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("targets")
+  void noInputBreaksATargetInMoreRounds(FuzzTarget target, int rounds) throws Exception {
     new FuzzRounds(target).run(rounds);
   }
 }

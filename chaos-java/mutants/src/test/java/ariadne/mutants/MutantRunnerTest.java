@@ -1,5 +1,6 @@
 package ariadne.mutants;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
@@ -13,6 +14,12 @@ class MutantRunnerTest {
   /** A search of more takes minutes, in each build. */
   private static final long QUICK_SEEDS = 300;
 
+  @Test
+  void staleReadsAreCaught() {
+    isCaught(Mutant.STALE_READS);
+  }
+
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(Mutant.class)
   void isCaught(Mutant mutant) {
@@ -24,6 +31,7 @@ class MutantRunnerTest {
         .matches(seed -> seed == mutant.knownSeed || seed <= QUICK_SEEDS);
   }
 
+  @Tag("slow")
   @Test
   void theUnmodifiedNodePasses() {
     System.out.println("seeds 1 to 40");

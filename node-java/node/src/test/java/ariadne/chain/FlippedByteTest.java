@@ -1,5 +1,6 @@
 package ariadne.chain;
 
+import org.junit.jupiter.api.Tag;
 import static ariadne.chain.ChainFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,6 +73,7 @@ class FlippedByteTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void anyFlippedByteIsRepairedOrReported() throws Exception {
     fill();

@@ -1,5 +1,6 @@
 package ariadne.server;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.kv.Bytes;
@@ -172,6 +173,7 @@ class WatchersTest {
         random.nextInt(200));
   }
 
+  @Tag("slow")
   @Test
   void watchersThatChangeNodesMissAndRepeatNothing() {
     System.out.println("seeds 1 to 100");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * state that was shown must be one of theirs.
  */
 @Tag("browser")
+@Tag("slow")
 final class PaxosPageBrowserTest {
   private static final int TIMEOUT_SECONDS = 120;
   private static final int CLICKS = 150;

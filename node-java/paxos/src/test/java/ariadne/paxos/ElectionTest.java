@@ -1,5 +1,6 @@
 package ariadne.paxos;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ class ElectionTest {
   private static final int SETTLE_TICKS = 100;
   private static final int STAY_TICKS = 60;
 
+  @Tag("slow")
   @Test
   void everyGraphWithAMajoritySettlesOnOneLeader() {
     List<String> unsettled = new ArrayList<>();
@@ -32,6 +34,7 @@ class ElectionTest {
     assertThat(unsettled).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void randomOneWayGraphsSettle() {
     long seed = Long.getLong("seed", 20260101);

@@ -27,6 +27,7 @@ class ExplorerTest {
     return Arrays.stream(MutantPlans.values()).filter(plan -> plan.large).toList();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("small")
   void noStateIsUnsafe(MutantPlans bounds) {

@@ -46,6 +46,7 @@ class LeaseRulesTest {
     return LeaseMutants.all();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("mutants")
   void aLeaseEndsEarlyWithoutARule(LeaseMutants.LeaseMutant mutant) {

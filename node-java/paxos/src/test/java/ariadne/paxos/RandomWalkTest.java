@@ -1,5 +1,6 @@
 package ariadne.paxos;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ class RandomWalkTest {
   }
 
   /** Short walks in which nodes campaign unheard, and lose the tails of their logs. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"3, 100000", "3, 1", "5, 100000"})
   void nodesRecoverAfterUnheardCampaigns(int size, long messageBytes) {

@@ -1,5 +1,6 @@
 package ariadne.checker.certificate;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -57,6 +58,7 @@ class CertificateTest {
   private int invalid;
   private int withoutProof;
 
+  @Tag("slow")
   @Test
   void soundCertificatesAreAcceptedAndDamagedOnesAreRefused() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "there is no Python");

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives the page histories in a browser, and compares its answers with those of this JVM. */
 @Tag("browser")
+@Tag("slow")
 final class CheckPageBrowserTest {
   private static final CheckSettings NONE = new CheckSettings(null, null, false, null);
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the page in a headless browser and checks that everything is drawn. */
 @Tag("browser")
+@Tag("slow")
 final class ReportPageBrowserTest {
   private static final int TIMEOUT_SECONDS = 60;
 

@@ -1,5 +1,6 @@
 package ariadne.simulator.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * of them.
  */
 class ContradictionsTest {
+  @Tag("slow")
   @Test
   void aContradictedNodeNeverVotesAgain() {
     int wanted = Integer.getInteger("contradictions", 20);

@@ -1,5 +1,6 @@
 package ariadne.simulator.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
@@ -7,6 +8,7 @@ import ariadne.simulator.RunOutcome;
 import org.junit.jupiter.api.Test;
 
 class MovedMembersTest {
+  @Tag("slow")
   @Test
   void theOthersFindAMemberAtItsNextAddress() {
     System.out.println("seeds 1 to 20");

@@ -1,5 +1,6 @@
 package ariadne.simulator.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,14 @@ import org.junit.jupiter.api.Test;
 
 /** Runs whole nodes under the schedules of seeds. */
 class SimulationTest {
+  @Test
+  void theFirstSeedsPass() {
+    for (long seed = 1; seed <= 15; seed++) {
+      assertThat(Simulation.run(seed).violation()).as("seed %d", seed).isNull();
+    }
+  }
+
+  @Tag("slow")
   @Test
   void seedsPass() throws Exception {
     System.out.println("seeds 1 to 200, and 8000001 to 8000100"); // Higher ones draw more kinds.
@@ -51,6 +60,7 @@ class SimulationTest {
   }
 
   /** The disks of a minority are damaged. A node is repaired or stays down, and no data is lost. */
+  @Tag("slow")
   @Test
   void seedsPassWithDamage() {
     long flippedBits = 0;
@@ -73,6 +83,7 @@ class SimulationTest {
    * All disks are damaged at once, each block whole on one of them. All nodes start, and no data is
    * lost.
    */
+  @Tag("slow")
   @Test
   void seedsPassWithDamageEverywhere() {
     long damaged = 0;
