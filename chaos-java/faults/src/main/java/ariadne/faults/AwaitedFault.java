@@ -28,12 +28,25 @@ public record AwaitedFault(
 
   /** The fault, if a node does now what it waits for. */
   public ScheduledFault causedBy(String node, long nowMillis) {
+    return written(node, nowMillis, fault.roles());
+  }
+
+  private WrittenFault written(String node, long nowMillis, WrittenFault.Roles roles) {
     return new WrittenFault(
         nowMillis + fault.startMillis(),
         fault.endMillis() == OPEN ? endMillis : nowMillis + fault.endMillis(),
         FaultParser.parse(fault.text(), word -> word.equals(IT) ? node : word).text(),
-        fault.roles(),
+        roles,
         event.toString().replaceFirst("^" + FaultEvent.ANY, node));
+  }
+
+  /**
+   * The fault as if its event had come at time 0. It has roles of its own, so running it gives no
+   * role to a node of the test.
+   */
+  public ScheduledFault rehearsal(List<String> nodes) {
+    return written(event.nodes(nodes).getFirst(), 0, new WrittenFault.Roles())
+        .earlierBy(fault.startMillis());
   }
 
   @Override

@@ -44,11 +44,7 @@ final class FaultRehearsal {
   }
 
   static void run(List<AwaitedFault> faults, List<String> nodes) {
-    List<ScheduledFault> now =
-        faults.stream()
-            .map(fault -> fault.causedBy(fault.event().nodes(nodes).getFirst(), 0))
-            .map(fault -> fault.earlierBy(fault.startMillis()))
-            .toList();
+    List<ScheduledFault> now = faults.stream().map(fault -> fault.rehearsal(nodes)).toList();
     Lab lab =
         (Lab)
             Proxy.newProxyInstance(

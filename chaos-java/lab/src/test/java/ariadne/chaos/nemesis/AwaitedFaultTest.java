@@ -123,6 +123,16 @@ final class AwaitedFaultTest {
 
   /** What was logged before its time does not count, and a text may come in parts. */
   @Test
+  void aRoleInAnAwaitedFaultMeansTheRealLeader() {
+    leaders = List.of("n3");
+    deeds.put(2_000L, () -> log("n2", "snapshot\n"));
+    run("1 pause leader for 0.5", "when n2 logs \"snapshot\" kill follower1 for 1");
+    assertThat(faults)
+        .filteredOn(fault -> !fault.endsWith("end"))
+        .containsExactly("1000 pause n3", "2000 kill n1, n2 logs \"snapshot\"");
+  }
+
+  @Test
   void aFaultWaitsUntilANodeLogs() {
     log("n3", "a snapshot\n");
     deeds.put(1000L, () -> log("n3", "\u00e4 snapshot\n"));
