@@ -96,7 +96,8 @@ class SimulatorTest {
   @Test
   void recordedSchedulesAreReplayed() throws IOException {
     try (Stream<Path> recordings = Files.list(Path.of("../../recordings"))) {
-      for (Path file : recordings.map(each -> each.resolve("simulated.txt")).toList()) {
+      for (Path file :
+          recordings.map(each -> each.resolve("simulated.txt")).filter(Files::exists).toList()) {
         String text = Files.readString(file);
         assertThat(SimulationSchedule.parse(text).text().lines())
             .as("later releases may add settings of a plan")

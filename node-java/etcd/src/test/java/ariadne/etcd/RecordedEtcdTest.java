@@ -42,7 +42,9 @@ class RecordedEtcdTest {
   }
 
   static Stream<Path> recordings() throws IOException {
-    return Files.list(Path.of("../../recordings")).map(each -> each.resolve("etcd.zip"));
+    return Files.list(Path.of("../../recordings"))
+        .map(each -> each.resolve("etcd.zip"))
+        .filter(Files::exists);
   }
 
   @Execution(ExecutionMode.CONCURRENT)

@@ -49,6 +49,7 @@ public final class Hunt {
   private final HuntListener listener;
   private final HuntJournal journal;
   private final HuntDraw draw;
+  private final long pollMillis;
 
   /** The failures that are shrunk now, by what looks the same. */
   private final Map<String, HuntFailure> shrinking = new HashMap<>();
@@ -98,6 +99,11 @@ public final class Hunt {
       int parts) {}
 
   public Hunt(HuntPlan plan, HuntLab lab, HuntListener listener) throws IOException {
+    this(plan, lab, listener, POLL_MILLIS);
+  }
+
+  Hunt(HuntPlan plan, HuntLab lab, HuntListener listener, long pollMillis) throws IOException {
+    this.pollMillis = pollMillis;
     this.plan = plan;
     this.lab = lab;
     this.listener = listener;
@@ -129,7 +135,7 @@ public final class Hunt {
     try {
       while (!stopped && problem == null && System.nanoTime() - endNanos < 0) {
         startTasks(tasks, count, endNanos);
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(pollMillis);
         listener.status(
             places.taken(), journal.record().numbers(), journal.record().causes().size());
       }
@@ -162,13 +168,21 @@ public final class Hunt {
     long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - System.nanoTime());
     int rounds = (int) Math.min(ROUNDS, Math.max(1, leftSeconds / plan.seconds()));
     if (places.share(most)) {
+      // A cluster that wrote no rounds, as one of Maelstrom, is not counted in the journal.
+      while (Files.exists(store(nextCluster))) {
+        nextCluster++;
+      }
       long number = nextCluster++;
       tasks.execute(() -> hunt(number, rounds));
     }
   }
 
+  private Path store(long cluster) {
+    return plan.folder().resolve("clusters").resolve(Long.toString(cluster));
+  }
+
   private void hunt(long number, int rounds) {
-    Path store = plan.folder().resolve("clusters").resolve(Long.toString(number));
+    Path store = store(number);
     try {
       long seed = plan.seed() + (number * plan.parts() + plan.part() - 1) * SEEDS;
       HuntRecord record = journal.record();

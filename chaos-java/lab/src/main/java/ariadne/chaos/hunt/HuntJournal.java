@@ -4,9 +4,12 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import ariadne.command.BadInput;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 
 /** All that a hunt has seen, a line each, so that the next one can go on where it ended. */
@@ -28,6 +31,7 @@ final class HuntJournal {
     HuntRecord record = new HuntRecord();
     if (Files.exists(folder.resolve(NAME))) {
       read(folder, record, "");
+      repairEnd(folder.resolve(NAME));
     }
     return new HuntJournal(folder.resolve(NAME), record);
   }
@@ -43,17 +47,40 @@ final class HuntJournal {
     if (!Files.exists(file)) {
       throw new BadInput("there is no hunt in " + folder);
     }
-    int number = 0;
-    for (String line : Files.readAllLines(file)) {
-      number++;
+    // Files.readAllLines would refuse a file that ends within a character.
+    List<String> lines =
+        new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+    for (int number = 1; number <= lines.size(); number++) {
+      String line = lines.get(number - 1);
       try {
         if (!line.isBlank() && Edn.parse(line) instanceof Map<?, ?> map) {
           record.add(new HuntLine(map), place);
         }
       } catch (EdnException e) {
-        if (number < Files.readAllLines(file).size()) { // The last one may have been cut off.
+        if (number < lines.size()) { // The last one may have been cut off.
           throw new BadInput(file + ": line " + number + " can't be read: " + e.getMessage());
         }
+      }
+    }
+  }
+
+  /** Ends the last line, or removes it if it is torn. Else it would corrupt the next one. */
+  private static void repairEnd(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    int start = bytes.length;
+    while (start > 0 && bytes[start - 1] != '\n') {
+      start--;
+    }
+    String last = new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);
+    if (last.isBlank()) {
+      return;
+    }
+    try {
+      var unused = Edn.parse(last);
+      Files.writeString(file, "\n", StandardOpenOption.APPEND);
+    } catch (EdnException torn) {
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        channel.truncate(start);
       }
     }
   }

@@ -26,7 +26,8 @@ class StoredTestTest {
   @BeforeEach
   void unpack() throws Exception {
     try (Stream<Path> recordings = Files.list(Path.of("../../recordings"))) {
-      for (Path recording : recordings.map(each -> each.resolve("test.zip")).toList()) {
+      for (Path recording :
+          recordings.map(each -> each.resolve("test.zip")).filter(Files::exists).toList()) {
         Path folder = temp.resolve(recording.getParent().getFileName().toString());
         try (FileSystem packed = FileSystems.newFileSystem(recording);
             Stream<Path> files = Files.walk(packed.getPath("/"))) {

@@ -18,10 +18,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hunts on a lab that answers at once. */
 final class HuntTest {
@@ -91,10 +94,35 @@ final class HuntTest {
     }
   }
 
-  private Hunt hunt(HuntLab lab) throws IOException {
-    return new Hunt(
-        new Hunt.HuntPlan("mykv", store, FAULTS, "any", 30, 2, 1, 1, 1),
-        lab,
+  private static final class CorrectLab extends FaultyLab {
+    @Override
+    String cause(List<String> faults) {
+      return "";
+    }
+  }
+
+  /** Hunts until so many clusters have ended. */
+  private HuntRecord hunt(int clusters, HuntLab lab) throws Exception {
+    AtomicInteger begun = new AtomicInteger();
+    AtomicReference<Hunt> hunt = new AtomicReference<>();
+    HuntLab counting =
+        new HuntLab() {
+          @Override
+          public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
+            if (begun.incrementAndGet() > clusters) {
+              hunt.get().stop();
+              throw new InterruptedException();
+            }
+            return lab.run(cluster);
+          }
+
+          @Override
+          public Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
+              throws IOException, InterruptedException {
+            return lab.shrink(directory, output, turns);
+          }
+        };
+    Hunt.HuntListener listener =
         new Hunt.HuntListener() {
           @Override
           public void event(String text) {
@@ -102,8 +130,11 @@ final class HuntTest {
           }
 
           @Override
-          public void status(int clusters, HuntNumbers numbers, int causes) {}
-        });
+          public void status(int running, HuntNumbers numbers, int causes) {}
+        };
+    Hunt.HuntPlan plan = new Hunt.HuntPlan("mykv", store, FAULTS, "any", 30, 1, 1, 1, 1);
+    hunt.set(new Hunt(plan, counting, listener, 20));
+    return hunt.get().run(60);
   }
 
   private static TestOutput output(ByteArrayOutputStream text) {
@@ -116,7 +147,7 @@ final class HuntTest {
 
   @Test
   void aCauseThatHidesBehindAnotherOneIsFoundToo() throws Exception {
-    HuntRecord record = hunt(new FaultyLab()).run(12);
+    HuntRecord record = hunt(36, new FaultyLab());
     assertThat(names(record))
         .containsExactly(AWAY, "acknowledged writes are gone", "stale read"); // Power kills, too.
     assertThat(record.causes()).allMatch(cause -> cause.shrunk().with() == 9);
@@ -131,9 +162,9 @@ final class HuntTest {
 
   @Test
   void theNextHuntGoesOnWhereThisOneEnded() throws Exception {
-    HuntRecord first = hunt(new FaultyLab()).run(2);
+    HuntRecord first = hunt(6, new FaultyLab());
     told.clear();
-    HuntRecord second = hunt(new FaultyLab()).run(2);
+    HuntRecord second = hunt(6, new FaultyLab());
     assertThat(second.numbers().clusters()).isGreaterThan(first.numbers().clusters());
     assertThat(second.causes()).hasSizeGreaterThanOrEqualTo(first.causes().size());
     assertThat(told)
@@ -141,16 +172,65 @@ final class HuntTest {
             text -> names(first).stream().anyMatch(name -> text.equals("new: Found: " + name)));
   }
 
+  /** Tests of Maelstrom's programs write no rounds. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aResumedHuntKeepsTheEarlierFiles(boolean writesRounds) throws Exception {
+    HuntRecord first =
+        hunt(
+            3,
+            new FaultyLab() {
+              @Override
+              public Path run(HuntedCluster cluster) throws IOException {
+                Path results = super.run(cluster);
+                if (!writesRounds) {
+                  Files.delete(results.resolve("rounds.edn"));
+                }
+                return results;
+              }
+            });
+    Path results = store.resolve(first.causes().getFirst().first().directory() + "/test.edn");
+    String before = Files.readString(results);
+    hunt(6, new CorrectLab());
+    assertThat(results).hasContent(before);
+  }
+
+  /** Journals that releases have written, see {@code .ci/record}. */
+  @Test
+  void aRecordedHuntResumes() throws Exception {
+    Path recording = Path.of("../../recordings/0bf379d9/hunt.edn");
+    Files.copy(recording, store.resolve(HuntJournal.NAME));
+    HuntRecord recorded = HuntJournal.open(store).record();
+    assertThat(recorded.database()).isEqualTo("three_bugs.py");
+    assertThat(recorded.numbers().rounds())
+        .isEqualTo(Files.readAllLines(recording).stream().filter(HuntTest::isRound).count());
+    HuntCause cause = recorded.causes().getFirst();
+    assertThat(cause.first().isAllowed()).isFalse();
+    assertThat(cause.shrunk().kinds()).containsExactly("kill");
+    assertThat(cause.shrunk().with()).isPositive();
+
+    HuntRecord resumed = hunt(2, new CorrectLab());
+    assertThat(resumed.causes()).isEqualTo(recorded.causes());
+    assertThat(resumed.numbers().clusters()).isEqualTo(recorded.numbers().clusters() + 2);
+    assertThat(store.resolve(HuntJournal.NAME)).content().startsWith(Files.readString(recording));
+    assertThat(HuntSummary.write(resumed, store, output(new ByteArrayOutputStream()))).isEqualTo(1);
+  }
+
+  private static boolean isRound(String line) {
+    return line.startsWith("{:event \"round\"");
+  }
+
   @Test
   void aSoundDatabaseHasNoCauses() throws Exception {
     HuntRecord record =
-        hunt(new FaultyLab() {
+        hunt(
+            6,
+            new FaultyLab() {
               @Override
               String cause(List<String> faults) {
                 return "";
               }
-            })
-            .run(2);
+            });
     assertThat(record.causes()).isEmpty();
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     int exitCode = HuntSummary.write(record, store, output(text));
@@ -162,7 +242,9 @@ final class HuntTest {
   @Test
   void roundsWithoutAVerdictFindNothing() throws Exception {
     HuntRecord record =
-        hunt(new FaultyLab() {
+        hunt(
+            6,
+            new FaultyLab() {
               @Override
               String cause(List<String> faults) {
                 return "";
@@ -175,8 +257,7 @@ final class HuntTest {
                 Files.writeString(rounds, Files.readString(rounds).replace("true", ":unknown"));
                 return results;
               }
-            })
-            .run(2);
+            });
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     assertThat(HuntSummary.write(record, store, output(text))).isEqualTo(2);
     assertThat(text.toString(StandardCharsets.UTF_8))
@@ -186,15 +267,14 @@ final class HuntTest {
 
   @Test
   void whatNoClusterCanDoEndsTheHunt() throws Exception {
-    Hunt hunt =
-        hunt(
-            new FaultyLab() {
-              @Override
-              public Path run(HuntedCluster cluster) {
-                throw new BadInput("n1 does not start");
-              }
-            });
-    Assertions.assertThatThrownBy(() -> hunt.run(60))
+    HuntLab lab =
+        new FaultyLab() {
+          @Override
+          public Path run(HuntedCluster cluster) {
+            throw new BadInput("n1 does not start");
+          }
+        };
+    Assertions.assertThatThrownBy(() -> hunt(60, lab))
         .isInstanceOf(BadInput.class)
         .hasMessage("n1 does not start");
     assertThat(told).hasSize(1);
@@ -204,7 +284,9 @@ final class HuntTest {
   void clustersThatCanNotBeTestedDoNotEndAHuntThatWorks() throws Exception {
     AtomicInteger clusters = new AtomicInteger();
     HuntRecord record =
-        hunt(new FaultyLab() {
+        hunt(
+            18,
+            new FaultyLab() {
               @Override
               public Path run(HuntedCluster cluster) throws IOException {
                 if (clusters.incrementAndGet() % 6 > 1) {
@@ -212,8 +294,7 @@ final class HuntTest {
                 }
                 return super.run(cluster);
               }
-            })
-            .run(6);
+            });
     assertThat(clusters).hasValueGreaterThan(6);
     assertThat(record.causes()).isNotEmpty();
   }
@@ -222,7 +303,9 @@ final class HuntTest {
   @Test
   void aFaultWithoutEffectMakesNoSecondCause() throws Exception {
     HuntRecord record =
-        hunt(new FaultyLab() {
+        hunt(
+            15,
+            new FaultyLab() {
               @Override
               String cause(List<String> faults) {
                 return faults.contains("kill") ? "acknowledged writes are gone" : "";
@@ -234,8 +317,7 @@ final class HuntTest {
                 super.shrink(directory, output, turns);
                 return new Fewest(List.of("kill", "partition"), "", 9, 0, 10);
               }
-            })
-            .run(5);
+            });
     assertThat(record.causes()).hasSize(1);
     assertThat(record.causes().getFirst().shrunk()).isNotNull();
   }
@@ -243,21 +325,22 @@ final class HuntTest {
   @Test
   void whatCanNotBeShrunkDoesNotStopTheHunt() throws Exception {
     HuntRecord record =
-        hunt(new FaultyLab() {
+        hunt(
+            18,
+            new FaultyLab() {
               @Override
               public Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
                   throws IOException {
                 throw new IOException("n1 does not start");
               }
-            })
-            .run(6);
+            });
     assertThat(told).filteredOn(text -> text.startsWith("can't shrink ")).hasSize(2);
     assertThat(record.numbers().clusters()).isGreaterThan(8);
   }
 
   @Test
   void severalHuntsBecomeOnePage() throws Exception {
-    hunt(new FaultyLab()).run(3);
+    hunt(9, new FaultyLab());
     Path page = store.resolve("merged");
     int exitCode =
         new HuntMerge(List.of(store, store)).write(page, output(new ByteArrayOutputStream()));
