@@ -466,6 +466,7 @@ final class TargetOptions {
     Files.createDirectories(KnownTargets.cache());
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", fetch + " >&2").inheritIO();
     builder.environment().putAll(environment());
+    builder.environment().put("LAB_IMAGE", image.isGiven() ? image.name() : "");
     int exitCode = new DatabaseCache(KnownTargets.cache()).fetch(name(), builder);
     require(exitCode != UNAVAILABLE, name() + NOT_HERE);
     require(exitCode == 0, folder.resolve("fetch") + " failed with exit code " + exitCode);
