@@ -1,0 +1,81 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ariadne.command.Main;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A power cut reaches the data of a container image, wherever the manual says to put it. */
+@Tag("slow")
+final class ImagePowerTest {
+  /** Packs the Redis of this machine as {@code docker save} would. */
+  private static final String PACK =
+      """
+      mkdir -p root/bin root/data
+      cp -L /usr/bin/redis-server root/bin
+      cp -L --parents $(ldd /usr/bin/redis-server | grep -o '/[^ ]*') root
+      tar -C root --owner=0 --group=0 -cf layer.tar .
+      cat >config.json <<END
+      {"architecture": "$(dpkg --print-architecture)", "os": "linux",
+       "rootfs": {"diff_ids": ["sha256:$(sha256sum layer.tar | cut -d ' ' -f 1)"]},
+       "config": {"Entrypoint": ["/bin/redis-server", "--protected-mode", "no"],
+                  "ExposedPorts": {"6379/tcp": {}}, "Volumes": {"/data": {}}}}
+      END
+      echo '[{"Config": "config.json", "Layers": ["layer.tar"]}]' >manifest.json
+      tar -cf redis.tar config.json manifest.json layer.tar
+      """;
+
+  @TempDir private static Path images;
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void pack() throws IOException, InterruptedException {
+    ScheduledRun.assumeFaultyDisks();
+    assumeTrue(Files.exists(Path.of("/usr/bin/redis-server")), "needs Debian's redis-server");
+    assumeTrue(
+        System.getProperty("user.name").equals("root")
+            || Files.exists(Path.of("/usr/bin/newuidmap")),
+        "needs root, or Debian's uidmap");
+    ProcessBuilder pack = new ProcessBuilder("sh", "-ec", PACK).directory(images.toFile());
+    assertThat(pack.inheritIO().start().waitFor()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/data, no", "$LAB_DATA, no", "/data, always", "$LAB_DATA, always"})
+  void onlyWhatRedisSyncsSurvives(String folder, String appendFsync) throws IOException {
+    ScheduledRun run =
+        ScheduledRun.of(
+            directory,
+            "2 power n1 for 0.5",
+            4,
+            "--image=" + images.resolve("redis.tar"),
+            "--client=redis",
+            "--workload=set",
+            "--",
+            "--dir",
+            folder,
+            "--appendonly",
+            "yes",
+            "--appendfsync",
+            appendFsync);
+    if (appendFsync.equals("no")) {
+      assertThat(run.exitCode()).isEqualTo(Main.NOT_DONE);
+      // If the size of the file is durable and its data is not, Redis refuses the zeros.
+      assertThat(run.results())
+          .content()
+          .containsPattern("acknowledged elements are gone|Bad file format reading the append");
+    } else {
+      assertThat(run.exitCode()).isEqualTo(Main.DONE);
+      assertThat(run.nodeLog()).content().contains("DB loaded from append only file");
+    }
+  }
+}
