@@ -427,7 +427,7 @@ enum Mutant {
     CATCHES("yes"),
     BY_CHANCE("by chance"),
     TOO_RARE("no: too rare"),
-    NEEDS_POWER_CUT("no: needs a power cut"),
+    NEEDS_POWER_CUT("no: needs its schedule in chaos-java/mutants/schedules"),
     NEEDS_MEMBERS("no: needs a change of members"),
     NEEDS_SNAPSHOTS("no: needs snapshots"),
     NEEDS_COPIES("no: needs an old copy of a disk"),
