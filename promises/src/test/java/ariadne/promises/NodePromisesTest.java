@@ -147,7 +147,8 @@ final class NodePromisesTest {
                 }
                 default -> {
                   // The settings are read before the time limit, which is refused.
-                  Files.writeString(target.resolve("target.properties"), parts[1]);
+                  Files.writeString(
+                      target.resolve("target.properties"), parts[1].replace("; ", "\n"));
                   yield CommandRun.of("test --time-limit 0 --target " + target)
                       .output()
                       .startsWith("ariadne: --time-limit 0");
