@@ -1,6 +1,5 @@
 package ariadne.chain;
 
-import org.junit.jupiter.api.Tag;
 import static ariadne.chain.ChainFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
