@@ -46,9 +46,9 @@ final class FaultEffectsTest {
             """
             0.5 pause n1 for 0.5
             1.5 clock n1 +600s for 1
-            2.7 pause n1 for 1
-            3 kill n1 for 0.2
-            5.5 clock n1 -1200s for 1
+            2.7 pause n1 for 0.6
+            2.9 kill n1 for 0.7
+            5.7 clock n1 -1200s for 1
             7 clock n1 +1800s for 4
             7.5 pause n1 for 0.5
             8.5 kill n1 for 0.2
