@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -146,6 +148,13 @@ final class ForcedVotes {
       }
     }
     return false;
+  }
+
+  /** All blocks that {@link #isChosen are chosen} now. */
+  Set<Hash> chosen(List<ClusterConfig> epochs) {
+    return votes.keySet().stream()
+        .filter(block -> isChosen(block, epochs))
+        .collect(Collectors.toSet());
   }
 
   /** The ballots of a block, each with its nodes. */

@@ -47,7 +47,7 @@ final class InstrumentedNodeFactory extends NodeFactory {
   private Store store;
   private ProposalQueue proposals;
 
-  /** The last block that the node wrote at each height, until it is taken. */
+  /** The last block that the node wrote or started with at each height, until it is taken. */
   private final TreeMap<Long, Block> written = new TreeMap<>();
 
   InstrumentedNodeFactory(
@@ -107,6 +107,7 @@ final class InstrumentedNodeFactory extends NodeFactory {
       Reconfigurations reconfigurations,
       RandomSource random) {
     replica = nodeFactory.replica(settings, saved, archive, hasher, reconfigurations, random);
+    saved.suffix().forEach(block -> written.put(block.height(), block));
     oracle.onStarted(node, saved, replica.acceptorState());
     return replica;
   }

@@ -31,8 +31,10 @@ import ariadne.wire.WireException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
@@ -49,6 +51,7 @@ final class Oracle {
   private final Hash genesis;
   private final TransactionCodec transactions;
   private final ForcedVotes votes;
+  private final Map<Integer, Set<Hash>> chosenBeforeRepair = new HashMap<>();
   private final List<Hash> chain = new ArrayList<>();
 
   /** For each height the state of the node that applied it first; null before. */
@@ -474,13 +477,24 @@ final class Oracle {
         known);
   }
 
+  /** A node with a damaged disk begins to ask the others for its lost blocks. */
+  void onRepairBegun(int node) {
+    Set<Hash> chosen = new HashSet<>(votes.chosen(epochs));
+    for (long height = 1; height <= height(); height++) {
+      chosen.add(hash(height));
+    }
+    chosenBeforeRepair.put(node, chosen);
+  }
+
   /**
-   * A node with a damaged disk truncates its log. A majority must not have accepted what it
-   * removes.
+   * A node with a damaged disk truncates its log. A majority must not have accepted what it removes
+   * before the repair began. While it asks them one by one, the others may still decide the block.
    */
   void onTruncated(int node, long height, Hash hash) {
     check(
-        height > height() || !hash.equals(hash(height)),
+        height > height()
+            || !hash.equals(hash(height))
+            || !chosenBeforeRepair.get(node).contains(hash),
         "node %d truncated block %d:%s, which is decided",
         node,
         height,

@@ -302,6 +302,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
       if (chain.isComplete()) {
         serve(environment(random), chain);
       } else {
+        cluster.oracle().onRepairBegun(host.id);
         logRepair =
             nodeFactory.logRepairLoop(config, environment(random), chain, new Sha256Hasher());
         afterRepair = () -> serve(environment(random), chain);

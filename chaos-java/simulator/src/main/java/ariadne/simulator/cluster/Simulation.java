@@ -25,6 +25,9 @@ public final class Simulation {
   static final long PROGRESS_BOUND_MICROS = 20 * SimulationPlan.SECOND;
   private static final long PROBE_MICROS = 200 * SimulationPlan.MILLI;
 
+  /** How far a node may be behind while clients write on: a few of the longest round trips. */
+  private static final int LAG_PROBES = 10;
+
   static {
     Configurator.setLevel(
         "ariadne", Level.OFF); // The trace shows what happens; log lines would only cost time.
@@ -373,19 +376,25 @@ public final class Simulation {
     // come meanwhile. So it may take long, but must come nearer all the time.
     long nearest = Long.MAX_VALUE;
     long nearerMicros = turnsEndMicros();
-    while (!hasConverged()) {
+    List<Long> heights = new ArrayList<>();
+    while (!haveApplied(cluster.oracle().height())) {
       long height = cluster.oracle().height();
+      heights.add(height);
       long missing =
           height - serving().stream().mapToLong(SimulatedMachine::appliedHeight).min().orElse(0);
       if (missing < nearest) {
         nearest = missing;
         nearerMicros = Math.max(nearerMicros, cluster.eventQueue().nowMicros());
       }
-      check(
-          cluster.eventQueue().nowMicros() < nearerMicros + PROGRESS_BOUND_MICROS,
-          "stuck: the nodes are at %s, the decided height is %d",
-          serving().stream().map(SimulatedMachine::appliedHeight).toList(),
-          height);
+      if (cluster.eventQueue().nowMicros() >= nearerMicros + PROGRESS_BOUND_MICROS) {
+        // If blocks come faster than a round trip, all nodes are never at one height.
+        check(
+            haveApplied(heights.get(Math.max(0, heights.size() - 1 - LAG_PROBES))),
+            "stuck: the nodes are at %s, the decided height is %d",
+            serving().stream().map(SimulatedMachine::appliedHeight).toList(),
+            height);
+        break;
+      }
       cluster.runFor(PROBE_MICROS);
     }
     serving().forEach(SimulatedMachine::compare);
@@ -402,11 +411,11 @@ public final class Simulation {
     return cluster.machines().stream().filter(SimulatedMachine::isServing).toList();
   }
 
-  private boolean hasConverged() {
+  private boolean haveApplied(long height) {
     List<SimulatedMachine> servingNodes = serving();
     return hasMajority(servingNodes)
         && (!plan.damageEverywhere() || servingNodes.size() == plan.machines())
-        && servingNodes.stream().allMatch(m -> m.appliedHeight() == cluster.oracle().height());
+        && servingNodes.stream().allMatch(m -> m.appliedHeight() >= height);
   }
 
   /**
