@@ -16,12 +16,14 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares all checks together with brute force, on histories of several keys in a file. */
 class AllChecksTest {
   private static final CheckBudget BUDGET = new CheckBudget(Long.MAX_VALUE, 64L << 20);
 
+  @Tag("slow")
   @Test
   void the_verdict_on_a_file_is_that_of_brute_force() {
     long seed = TestSeeds.next("all checks");

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FaultScheduleTest {
@@ -39,6 +40,7 @@ class FaultScheduleTest {
   }
 
   /** With the timing of the lab. */
+  @Tag("slow")
   @Test
   void theMajorityIsAwayOneFaultAtATimeAndThereForMostOfATest() {
     FaultTiming timing = FaultTiming.STANDARD;
@@ -130,6 +132,7 @@ class FaultScheduleTest {
     assertThat(huntedFaults).isGreaterThan(faults * 3 / 2);
   }
 
+  @Tag("slow")
   @Test
   void eachKindHappensSeveralTimesAMinuteAndAllFaultsEnd() {
     for (long seed = 0; seed < 1000; seed++) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class ChainFilesTest {
 
   private final List<Hash> written = new ArrayList<>();
 
+  @Tag("slow")
   @Test
   void changedBytesAreRejectedOrHarmless() throws Exception {
     Map<String, byte[]> good = write();

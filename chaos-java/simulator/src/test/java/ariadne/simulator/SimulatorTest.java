@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class SimulatorTest {
   }
 
   /** A file that {@code --shrink} writes keeps its seed, but is another run. */
+  @Tag("slow")
   @Test
   void aFileThatFailsIsReplayedByTheSameFile() throws IOException {
     IntFunction<NodeFactory> staleReads =

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -80,6 +81,7 @@ class MisplacedSectorTest {
     fileSystem.damage(file, content);
   }
 
+  @Tag("slow")
   @Test
   void aLostPromiseIsAlwaysReported() throws ChainException {
     long seed = Long.getLong("seed", 20261125);

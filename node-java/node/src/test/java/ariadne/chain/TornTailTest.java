@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Crashes lose or change bytes that were not forced. */
@@ -53,6 +54,7 @@ class TornTailTest extends ChainTestBase {
         .containsOnly(0);
   }
 
+  @Tag("slow")
   @Test
   void truncationKeepsTheCompleteRecords() throws Exception {
     for (int size = stateBySize.firstKey().intValue();

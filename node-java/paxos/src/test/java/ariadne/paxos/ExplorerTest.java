@@ -34,6 +34,7 @@ class ExplorerTest {
     explore(bounds.toString(), bounds.plan, new ReplicaRules());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(
       value = MutantPlans.class,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class OperationTimelineTest {
@@ -17,6 +18,7 @@ final class OperationTimelineTest {
   }
 
   /** A counterexample that lasts long has more operations on its key than the page can hold. */
+  @Tag("slow")
   @Test
   void theWrongReadIsIncludedEvenAfterManyOperations() {
     ReportData sample = SampleReports.run(VerdictKind.INVALID);

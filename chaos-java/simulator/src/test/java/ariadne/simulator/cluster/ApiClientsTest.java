@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ class ApiClientsTest {
     return Simulation.run(SimulationSchedule.draw(seed, plan), id -> new NodeFactory(), null);
   }
 
+  @Tag("slow")
   @Test
   void locksLeasesAndWatchesGoOn() {
     int clusters = Integer.getInteger("frontends", 8);

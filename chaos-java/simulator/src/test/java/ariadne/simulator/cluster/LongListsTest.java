@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LongListsTest {
   /** All parts have the revision of the first one, so the whole stands at the place of that. */
+  @Tag("slow")
   @Test
   void aRangeInSeveralPartsStandsWhereItsFirstPartWasRead() {
     System.out.println("seeds 1 to 4");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LostTailsTest {
   /** The mutant {@code given-up-recovery} fails here with the first seed. */
+  @Tag("slow")
   @Test
   void nodesThatCampaignedUnheardRecover() {
     System.out.println("seeds 1 to 10");

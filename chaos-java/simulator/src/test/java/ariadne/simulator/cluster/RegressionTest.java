@@ -35,6 +35,9 @@ class RegressionTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "a-round-trip-behind-a-steady-writer",
+        "applied-from-memory-lost-on-disk",
+        "decided-while-a-damaged-node-asks",
         "deletes-behind-a-slow-turn",
         "late-start-disturbs-the-rest",
         "log-repair-on-a-slow-disk",

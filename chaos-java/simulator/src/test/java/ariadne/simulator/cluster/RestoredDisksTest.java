@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * copies.
  */
 class RestoredDisksTest {
+  @Tag("slow")
   @Test
   void noNodeVotesOnAnOldCopy() {
     int wanted = Integer.getInteger("copies", 20);

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulated disk, and a real chain on it. */
@@ -147,6 +148,7 @@ class SimulatedFileSystemTest {
    * directory. The next incarnation relied on the name and never forced it. A power cut removed it,
    * with its promises.
    */
+  @Tag("slow")
   @Test
   void aChainSurvivesPowerCutsAndKillsWithinForces() throws ChainException, IOException {
     for (long seed = 1; seed <= 300; seed++) {
@@ -184,6 +186,7 @@ class SimulatedFileSystemTest {
    * directory. The next one sealed the segment before, then the power failed. The seal was kept and
    * the name was not, so a node that had lost nothing was retired for good.
    */
+  @Tag("slow")
   @Test
   void aStartForcesTheNamesThatItReliesOn() throws ChainException, IOException {
     for (int killed = 1; killed <= 40; killed++) {

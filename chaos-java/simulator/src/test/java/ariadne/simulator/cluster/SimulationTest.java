@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs whole nodes under the schedules of seeds. */
 class SimulationTest {
@@ -107,18 +105,7 @@ class SimulationTest {
     assertThat(Simulation.run(7_002_760).violation()).isNull();
   }
 
-  /** Correct runs that an oracle took for violations. */
-  @ParameterizedTest(name = "{1}")
-  @CsvSource({
-    "2026122604664, others decide a block while a damaged node asks who has it",
-    "2026122615636, a leader applies a block from memory that its disk has lost",
-    "2026122616903, spare nodes follow a round trip behind a steady writer",
-    "2026122618052, the same with small messages"
-  })
-  void theOraclesAccept(long seed, String run) {
-    assertThat(Simulation.run(seed).violation()).as(run).isNull();
-  }
-
+  @Tag("slow")
   @Test
   void seedReplays() {
     List<Trace.Event> events = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * happen. {@code -Dupgrades=1000} tests 1,000 clusters.
  */
 class UpgradeTest {
+  @Tag("slow")
   @Test
   void theRulesChangeOnceAllNodesKnowThem() {
     int clusters = Integer.getInteger("upgrades", 12);
