@@ -54,7 +54,13 @@ final class HttpCalibration {
   /** The answers to updates whose values have not been read back yet. */
   private final Map<String, HttpAnswer> unconfirmed = new HashMap<>();
 
+  // Samples outlast an attempt: with a few answers missing, no single attempt might get all.
   private final List<HttpAnswer> writes = new ArrayList<>();
+  private final List<HttpAnswer> absentReads = new ArrayList<>();
+  private final List<HttpAnswer> swaps = new ArrayList<>();
+  private final List<HttpAnswer> mismatches = new ArrayList<>();
+  private int swapsOfValues;
+  private boolean createsKeys;
   private ValuePlace place;
   private int puzzles;
   private volatile KeyAnswers keys;
@@ -104,17 +110,22 @@ final class HttpCalibration {
       confirmWrite(
           node, keyPrefix + "-w" + writes.size() / 2); // Creates a key, then overwrites it.
     }
-    List<HttpAnswer> samples = new ArrayList<>();
-    for (int i = 0; i < SAMPLES; i++) {
-      samples.add(node.read(keyPrefix + "-absent" + i));
-      if (!mayMeanAbsent(samples.getLast())) {
-        throw notYet(samples.getLast());
+    while (absentReads.size() < SAMPLES) {
+      HttpAnswer answer = node.read(keyPrefix + "-absent" + absentReads.size());
+      if (!mayMeanAbsent(answer)) {
+        throw notYet(answer);
       }
+      absentReads.add(answer);
     }
-    HttpAnswer present = requireSuccess(node.read(writes.getLast().request().key()));
-    boolean isByStatus = samples.stream().allMatch(HttpCalibration::saysAbsent);
-    AnswerShape absent = isByStatus ? null : new AnswerShape(samples);
+    HttpAnswer present = node.read(writes.getLast().request().key());
+    if (!present.isSuccess()) {
+      absentReads.clear(); // They may be errors, too.
+      throw notYet(present);
+    }
+    boolean isByStatus = absentReads.stream().allMatch(HttpCalibration::saysAbsent);
+    AnswerShape absent = isByStatus ? null : new AnswerShape(absentReads);
     if (absent != null && absent.fits(present)) {
+      absentReads.clear();
       throw puzzle(
           present,
           "a key that nobody wrote is answered like one with a value ("
@@ -125,7 +136,7 @@ final class HttpCalibration {
     KeyAnswers learned = new KeyAnswers(new AnswerShape(writes), place, absent);
     remarks.accept(
         "calibrated: a write succeeds with %s; a value is %s; an absent key gives %s"
-            .formatted(learned.written.shown(), place.shown(), samples.getLast().shown()));
+            .formatted(learned.written.shown(), place.shown(), absentReads.getLast().shown()));
     return learned;
   }
 
@@ -180,22 +191,27 @@ final class HttpCalibration {
     String key = keyPrefix + "-cas" + newValue().substring(2);
     String value = newValue();
     HttpAnswer created = node.cas(key, "", value);
-    List<HttpAnswer> swaps = new ArrayList<>();
     if (created.isSuccess() && holds(node, key, value)) {
+      createsKeys = true;
       swaps.add(created);
     } else { // Not every database takes an empty old value for an absent key.
       requireSuccess(node.write(key, value));
       var unused = holds(node, key, value);
     }
-    List<HttpAnswer> mismatches = new ArrayList<>();
-    for (int i = 0; i < SAMPLES; i++) {
-      mismatches.add(node.cas(key, newValue(), newValue()));
-      String unexpected = mismatches.getLast().request().value();
-      if (keys.place.in(node.read(key)).equals(Optional.of(unexpected))) {
+    while (mismatches.size() < SAMPLES) {
+      HttpAnswer mismatch = node.cas(key, newValue(), newValue());
+      String unexpected = mismatch.request().value();
+      HttpAnswer after = node.read(key);
+      if (keys.place.in(after).equals(Optional.of(unexpected))) {
         remarks.accept(
             "a compare-and-set with a wrong old value has written its new one; is --cas right?");
-        return new CasAnswers(new AnswerShape(List.of(mismatches.getLast())), null, true);
+        return new CasAnswers(new AnswerShape(List.of(mismatch)), null, true);
+      } else if (keys.place.in(after).isEmpty()) {
+        throw notYet(after); // Its answer to the update may have been an error, too.
       }
+      mismatches.add(mismatch);
+    }
+    for (; swapsOfValues < SAMPLES; swapsOfValues++) {
       HttpAnswer swap = requireSuccess(node.cas(key, value, newValue()));
       value = swap.request().value();
       if (!holds(node, key, value)) {
@@ -207,11 +223,10 @@ final class HttpCalibration {
       }
       swaps.add(swap);
     }
-    return casAnswers(swaps, mismatches, remarks);
+    return casAnswers(remarks);
   }
 
-  private CasAnswers casAnswers(
-      List<HttpAnswer> swaps, List<HttpAnswer> mismatches, Consumer<String> remarks) {
+  private CasAnswers casAnswers(Consumer<String> remarks) {
     AnswerShape swapped = new AnswerShape(swaps);
     List<HttpAnswer> byBody = mismatches.stream().filter(HttpAnswer::isSuccess).toList();
     if (byBody.stream().anyMatch(answer -> isSuccess(answer, swapped))) {
@@ -223,8 +238,7 @@ final class HttpCalibration {
     remarks.accept(
         "calibrated: a compare-and-set succeeds with %s, and fails with %s"
             .formatted(swapped.shown(), mismatches.getLast().shown()));
-    return new CasAnswers(
-        swapped, byBody.isEmpty() ? null : new AnswerShape(byBody), swaps.size() > SAMPLES);
+    return new CasAnswers(swapped, byBody.isEmpty() ? null : new AnswerShape(byBody), createsKeys);
   }
 
   /** Whether an answer with a successful status says that the update was done. */

@@ -274,4 +274,17 @@ final class HttpDatabaseTest {
       assertThat(client.get("r1").status()).isEqualTo(status);
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 7})
+  void aStoreThatNeverAnswersManyUpdatesInARowIsCalibrated(int dropsEvery)
+      throws InterruptedException {
+    store.dropsEvery = dropsEvery;
+    Database client = store.client(List.of());
+    for (int tries = 0; tries < 20; tries++) {
+      client.cas("first", null, "1");
+    }
+    assertThat(store.remarks)
+        .anyMatch(remark -> remark.startsWith("calibrated: a compare-and-set"));
+  }
 }

@@ -42,7 +42,11 @@ public final class MockStore implements AutoCloseable {
   /** The last one, with its type and authorization. */
   volatile String request;
 
+  /** Unless it is 0, every so many updates get no answer. */
+  volatile int dropsEvery;
+
   private final HttpServer server;
+  private int requests;
   private int count = 198;
 
   MockStore() throws IOException {
@@ -102,6 +106,11 @@ public final class MockStore implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
+      if (dropsEvery > 0
+          && !exchange.getRequestMethod().equals("GET")
+          && ++requests % dropsEvery == 0) {
+        return;
+      }
       String key = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       request =
