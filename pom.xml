@@ -166,26 +166,6 @@
             </execution>
           </executions>
         </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.8.0</version>
-          <executions>
-            <execution>
-              <id>archive</id>
-              <phase>${archive.phase}</phase>
-              <goals><goal>single</goal></goals>
-              <configuration>
-                <descriptors>
-                  <descriptor>${node.sources}/assembly/archive.xml</descriptor>
-                </descriptors>
-                <appendAssemblyId>false</appendAssemblyId>
-                <attach>false</attach>
-                <tarLongFileMode>posix</tarLongFileMode>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -212,6 +192,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
+        <configuration>
+          <!-- They name the JDK that runs Maven, and would change the bytes of the same program. -->
+          <archive><manifest><addDefaultEntries>false</addDefaultEntries></manifest></archive>
+        </configuration>
         <dependencies>
           <dependency>
             <groupId>org.codehaus.plexus</groupId>

@@ -13,9 +13,6 @@
   <name>Ariadne mutants</name>
 
   <description>Nodes with one injected bug each. Never on the node's class path.</description>
-  <properties>
-    <node.sources>${project.basedir}/../../node-java/node/src/main</node.sources>
-  </properties>
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId><type>test-jar</type></dependency>
@@ -27,10 +24,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

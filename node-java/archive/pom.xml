@@ -48,7 +48,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <execution><id>lib</id><phase>none</phase></execution>
           <execution>
             <!-- What ansible/ puts on machines. -->
             <id>pack</id>
@@ -56,8 +55,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <exec executable="${project.basedir}/pack" failonerror="true">
-                  <arg value="${project.basedir}/../node/target/ariadne-node-${project.version}.tar.gz"/>
+                <exec executable="${project.basedir}/deployable" failonerror="true">
+                  <env key="ARIADNE_NO_BUILD" value="yes"/>
                 </exec>
               </target>
             </configuration>

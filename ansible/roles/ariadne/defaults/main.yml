@@ -2,13 +2,13 @@
 # The name of the cluster. Nodes refuse nodes and clients of other clusters.
 ariadne_cluster: ariadne
 
-# What is deployed: the version of the parent pom, and the archive that `mvn package` built.
+# What is deployed: the version of the parent pom, and an archive. The role builds the default
+# archive if it is missing or older than the sources.
 ariadne_source: "{{ playbook_dir }}/.."
 ariadne_version: >-
   {{ lookup('file', ariadne_source ~ '/pom.xml')
   | regex_findall('<artifactId>ariadne</artifactId>[^<]*<version>([^<]+)</version>') | first }}
-ariadne_archive: >-
-  {{ ariadne_source }}/node-java/node/target/ariadne-node-{{ ariadne_version }}.tar.gz
+ariadne_archive: "{{ ariadne_built_archive }}"
 
 # To test a lab: the name of a mutant that runs instead of the unmodified node.
 ariadne_mutant: ""

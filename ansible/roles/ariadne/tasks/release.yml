@@ -12,7 +12,7 @@
 - name: Require the archive
   ansible.builtin.assert:
     that: release_stat.stat.exists
-    fail_msg: "{{ release_archive }} is missing; build it with: mvn package -Dmaven.test.skip=true"
+    fail_msg: "{{ release_archive }} is missing; node-java/archive/deployable builds the default archives"
     quiet: true
 
 - name: Name the release
@@ -65,11 +65,13 @@
         chdir: "{{ release_directory }}"
         creates: "{{ release_directory }}/{{ release_name }}"
 
-# After the mv, because the JVM ignores a class-data archive if its jars have moved.
+# After the mv, because the JVM ignores a class-data archive if its jars have moved. It only
+# speeds up starts, and its trial run may time out on a slow machine.
 - name: Write the class-data archive
   ansible.builtin.command:
     cmd: "{{ release_directory }}/{{ release_name }}/bin/ariadne-node write-class-archive"
     creates: "{{ release_directory }}/{{ release_name }}/classes.jsa"
+  failed_when: false
 
 - name: Link to the release
   ansible.builtin.file:
