@@ -63,7 +63,7 @@ final class DependencyRulesTest {
           entry("network", uses("lab process", FAULTS, LOG)),
           entry("local", uses("clock evidence lab logs network process", FAULTS, DISK, LOG)),
           entry("image", uses("lab json", "org.apache.commons..")),
-          entry("ssh", uses("evidence lab process", FAULTS, "com.jcraft.jsch..", LOG)),
+          entry("ssh", uses("evidence lab logs process", FAULTS, "com.jcraft.jsch..", LOG)),
           entry("nemesis", uses("lab", FAULTS, LOG)),
           entry("api", uses("cli tested")),
           entry("workload", uses("tested", CHECKER, JSON)),
@@ -114,7 +114,9 @@ final class DependencyRulesTest {
                       + " workload",
                   EDN,
                   DISK)),
-          entry("hunt", uses("report terminal verdict", CHECKER, FAULTS, "com.sun.management")),
+          entry(
+              "hunt",
+              uses("process report terminal verdict", CHECKER, FAULTS, "com.sun.management")),
           entry(
               "cli",
               uses(

@@ -70,6 +70,19 @@ final class DatabaseCache {
     }
   }
 
+  /** The place of a database that is copied to other machines. It has nothing of any other. */
+  Path forMachines(Path folder) {
+    try {
+      boolean isBundled = folder.startsWith(shared.toAbsolutePath().normalize());
+      return Files.createDirectories(
+          shared
+              .resolve("remote")
+              .resolve(isBundled ? folder.getFileName().toString() : name(folder)));
+    } catch (IOException e) {
+      throw new BadInput("can't write to " + shared + ": " + e.getMessage());
+    }
+  }
+
   /**
    * Runs what fetches a database, and returns its exit code. Several tests may begin at a time, as
    * in a hunt: they take turns, and the later ones find all there.

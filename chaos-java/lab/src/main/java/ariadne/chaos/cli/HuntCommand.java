@@ -122,6 +122,12 @@ public final class HuntCommand implements Subcommand {
     MachinePart share = MachinePart.parse(part);
     TestCommand test = new TestCommand();
     TestPlan plan = plan(test);
+    if (test.fetchesOnly()) {
+      return test.fetch();
+    }
+    require(
+        !test.isRemote() || clusters <= 1,
+        "--clusters " + clusters + ": the machines of --lab ssh run one cluster at a time");
     String database = plan.program().isDefault() ? "ariadne" : plan.program().name();
     Path folder = store.resolve("hunt-" + database);
     long first =
@@ -137,7 +143,7 @@ public final class HuntCommand implements Subcommand {
                   plan.nemeses(),
                   plan.workload(),
                   plan.timeLimitSeconds(),
-                  clusters,
+                  test.isRemote() ? 1 : clusters,
                   FaultPace.FIRST_DENSE_SEED + first,
                   share.number(),
                   share.count()),

@@ -12,6 +12,8 @@ import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.PlainPath;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.ssh.CopiedDatabase;
+import ariadne.chaos.ssh.CopiedFiles;
 import ariadne.chaos.tested.TestedStore;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -66,8 +68,7 @@ final class TargetOptions {
       Set.of("arguments", "client", "read", "write", "cas", "header", "success", "crash");
 
   private static final String PROGRAM = FaultKind.PROGRAM.label();
-  private static final String CLOCK_SHAPES =
-      FaultKind.CLOCK.label() + ":" + ClockShape.JUMP.label() + "+" + ClockShape.DRIFT.label();
+  private static final String CLOCK_JUMPS = FaultKind.CLOCK.label() + ":" + ClockShape.JUMP.label();
 
   /** What {@code fetch} ends with if the database can't be had on this machine. */
   private static final int UNAVAILABLE = 69;
@@ -171,6 +172,14 @@ final class TargetOptions {
 
   private ClientFactory clients;
 
+  /** Whether the nodes run on other machines. */
+  private boolean isRemote;
+
+  /** To be called before {@link #program}. */
+  void setRemote(boolean remote) {
+    isRemote = remote;
+  }
+
   /** Takes a folder or name that stands alone, without {@code --target}. */
   void setTarget(Path folderOrName) {
     require(target == null, "--target " + target + " and " + folderOrName + ": name one database");
@@ -225,7 +234,11 @@ final class TargetOptions {
     if (nemesis.equals(PROGRAM) && folder != null) {
       return PROGRAM + ":" + String.join("+", new FaultFolder(folder).names());
     }
-    return nemesis.equals(FaultKind.CLOCK.label()) && !readsLabClock() ? CLOCK_SHAPES : nemesis;
+    if (nemesis.equals(FaultKind.CLOCK.label()) && !readsLabClock()) {
+      // The clock of a VM can be set, but it can't be made to drift.
+      return isRemote ? CLOCK_JUMPS : CLOCK_JUMPS + "+" + ClockShape.DRIFT.label();
+    }
+    return nemesis;
   }
 
   /** Looks for the programs that faults need. */
@@ -326,6 +339,11 @@ final class TargetOptions {
     return environment;
   }
 
+  /** The program of the folder that repairs the data of a node; empty if there is none. */
+  String repair() {
+    return folder == null ? "" : program("repair", false);
+  }
+
   /** Whether its client can close the database and open another directory. */
   boolean reopens() {
     String reopen = property("reopen", "no");
@@ -343,10 +361,31 @@ final class TargetOptions {
 
   /** What the lab starts as a node. */
   NodeProgram node(TestedProgram program) {
-    return image.isGiven()
-        ? image.node(program, environment, folder())
-        : new ShellProgram(
-            program.start(), program.port(), program.environment(), readsLabClock(), folder());
+    return image.isGiven() ? image.node(program, environment, folder()) : shellProgram(program);
+  }
+
+  private ShellProgram shellProgram(TestedProgram program) {
+    return new ShellProgram(
+        program.start(), program.port(), program.environment(), readsLabClock(), folder());
+  }
+
+  /** What the lab copies to other machines, once it is fetched. */
+  CopiedDatabase copied(TestedProgram program, Path store) throws IOException {
+    return new CopiedDatabase(
+        shellProgram(program),
+        folder == null ? program.start() : "exec \"$PWD/start\"",
+        folder == null
+            ? CopiedFiles.namedBy(program.start(), Path.of("").toAbsolutePath())
+            : CopiedFiles.of(folder, store),
+        CopiedFiles.of(cache(), store),
+        CopiedFiles.of(KnownTargets.programs(), store),
+        environment);
+  }
+
+  private Path cache() {
+    Path place = folder == null ? Path.of("").toAbsolutePath() : folder;
+    DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
+    return isRemote ? caches.forMachines(place) : caches.of(place, start == null ? "" : start);
   }
 
   ImageOptions image() {
@@ -488,9 +527,7 @@ final class TargetOptions {
 
   private Map<String, String> environment() {
     Map<String, String> all = new LinkedHashMap<>();
-    Path place = folder == null ? Path.of("").toAbsolutePath() : folder;
-    Path cache = new DatabaseCache(KnownTargets.cache()).of(place, start == null ? "" : start);
-    all.put("LAB_CACHE", PlainPath.of(cache).toString());
+    all.put("LAB_CACHE", PlainPath.of(cache()).toString());
     if (folder != null) { // Programs that folders share.
       all.put("PATH", System.getenv("PATH") + File.pathSeparator + KnownTargets.programs());
     }
@@ -517,6 +554,7 @@ final class TargetOptions {
     Files.createDirectories(KnownTargets.cache());
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", fetch + " >&2").inheritIO();
     builder.environment().putAll(environment());
+    builder.environment().put("LAB_REMOTE", isRemote ? "yes" : "");
     builder.environment().put("LAB_IMAGE", image.isGiven() ? image.name() : "");
     int exitCode = new DatabaseCache(KnownTargets.cache()).fetch(name(), builder);
     require(exitCode != UNAVAILABLE, name() + NOT_HERE);

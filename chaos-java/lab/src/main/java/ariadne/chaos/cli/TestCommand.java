@@ -17,8 +17,6 @@ import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.TestPlan;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.runner.WholeTest;
-import ariadne.chaos.ssh.Inventory;
-import ariadne.chaos.ssh.SshLab;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -35,6 +33,7 @@ import ariadne.faults.FaultSchedule;
 import ariadne.faults.LabKind;
 import ariadne.faults.NemesisChoice;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +42,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -189,20 +189,13 @@ public final class TestCommand implements Subcommand {
               + " ${DEFAULT-VALUE}).")
   private String lab;
 
-  @Option(
-      names = "--inventory",
-      paramLabel = "FILE",
-      description =
-          "With --lab ssh: an Ansible inventory (INI) whose group [nodes] lists the machines. The"
-              + " test deletes the data of their nodes.")
-  private Path inventory;
+  @Mixin private MachineOptions machines = new MachineOptions();
 
   @Option(
-      names = "--expect-restarts",
+      names = "--fetch-only",
       description =
-          "With --lab ssh: allow and count restarts from outside the lab, such as those of"
-              + " ansible-playbook upgrade.yml.")
-  private boolean expectRestarts;
+          "Download the database and its driver, then exit. For a later test without a network.")
+  private boolean fetchOnly;
 
   @Option(
       names = "--mutant",
@@ -282,12 +275,17 @@ public final class TestCommand implements Subcommand {
     chooseSeed(() -> ThreadLocalRandom.current().nextLong(least, 2 * least));
     checkOptions();
     TestProcess.endWithCaller();
+    if (fetchOnly) {
+      return fetch();
+    }
     if (budget != null || junitXml != null) {
       return new RepeatedTest(plan()).run(budget == null ? 0 : budget, junitXml);
     }
-    if (lab.equals("ssh")) {
+    if (isRemote()) {
+      target.fetch();
       return runTest(
-          SshLab.factory(readInventory(), expectRestarts), DefaultDatabase.find()::connect);
+          machines.factory(target, program, store),
+          program == null ? DefaultDatabase.find()::connect : this::anyCluster);
     }
     if (maelstrom.isGiven()) {
       MaelstromProgram node = maelstrom.program(target.image().arguments());
@@ -314,6 +312,19 @@ public final class TestCommand implements Subcommand {
     return runTest(
         choice.factory(nodeProgram, DataDisks.of(faultKinds, failsInAWrite)),
         program == null ? database::connect : this::anyCluster);
+  }
+
+  boolean fetchesOnly() {
+    return fetchOnly;
+  }
+
+  int fetch() throws IOException, InterruptedException {
+    target.fetch();
+    return Main.DONE;
+  }
+
+  boolean isRemote() {
+    return lab.equals("ssh");
   }
 
   private ClusterUnderTest anyCluster(Lab running, TestPlan plan, Consumer<String> events) {
@@ -349,9 +360,12 @@ public final class TestCommand implements Subcommand {
     return directory;
   }
 
-  /** Also sets the number of nodes to that of the inventory. */
-  private Inventory readInventory() {
-    require(inventory != null, "--lab ssh needs --inventory FILE, which names the machines");
+  /** Also sets the number of nodes: one on each machine, unless the database has only one. */
+  private void checkMachines() {
+    if (!isRemote()) {
+      machines.refuseAll();
+      return;
+    }
     require(
         mutant.isEmpty(),
         "--mutant "
@@ -359,13 +373,13 @@ public final class TestCommand implements Subcommand {
             + ": --lab ssh tests the deployed nodes; deploy the mutant with ansible-playbook"
             + " site.yml -e ariadne_mutant="
             + mutant);
-    Inventory machines = Inventory.read(inventory);
-    int nodeCount = machines.nodes().size();
+    require(!maelstrom.isGiven(), "--lab ssh can't be combined with --maelstrom");
     require(
-        nodeCount == nodes || !isGiven("--nodes"),
-        "--nodes " + nodes + ": the inventory " + inventory + " names " + nodeCount);
-    nodes = nodeCount;
-    return machines;
+        !target.image().isGiven(), "--lab ssh runs no container images; use --target or --start");
+    nodes =
+        machines.nodes(
+            isGiven("--nodes") || nodes == 1 ? OptionalInt.of(nodes) : OptionalInt.empty(),
+            program == null);
   }
 
   /** What transactions must keep. Among several workloads some may have transactions. */
@@ -400,7 +414,7 @@ public final class TestCommand implements Subcommand {
         seed,
         lab,
         OptionWords.of(spec, huntedKinds.isEmpty() ? OTHER_OPTIONS : OTHER_OPTIONS_OF_HUNT),
-        expectRestarts,
+        machines.expectsRestarts(),
         mutant,
         program == null ? TestedProgram.DEFAULT : program,
         store,
@@ -433,7 +447,7 @@ public final class TestCommand implements Subcommand {
       require(
           !isGiven(option), option + " is only for ./ariadne test; a hunt controls this itself");
     }
-    require(!lab.equals("ssh"), "--lab ssh: a hunt runs many clusters, and only on this machine");
+
     huntedKinds = kinds;
     chooseSeed(() -> 1);
     checkOptions();
@@ -451,18 +465,33 @@ public final class TestCommand implements Subcommand {
     if (isGiven("--nemesis")) {
       return;
     }
-    LabKind here =
-        maelstrom.isGiven()
-            ? LabKind.MAELSTROM
-            : LabKind.valueOf(LocalLabChoice.of(lab).lab().toUpperCase(Locale.ROOT));
+    Set<FaultKind> supported = supportedFaults();
     nemeses =
         target.withShapes(
             huntedKinds.stream()
-                .filter(kind -> kind.traits().labs().contains(here))
+                .filter(supported::contains)
                 .filter(kind -> nodes > 1 || !kind.traits().needsOthers())
                 .filter(kind -> kind != FaultKind.CLOCK || !contract().clockMayBreakIt())
                 .map(FaultKind::label)
                 .toList());
+  }
+
+  private Set<FaultKind> supportedFaults() {
+    if (isRemote()) {
+      try {
+        return MachineOptions.supportedFaults(
+            machines.factory(target, program, store), nodes, store);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    LabKind here =
+        maelstrom.isGiven()
+            ? LabKind.MAELSTROM
+            : LabKind.valueOf(LocalLabChoice.of(lab).lab().toUpperCase(Locale.ROOT));
+    return huntedKinds.stream()
+        .filter(kind -> kind.traits().labs().contains(here))
+        .collect(Collectors.toSet());
   }
 
   /** Chooses a seed unless one was given. */
@@ -486,6 +515,7 @@ public final class TestCommand implements Subcommand {
       return;
     }
     level.parse(SequentialModel.LIST_APPEND); // A client may depend on it.
+    target.setRemote(isRemote());
     program = target.program(level.name());
     if (!target.image().isGiven()) {
       target.image().checkWords(0, "test");
@@ -526,7 +556,6 @@ public final class TestCommand implements Subcommand {
         "these faults target the leader, so they need --target DIR with a program named primaries"
             + " that prints the names of the leaders");
     require(mutant.isEmpty(), "--mutant " + mutant + " is a bug of Ariadne's own database");
-    require(!lab.equals("ssh"), "--lab ssh tests Ariadne's own database only");
   }
 
   private void checkRunningDatabase() {
@@ -570,7 +599,8 @@ public final class TestCommand implements Subcommand {
   /** Reads the folder and the schedule that the options name, if any. */
   void checkOptions() {
     checkProgram();
-    if (!huntedKinds.isEmpty()) {
+    checkMachines();
+    if (!huntedKinds.isEmpty() && !fetchOnly) {
       widen();
     }
     try {
@@ -588,10 +618,7 @@ public final class TestCommand implements Subcommand {
     } catch (IllegalArgumentException e) {
       throw new BadInput(e.getMessage());
     }
-    require(
-        lab.equals("ssh") || inventory == null,
-        "--inventory " + inventory + " belongs to --lab ssh");
-    require(lab.equals("ssh") || !expectRestarts, "--expect-restarts belongs to --lab ssh");
+
     requireNodes();
     require(rounds >= 1 && rounds <= 20_000, "--rounds " + rounds + ": 1 to 20000");
     require(

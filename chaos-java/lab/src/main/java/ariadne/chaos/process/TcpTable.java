@@ -122,4 +122,10 @@ public record TcpTable(List<TcpConnection> connections) {
             connection ->
                 connection.remotePort() == listenPort && sockets.contains(connection.socket()));
   }
+
+  /** Where any socket listens. */
+  public Set<Integer> listeningPorts() {
+    return listeningPorts(
+        connections.stream().map(TcpConnection::socket).collect(Collectors.toSet()));
+  }
 }

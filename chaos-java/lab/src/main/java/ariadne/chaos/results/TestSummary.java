@@ -487,7 +487,9 @@ public final class TestSummary {
 
   /** Finds the faults that matter; without faults, or where they can't be left out, once more. */
   private String nextCommand() {
-    return faultCounts().isEmpty() || !plan.mutant().isEmpty() || plan.lab().equals("ssh")
+    return faultCounts().isEmpty()
+            || !plan.mutant().isEmpty()
+            || (plan.lab().equals("ssh") && plan.program().isDefault())
         ? plan.command()
         : Launcher.named("./ariadne shrink ") + ShellQuotes.quote(result.directory().toString());
   }

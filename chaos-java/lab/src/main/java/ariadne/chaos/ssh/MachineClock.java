@@ -1,25 +1,25 @@
 package ariadne.chaos.ssh;
 
+import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
-import ariadne.command.ShellQuotes;
+import ariadne.chaos.lab.NoEffectException;
 import ariadne.faults.ClockSetting;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * Sets the clocks of the node on one machine. The node itself applies the rate, from its lab clock
- * file. The offset of the wall clock is applied by the most realistic mechanism that the machine
- * has.
+ * Sets the clocks of the node on one machine. Only the node itself can apply a rate, from its lab
+ * clock file. The offset of the wall clock is applied by the most realistic mechanism that the
+ * machine has.
  */
 final class MachineClock {
   private static final String DIRECTORY = "/run/ariadne-lab";
-  private static final String LAB_CLOCK = DIRECTORY + "/clock";
+  static final String LAB_CLOCK = DIRECTORY + "/clock";
   private static final String FAKETIME_OFFSET = DIRECTORY + "/faketime";
   private static final String TRUE_TIME_FILE = DIRECTORY + "/anchor";
-  private static final String ENVIRONMENT = "/etc/ariadne/lab.env";
+
   private static final String TIME_SERVICES =
       "systemd-timesyncd chrony chronyd ntp ntpd ntpsec openntpd";
 
@@ -51,17 +51,30 @@ final class MachineClock {
   private enum ClockMechanism {
     MACHINE_CLOCK,
     FAKETIME,
-    LAB_CLOCK
+    LAB_CLOCK,
+    NONE
+  }
+
+  /** What the program of a node does with the lab clock file. */
+  enum ClockFileUse {
+    /** Ariadne's node. It is also known to work with libfaketime. */
+    ADDS_TO_SYSTEM_TIME,
+    /** A target with {@code clock=file}: nothing else is changed. */
+    ONLY_SOURCE,
+    NONE
   }
 
   private final SshMachine machine;
   private final String virtualization;
   private final ClockMechanism mechanism;
   private final Optional<Path> faketime;
+  private final ClockFileUse fileUse;
+  private final boolean hasOwnClock;
   private boolean prepared;
 
-  MachineClock(SshMachine machine) {
+  MachineClock(SshMachine machine, ClockFileUse fileUse) {
     this.machine = machine;
+    this.fileUse = fileUse;
     // A container uses the clock of its host. So the clock is only set on a machine that is surely
     // a VM.
     boolean container =
@@ -79,40 +92,67 @@ final class MachineClock {
             .filter(line -> line.startsWith("/"))
             .findFirst()
             .map(Path::of);
+    hasOwnClock = !container && vm.exitCode() == 0 && python;
     mechanism =
-        !container && vm.exitCode() == 0 && python
-            ? ClockMechanism.MACHINE_CLOCK
-            : faketime.isPresent() ? ClockMechanism.FAKETIME : ClockMechanism.LAB_CLOCK;
+        switch (fileUse) {
+          case ONLY_SOURCE -> ClockMechanism.LAB_CLOCK;
+          case NONE -> hasOwnClock ? ClockMechanism.MACHINE_CLOCK : ClockMechanism.NONE;
+          case ADDS_TO_SYSTEM_TIME ->
+              hasOwnClock
+                  ? ClockMechanism.MACHINE_CLOCK
+                  : faketime.isPresent() ? ClockMechanism.FAKETIME : ClockMechanism.LAB_CLOCK;
+        };
     virtualization =
         container
             ? "a container, whose host's clock stays as it is"
             : vm.exitCode() == 0 ? "a VM (" + vm.output().strip() + ")" : "no VM";
   }
 
-  /** How the clocks are changed, as a phrase for the report. */
-  String mechanismPhrase() {
+  /** How the clocks are changed, or why they can't be. */
+  FaultCapability capability() {
+    String rate = ", the node's lab clock file for the rate of wall and monotonic clock";
     return switch (mechanism) {
       case MACHINE_CLOCK ->
-          "the machine's real clock (clock_settime, in "
-              + virtualization
-              + ", time services stopped), the node's lab clock file for the rate of wall"
-              + " and monotonic clock";
+          new FaultCapability.Available(
+              "the machine's real clock (clock_settime, in "
+                  + virtualization
+                  + ", time services stopped)"
+                  + (fileUse == ClockFileUse.NONE ? "" : rate));
       case FAKETIME ->
-          "libfaketime in the unit's environment for the wall clock of the"
-              + " whole process (the machine is "
-              + virtualization
-              + "), the node's lab"
-              + " clock file for the rate of wall and monotonic clock";
+          new FaultCapability.Available(
+              "libfaketime in the unit's environment for the wall clock of the whole process (the"
+                  + " machine is "
+                  + virtualization
+                  + ")"
+                  + rate);
       case LAB_CLOCK ->
-          "the node's lab clock file: offset of the wall clock, rate of wall"
-              + " and monotonic clock (the machine is "
-              + virtualization
-              + ", and has no libfaketime)";
+          new FaultCapability.Available(
+              "the node's lab clock file: offset of the wall clock, rate of wall and monotonic"
+                  + " clock"
+                  + (fileUse == ClockFileUse.ONLY_SOURCE
+                      ? ""
+                      : " (the machine is " + virtualization + ", and has no libfaketime)"));
+      case NONE ->
+          new FaultCapability.Unavailable(
+              machine.host()
+                  + " is "
+                  + virtualization
+                  + ". The lab sets the real clock only in a VM with python3, and libfaketime"
+                  + " misses Go and static programs; use VMs, a local lab, or a target with"
+                  + " clock=file");
     };
   }
 
-  /** Call this before the node's first start in a test. */
-  void prepare() {
+  /**
+   * Call this before the node's first start in a test.
+   *
+   * @param isUsed whether the test has clock faults
+   * @return the variables that Ariadne's node needs
+   */
+  Map<String, String> prepare(boolean isUsed) {
+    if (fileUse == ClockFileUse.NONE && !isUsed) {
+      return Map.of();
+    }
     machine.run("mkdir -p " + DIRECTORY + " && chmod 755 " + DIRECTORY);
     if (mechanism == ClockMechanism.MACHINE_CLOCK) {
       machine.run(
@@ -134,49 +174,41 @@ final class MachineClock {
       environment.putAll(
           new Faketime(faketime.orElseThrow()).environment(Path.of(FAKETIME_OFFSET)));
     }
-    machine.run(
-        replaceFile(
-            ENVIRONMENT,
-            environment.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
-                .collect(Collectors.joining())));
+    return environment;
   }
 
   void set(ClockSetting setting) {
-    if (!prepared) {
+    if (!prepared && setting.equals(ClockSetting.TRUE)) {
+      return;
+    } else if (!prepared) {
       throw new LabException("the clock of " + machine.host() + " can't be set before prepare");
+    }
+    if (fileUse == ClockFileUse.NONE && setting.rate() != 1) {
+      throw new NoEffectException(
+          machine.name() + ": the lab can set the clock of a VM, but not its rate; use clock:jump");
     }
     // Only one mechanism gets the offset: two would add up.
     switch (mechanism) {
       case MACHINE_CLOCK ->
           machine.run(
-              replaceFile(LAB_CLOCK, withoutOffset(setting))
+              SshMachine.replaceFile(LAB_CLOCK, withoutOffset(setting))
                   + " && python3 -c '"
                   + SET_TIME
                   + "' "
                   + setting.offsetMillis() / 1000.0);
       case FAKETIME ->
           machine.run(
-              replaceFile(LAB_CLOCK, withoutOffset(setting))
+              SshMachine.replaceFile(LAB_CLOCK, withoutOffset(setting))
                   + " && "
-                  + replaceFile(FAKETIME_OFFSET, Faketime.offsetLine(setting.offsetMillis())));
-      case LAB_CLOCK -> machine.run(replaceFile(LAB_CLOCK, setting.labClockLine()));
+                  + SshMachine.replaceFile(
+                      FAKETIME_OFFSET, Faketime.offsetLine(setting.offsetMillis())));
+      case LAB_CLOCK -> machine.run(SshMachine.replaceFile(LAB_CLOCK, setting.labClockLine()));
+      case NONE -> throw new LabException("the clock of " + machine.host() + " can't be set");
     }
   }
 
   private static String withoutOffset(ClockSetting setting) {
     return new ClockSetting(0, setting.rate()).labClockLine();
-  }
-
-  private static String replaceFile(String file, String text) {
-    return "printf %s "
-        + ShellQuotes.quote(text)
-        + " >"
-        + file
-        + ".new && mv -f "
-        + file
-        + ".new "
-        + file;
   }
 
   /** Restores the true time and removes all files, also those of a lab that was killed. */
@@ -188,12 +220,7 @@ final class MachineClock {
           systemctl start $s; done; fi
         """
             .formatted(DIRECTORY, SET_TIME);
-    machine.run(
-        (mechanism == ClockMechanism.MACHINE_CLOCK ? restore : "")
-            + "rm -f "
-            + ENVIRONMENT
-            + "\nrm -rf "
-            + DIRECTORY);
+    machine.run((hasOwnClock ? restore : "") + "rm -rf " + DIRECTORY);
     prepared = false;
   }
 }

@@ -1,11 +1,9 @@
 package ariadne.chaos.ssh;
 
-import ariadne.chaos.evidence.NodeRun;
-import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.NodeEffort;
-import ariadne.chaos.process.RunLog;
+import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.process.TcpTable;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
@@ -17,36 +15,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** One machine of the inventory: its node, and the faults that the lab can cause there. */
-final class RemoteNode implements AutoCloseable {
+final class RemoteNode {
   private static final Logger LOG = LogManager.getLogger(RemoteNode.class);
 
-  /** Of its log, where the last words of a node are. */
-  private static final int END_BYTES = 100_000;
-
   private final SshMachine machine;
-  private final Deployment deployment;
+  private final RemoteProgram program;
   private final SystemdUnit unit;
   private final Firewall firewall;
   private final TrafficControl traffic;
   private final MachineClock clock;
-  private final String program;
+
   private final Map<FaultKind, FaultCapability> capabilities;
   private long logOffset;
 
-  private RemoteNode(SshMachine machine, Deployment deployment, boolean expectRestarts) {
+  RemoteNode(SshMachine machine, RemoteProgram program, boolean expectRestarts) {
     this.machine = machine;
-    this.deployment = deployment;
+    this.program = program;
     Map<String, String> addresses = addresses();
-    unit = new SystemdUnit(machine, deployment, expectRestarts);
+    unit = new SystemdUnit(machine, program, expectRestarts);
     firewall = new Firewall(machine, addresses);
     traffic = new TrafficControl(machine, addresses);
-    clock = new MachineClock(machine);
-    program = machine.run("readlink -f " + ShellQuotes.quote(deployment.program()));
+    clock = new MachineClock(machine, program.clockFileUse());
     capabilities =
         Map.of(
             FaultKind.PARTITION,
@@ -62,36 +55,15 @@ final class RemoteNode implements AutoCloseable {
             FaultKind.DELAY,
                 traffic.capability(
                     "a netem queue on the sender's machine for what goes to the receiver"),
-            FaultKind.CLOCK, new FaultCapability.Available(clock.mechanismPhrase()));
+            FaultKind.CLOCK, clock.capability());
     firewall.remove();
-  }
-
-  /**
-   * Connects and checks what is installed.
-   *
-   * @throws LabException if the machine can't be reached or used; it names the machine
-   */
-  static RemoteNode connect(SshMachine machine, List<String> nodes, boolean expectRestarts) {
-    machine.connect();
-    Deployment deployment = Deployment.readFrom(machine);
-    if (!deployment.members().keySet().equals(new TreeSet<>(nodes))) {
-      throw new LabException(
-          machine.host()
-              + ": "
-              + Deployment.CONFIG
-              + " names the members "
-              + String.join(", ", deployment.members().keySet())
-              + ", the inventory "
-              + String.join(", ", nodes));
-    }
-    return new RemoteNode(machine, deployment, expectRestarts);
   }
 
   // The addresses that this machine uses. Those in the inventory may belong to another network.
   private Map<String, String> addresses() {
     Map<String, String> addresses = new TreeMap<>();
-    deployment
-        .members()
+    program
+        .hosts()
         .forEach(
             (node, host) -> {
               String address =
@@ -101,13 +73,7 @@ final class RemoteNode implements AutoCloseable {
                           "getent ahostsv4 " + ShellQuotes.quote(host) + " | sed -n '1s/ .*//p'");
               if (!address.matches("[0-9.]+")) {
                 throw new LabException(
-                    machine.host()
-                        + " knows no IPv4 address of "
-                        + host
-                        + ", which is member."
-                        + node
-                        + " in its "
-                        + Deployment.CONFIG);
+                    machine.host() + " knows no IPv4 address of " + host + ", the host of " + node);
               }
               addresses.put(node, address);
             });
@@ -118,12 +84,7 @@ final class RemoteNode implements AutoCloseable {
     return machine.host();
   }
 
-  String clusterId() {
-    return deployment.clusterId();
-  }
-
-  /** The program of the node without symbolic links. Its path contains the version. */
-  String program() {
+  RemoteProgram program() {
     return program;
   }
 
@@ -152,35 +113,37 @@ final class RemoteNode implements AutoCloseable {
     return capabilities;
   }
 
-  /** Stops the node, deletes its data, and prepares the machine for faults. */
-  void prepare(int snapshotBlocks) {
+  /**
+   * Stops the node, gives it an empty data directory, and prepares the machine for faults.
+   *
+   * @param movesClocks whether the test has clock faults
+   */
+  void prepare(boolean movesClocks) {
     firewall.clear();
     traffic.remove();
-    unit.prepare(snapshotBlocks);
-    clock.prepare();
-    logOffset =
-        Long.parseLong(machine.run("stat -c %s " + Deployment.LOG + " 2>/dev/null || echo 0"));
+    unit.prepare();
+    program.prepare(clock.prepare(movesClocks));
+    logOffset = unit.logBytes();
+  }
+
+  /** HOST:PORT where clients reach the node. */
+  String clientAddress() {
+    return host().address() + ":" + program.clientPort();
   }
 
   private InetSocketAddress address() {
-    return new InetSocketAddress(host().address(), host().clientPort());
+    return new InetSocketAddress(host().address(), program.clientPort());
   }
 
   /** Whether the node accepts a connection, dead or paused as it may be. */
   boolean answers() {
     return TcpTable.accepts(
-        address(),
-        unit.isRunning()
-            ? Optional.of(
-                () ->
-                    TcpTable.parse(machine.run("cat /proc/net/tcp /proc/net/tcp6 || true").lines()))
-            : Optional.empty());
+        address(), unit.isRunning() ? Optional.of(machine::sockets) : Optional.empty());
   }
 
   /** Whether this machine can connect to another node. */
   boolean reaches(RemoteNode other) {
-    String target =
-        deployment.members().get(other.machine.name()) + "/" + other.host().clientPort();
+    String target = program.hosts().get(other.machine.name()) + "/" + other.program.clientPort();
     return machine.attempt("timeout 0.5 bash -c '</dev/tcp/" + target + "'").exitCode() == 0;
   }
 
@@ -199,9 +162,7 @@ final class RemoteNode implements AutoCloseable {
           throw new LabException(
               host()
                   + ": the node does not listen on "
-                  + host().address()
-                  + ":"
-                  + host().clientPort()
+                  + clientAddress()
                   + " after "
                   + timeoutMillis
                   + " ms"
@@ -218,33 +179,13 @@ final class RemoteNode implements AutoCloseable {
     }
   }
 
-  /**
-   * The processes of the node. The remote log does not show where each one begins, so its end goes
-   * with the last process and with all that exited.
-   */
-  List<NodeRun> runs() {
-    List<NodeRun> runs = unit.runs();
-    List<String> lines =
-        machine
-            .attempt(
-                "tail -c +" + (logOffset + 1) + " " + Deployment.LOG + " | tail -c " + END_BYTES)
-            .output()
-            .lines()
-            .toList();
-    return runs.stream()
-        .map(
-            run ->
-                run.end() == RunEnd.KILLED_BY_LAB ? run : RunLog.withLog(run, lines, pid -> false))
-        .toList();
-  }
-
   NodeEffort effort() {
     return NodeEffort.ofRemote(
         1,
         machine
             .attempt(
                 "cat /proc/$(systemctl show -p MainPID --value "
-                    + Deployment.UNIT
+                    + program.unit()
                     + ")/task/*/schedstat")
             .output()
             .lines()
@@ -252,20 +193,11 @@ final class RemoteNode implements AutoCloseable {
   }
 
   private String lastLogLine() {
-    String line =
-        SshMachine.oneLine(
-            machine
-                .attempt(
-                    "tail -c +"
-                        + (logOffset + 1)
-                        + " "
-                        + Deployment.LOG
-                        + " | grep -v '^$' | tail -n 1")
-                .output());
-    return (line.isEmpty() ? "" : ": \"" + line + "\"") + ", see " + Deployment.LOG + " there";
+    String reason = LogReason.of(unit.lastLines(), pid -> false);
+    return (reason.isEmpty() ? "" : ": \"" + reason + "\"") + ", see its node.log in the results";
   }
 
-  /** Ends all faults, fetches log, config and data, and leaves the node running. */
+  /** Ends all faults, fetches log, config and data, and releases the program. */
   void release(Path directory) {
     RuntimeException failure = null;
     // If one step fails, the others are still done.
@@ -274,9 +206,10 @@ final class RemoteNode implements AutoCloseable {
             firewall::remove,
             traffic::remove,
             unit::stop,
-            () -> fetch(directory),
+            () -> machine.fetchTail(program.log(), logOffset, directory.resolve("node.log")),
+            () -> program.fetch(directory),
             clock::release,
-            unit::release)) {
+            program::release)) {
       try {
         step.run();
       } catch (RuntimeException e) {
@@ -293,16 +226,5 @@ final class RemoteNode implements AutoCloseable {
           "not everything on " + host().name() + " was healed or fetched: " + failure.getMessage(),
           failure);
     }
-  }
-
-  private void fetch(Path directory) {
-    machine.fetchTail(Deployment.LOG, logOffset, directory.resolve("node.log"));
-    machine.fetch(Deployment.CONFIG, directory.resolve("node.properties"));
-    machine.fetch(deployment.data(), directory.resolve("data"));
-  }
-
-  @Override
-  public void close() {
-    machine.close();
   }
 }

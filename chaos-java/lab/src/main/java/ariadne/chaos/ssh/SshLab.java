@@ -5,6 +5,7 @@ import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.ParallelTasks;
 import ariadne.command.BadInput;
@@ -12,12 +13,14 @@ import ariadne.faults.ClockSetting;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,78 +30,96 @@ import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/**
- * Nodes on several machines, installed by Ansible and controlled over SSH. A test starts with empty
- * nodes, and leaves them running.
- */
+/** Nodes on several machines, controlled over SSH. A test starts with empty nodes. */
 public final class SshLab implements Lab {
   private static final Logger LOG = LogManager.getLogger(SshLab.class);
 
   private final Inventory inventory;
   private final Path directory;
-  private final int snapshotBlocks;
-  private final Map<String, RemoteNode> remotes = new TreeMap<>();
-  private final String clusterId;
+  private final List<SshMachine> machines;
+  private final Map<String, RemoteNode> remotes = new ConcurrentSkipListMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Thread shutdownHook = new Thread(this::closeOnExit, "heal the machines");
+  private volatile boolean movesClocks;
   private volatile boolean prepared;
   private volatile boolean jvmExiting;
 
-  /** Connects to no machine before the lab is opened. */
+  /** For the nodes that Ansible deployed. Connects to no machine before the lab is opened. */
   public static LabFactory factory(Inventory inventory, boolean expectRestarts) {
     return new LabFactory(
         "ssh",
         inventory.file().toString(),
         (nodes, clusterId, directory, snapshotBlocks) ->
-            new SshLab(inventory, directory, expectRestarts, snapshotBlocks, SshMachine::new));
+            new SshLab(
+                inventory,
+                directory,
+                expectRestarts,
+                SshMachine::new,
+                machines -> DeployedProgram.on(machines, snapshotBlocks)));
   }
 
+  /**
+   * For any database. A test with fewer nodes uses the first machines.
+   *
+   * @throws BadInput if there is too much to copy
+   */
+  public static LabFactory factory(Inventory inventory, CopiedDatabase database)
+      throws IOException {
+    database.requireSmallEnough();
+    List<String> own = database.own().entries().stream().map(Path::toString).toList();
+    return new LabFactory(
+        "ssh",
+        inventory.file()
+            + "; each machine gets "
+            + database
+                .program()
+                .folder()
+                .map(folder -> "the folder " + folder.getFileName())
+                .orElse(
+                    own.isEmpty()
+                        ? "no file, since the command names none here"
+                        : String.join(", ", own)),
+        (nodes, clusterId, directory, snapshotBlocks) -> {
+          LabSettings settings = new LabSettings(nodes, clusterId, directory, database.program());
+          return new SshLab(
+              new Inventory(inventory.file(), inventory.hosts().subList(0, nodes.size())),
+              directory,
+              false,
+              SshMachine::new,
+              machines -> CopiedProgram.on(machines, database, settings));
+        });
+  }
+
+  /**
+   * Reserves the machines, and removes the nodes that a killed lab has left there.
+   *
+   * @param programsOn returns the program of each machine, in the same order
+   */
   SshLab(
       Inventory inventory,
       Path directory,
       boolean expectRestarts,
-      int snapshotBlocks,
-      Function<InventoryHost, SshMachine> machineOf) {
-    this.snapshotBlocks = snapshotBlocks;
+      Function<InventoryHost, SshMachine> machineOf,
+      Function<List<SshMachine>, List<RemoteProgram>> programsOn) {
     this.inventory = inventory;
     this.directory = directory.toAbsolutePath().normalize();
-    Map<String, RemoteNode> connected = new ConcurrentSkipListMap<>();
-    List<SshMachine> machines = inventory.hosts().stream().map(machineOf).toList();
+    machines = inventory.hosts().stream().map(machineOf).toList();
     try {
+      ParallelTasks.forEach(nodes(), node -> machines.get(nodes().indexOf(node)).reserve());
+      machines.forEach(CopiedProgram::removeAll);
+      List<RemoteProgram> programs = programsOn.apply(machines);
       ParallelTasks.forEach(
-          inventory.nodes(),
-          node ->
-              connected.put(
-                  node,
-                  RemoteNode.connect(
-                      machines.get(inventory.nodes().indexOf(node)),
-                      inventory.nodes(),
-                      expectRestarts)));
-      remotes.putAll(connected);
-      clusterId = commonClusterId();
+          nodes(),
+          node -> {
+            int index = nodes().indexOf(node);
+            remotes.put(
+                node, new RemoteNode(machines.get(index), programs.get(index), expectRestarts));
+          });
       Runtime.getRuntime().addShutdownHook(shutdownHook);
     } catch (RuntimeException e) {
       machines.forEach(SshMachine::close);
       throw e;
     }
-  }
-
-  private String commonClusterId() {
-    RemoteNode first = remotes.values().iterator().next();
-    for (RemoteNode remote : remotes.values()) {
-      if (!remote.clusterId().equals(first.clusterId())) {
-        throw new LabException(
-            remote.host()
-                + " belongs to the cluster \""
-                + remote.clusterId()
-                + "\", "
-                + first.host()
-                + " to \""
-                + first.clusterId()
-                + "\"; deploy them all, by ansible-playbook site.yml");
-      }
-    }
-    return first.clusterId();
   }
 
   @Override
@@ -112,9 +133,9 @@ public final class SshLab implements Lab {
         + " machines over SSH ("
         + inventory.file()
         + "), each node "
-        + Deployment.UNIT
-        + " of its systemd: "
-        + String.join(", ", remotes.values().stream().map(RemoteNode::program).distinct().toList())
+        + String.join(
+            ", ",
+            remotes.values().stream().map(each -> each.program().description()).distinct().toList())
         + describeRestarts();
   }
 
@@ -132,13 +153,23 @@ public final class SshLab implements Lab {
 
   @Override
   public String clusterId() {
-    return clusterId;
+    return remote(nodes().getFirst()).program().clusterId();
   }
 
   @Override
   public String clientAddress(String node) {
-    InventoryHost host = remote(node).host();
-    return host.address() + ":" + host.clientPort();
+    return remote(node).clientAddress();
+  }
+
+  @Override
+  public Map<String, String> environment(String node) {
+    return remote(node).program().environment();
+  }
+
+  @Override
+  public void prepare(Set<FaultKind> kinds) {
+    Lab.super.prepare(kinds);
+    movesClocks = kinds.contains(FaultKind.CLOCK);
   }
 
   /**
@@ -146,8 +177,15 @@ public final class SshLab implements Lab {
    */
   @Override
   public void startAll(long timeoutMillis) {
+    for (String node : nodes()) {
+      try {
+        Files.createDirectories(logFile(node).getParent()); // Its clients log there.
+      } catch (IOException e) {
+        throw new LabException("cannot write to " + directory + ": " + e, e);
+      }
+    }
     prepared = true;
-    ParallelTasks.forEach(nodes(), node -> runOn(node, remote -> remote.prepare(snapshotBlocks)));
+    ParallelTasks.forEach(nodes(), node -> runOn(node, remote -> remote.prepare(movesClocks)));
     Lab.super.startAll(timeoutMillis);
   }
 
@@ -286,7 +324,7 @@ public final class SshLab implements Lab {
 
   @Override
   public List<NodeRun> runs(String node) {
-    return remote(node).runs();
+    return remote(node).unit().runs();
   }
 
   @Override
@@ -323,7 +361,7 @@ public final class SshLab implements Lab {
     all.put(
         FaultKind.MEMBERSHIP,
         new FaultCapability.Unavailable(
-            "Ansible decides which nodes the machines have; use --lab namespaces or proxy"));
+            "the inventory decides which nodes there are; use --lab namespaces or proxy"));
     all.put(
         FaultKind.KILL,
         new FaultCapability.Available(
@@ -394,7 +432,7 @@ public final class SshLab implements Lab {
             });
       }
     } finally {
-      remotes.values().forEach(RemoteNode::close);
+      machines.forEach(SshMachine::close);
     }
   }
 

@@ -1,11 +1,14 @@
 package ariadne.chaos.ssh;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.process.TcpTable;
 import ariadne.command.ShellQuotes;
 import com.jcraft.jsch.ChannelSftp;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.SftpException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -119,7 +122,7 @@ class SshMachine implements AutoCloseable {
     }
   }
 
-  private LabException failure(String command, IOException e) {
+  private LabException failure(String command, Exception e) {
     return new LabException(
         host + ": " + shorten(command) + ": " + oneLine(String.valueOf(e.getMessage())), e);
   }
@@ -136,7 +139,7 @@ class SshMachine implements AutoCloseable {
   private RootShell shell() throws IOException {
     if (shell == null || !shell.isOpen()) {
       try {
-        shell = new RootShell(connection(), !host.user().equals("root"));
+        shell = new RootShell(connection(), isSudoNeeded());
       } catch (JSchException e) {
         throw new IOException("no shell: " + e.getMessage(), e);
       }
@@ -158,29 +161,88 @@ class SshMachine implements AutoCloseable {
    * @param target is overwritten; other files in it stay
    */
   void fetch(String source, Path target) {
-    fetchCopy(source, "cp -r " + ShellQuotes.quote(source), target);
-  }
-
-  /** Fetches a file without its first bytes. */
-  void fetchTail(String source, long bytes, Path target) {
-    fetchCopy(source, "tail -c +" + (bytes + 1) + " " + ShellQuotes.quote(source) + " >", target);
-  }
-
-  private void fetchCopy(String source, String copyCommand, Path target) {
     lock.lock();
     try {
-      fetchCopyLocked(source, copyCommand, target);
+      fetchLocked(source, target);
     } finally {
       lock.unlock();
     }
   }
 
-  private void fetchCopyLocked(String source, String copyCommand, Path target) {
+  /** Fetches a file without its first bytes. */
+  void fetchTail(String source, long bytes, Path target) {
+    download("tail -c +" + (bytes + 1) + " " + ShellQuotes.quote(source), target);
+  }
+
+  /** Saves the output of a command in a local file. */
+  void download(String command, Path target) {
+    try {
+      Files.createDirectories(target.getParent());
+      try (OutputStream output = Files.newOutputStream(target)) {
+        stream(command, InputStream.nullInputStream(), output);
+      }
+    } catch (IOException e) {
+      throw new LabException("can't write " + target + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Runs a command with binary input and output, once and without a time limit.
+   *
+   * @throws LabException if it fails
+   */
+  void stream(String command, InputStream input, OutputStream output) {
+    lock.lock();
+    try (RootCommand running = new RootCommand(connection(), isSudoNeeded(), command, input)) {
+      running.output().transferTo(output);
+      running.requireSuccess();
+    } catch (JSchException | IOException e) {
+      throw failure(command, e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Keeps other labs off this machine until the connection ends, even by the death of this process.
+   * They would share its packet rules and its clock. The lock is on a directory that exists anyway.
+   *
+   * @throws LabException if another lab has the lock
+   */
+  void reserve() {
+    String command = "flock -w 3 /run/systemd/system sh -c 'echo locked; exec cat'";
+    run("[ -d /run/systemd/system ] || { echo systemd does not run here; exit 1; }");
+    lock.lock();
+    try {
+      if (new RootCommand(connection(), isSudoNeeded(), command, null).output().read() < 0) {
+        throw new LabException(host + " is in use by another test; wait for that to end");
+      }
+    } catch (JSchException | IOException e) {
+      throw failure(command, e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private boolean isSudoNeeded() {
+    return !host.user().equals("root");
+  }
+
+  TcpTable sockets() {
+    return TcpTable.parse(run("cat /proc/net/tcp /proc/net/tcp6 || true").lines());
+  }
+
+  /** The command that replaces a file atomically. */
+  static String replaceFile(String file, String text) {
+    return "printf %%s %s >%s.new && mv -f %2$s.new %2$s".formatted(ShellQuotes.quote(text), file);
+  }
+
+  private void fetchLocked(String source, Path target) {
     // SFTP runs as the user, not as root. So root first makes a copy for the user.
     String copyDirectory =
         run(
-            "d=$(mktemp -d /var/tmp/ariadne-lab.XXXXXXXX) && { "
-                + copyCommand
+            "d=$(mktemp -d /var/tmp/ariadne-lab.XXXXXXXX) && { cp -r "
+                + ShellQuotes.quote(source)
                 + " \"$d/it\" && chown -R "
                 + ShellQuotes.quote(host.user())
                 + " \"$d\""

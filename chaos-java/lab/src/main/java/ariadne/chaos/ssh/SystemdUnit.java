@@ -1,11 +1,10 @@
 package ariadne.chaos.ssh;
 
-import static ariadne.chaos.ssh.Deployment.UNIT;
-
 import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.process.RunLog;
 import ariadne.command.ShellQuotes;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,138 +12,93 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The systemd unit of the node on one machine.
- *
- * <p>During a test systemd does not restart the node by itself: a drop-in file in /run sets {@code
- * Restart=no}. So the lab sees every crash, and a killed node stays down until the lab starts it.
- */
+/** The systemd unit of the node on one machine, and every process that it has had. */
 final class SystemdUnit {
-  private static final String DROP_IN = "/run/systemd/system/" + UNIT + ".d/90-ariadne-lab.conf";
+
   private static final String SHOW =
       "systemctl show -p ActiveState -p Result -p MainPID"
-          + " -p ExecMainCode -p ExecMainStatus -p InvocationID "
-          + UNIT;
+          + " -p ExecMainCode -p ExecMainStatus -p InvocationID ";
   // To all processes, by default. systemd before 252 has another name for the option that says so.
   private static final String KILL = "systemctl kill --signal=";
-  // The last value of a setting counts. So the lab appends its settings below this marker, and
-  // later removes the marker with everything after it.
-  private static final String LAB_SETTINGS_MARKER = "# For a test that runs; it takes this away.";
-  private static final String REMOVE_LAB_SETTINGS =
-      "sed -i '/^" + LAB_SETTINGS_MARKER + "$/,$d' " + Deployment.CONFIG;
-  private static final long FORMAT_TIMEOUT_MILLIS = 60_000;
-  private static final long START_TIMEOUT_MILLIS = 60_000;
+
+  static final long START_TIMEOUT_MILLIS = 60_000;
   // After 90 s systemd itself kills a process that does not stop.
   private static final long STOP_TIMEOUT_MILLIS = 120_000;
   private static final int KILLED_BY_SIGNAL = 2;
+  // Of the log, where the last words of a process are.
+  private static final int END_BYTES = 100_000;
   // Ids of messages in the journal, from sd-messages.h.
   private static final String UNIT_STARTED = "39f53479d3a045ac8e11786248231fbf";
   private static final String UNIT_FAILED = "d9b373ed55a64feb8242e02dbe79a49c";
 
   private final SshMachine machine;
-  private final Deployment deployment;
+  private final RemoteProgram program;
+  private final String unit;
   private final boolean expectRestarts;
 
   /** Systemd is polled, so the end of a process has the time at which the lab noticed it. */
   private final List<NodeRun> endedRuns = new ArrayList<>();
 
   private long startNanos;
-  private boolean formatted;
+  private long logStart;
   private boolean shouldRun;
   private String invocationId = "";
   private String journalCursor = "";
   private long startsByLab;
   private long knownFailures;
 
-  SystemdUnit(SshMachine machine, Deployment deployment, boolean expectRestarts) {
+  SystemdUnit(SshMachine machine, RemoteProgram program, boolean expectRestarts) {
     this.machine = machine;
-    this.deployment = deployment;
+    this.program = program;
+    unit = program.unit();
     this.expectRestarts = expectRestarts;
   }
 
-  /**
-   * Stops the node, deletes its data, and keeps systemd from restarting it.
-   *
-   * @param snapshotBlocks how many blocks the node applies between two snapshots; 0 for the value
-   *     in its config file
-   */
-  synchronized void prepare(int snapshotBlocks) {
-    machine.run(
-        """
-        mkdir -p %1$s
-        printf '[Unit]\\nStartLimitIntervalSec=0\\n[Service]\\nRestart=no\\n' >%2$s
-        systemctl daemon-reload\
-        """
-            .formatted(DROP_IN.replaceAll("/[^/]+$", ""), DROP_IN));
+  /** Stops the node. Restarts count from here on. */
+  synchronized void prepare() {
     stop();
-    machine.run("rm -rf " + deployment.data());
-    machine.run(
-        REMOVE_LAB_SETTINGS
-            + (snapshotBlocks == 0
-                ? ""
-                : " && printf '%s\\n' '"
-                    + LAB_SETTINGS_MARKER
-                    + "' snapshot.blocks="
-                    + snapshotBlocks
-                    + " >>"
-                    + Deployment.CONFIG));
     if (expectRestarts) {
       rememberJournalPosition();
     }
-    formatted = false;
-    shouldRun = false;
   }
 
-  /** Stops the node without SIGKILL, even if a lab left it paused. */
+  /** Stops the node, even if a lab left it paused. */
   synchronized void stop() {
     shouldRun = false;
     // A paused process does not react to SIGTERM.
-    machine.attempt(KILL + "CONT " + UNIT);
-    machine.run(
-        "systemctl stop " + UNIT + " && { systemctl reset-failed " + UNIT + " 2>/dev/null; true; }",
-        STOP_TIMEOUT_MILLIS);
+    machine.attempt(KILL + "CONT " + unit);
+    machine.run(stopCommand(unit), STOP_TIMEOUT_MILLIS);
   }
 
-  /** Starts the node with its own settings, and lets systemd restart it again. */
-  synchronized void release() {
-    machine.run(REMOVE_LAB_SETTINGS);
-    machine.run(
-        "rm -f "
-            + DROP_IN
-            + "; rmdir --ignore-fail-on-non-empty "
-            + DROP_IN.replaceAll("/[^/]+$", "")
-            + "; systemctl daemon-reload");
-    machine.run("systemctl start " + UNIT, START_TIMEOUT_MILLIS);
+  /** Also succeeds if the unit does not exist (5), as a transient one that is stopped already. */
+  static String stopCommand(String unit) {
+    return "{ said=$(systemctl stop %1$s 2>&1) || [ $? = 5 ] || { echo \"$said\"; false; }; }"
+            .formatted(unit)
+        + " && { systemctl reset-failed "
+        + unit
+        + " 2>/dev/null; true; }";
+  }
+
+  /** The size of the log now. */
+  long logBytes() {
+    return Long.parseLong(machine.run("stat -c %s " + program.log() + " 2>/dev/null || echo 0"));
+  }
+
+  /** The end of what the last process logged. */
+  synchronized List<String> lastLines() {
+    return machine
+        .attempt("tail -c +" + (logStart + 1) + " " + program.log() + " | tail -c " + END_BYTES)
+        .output()
+        .lines()
+        .toList();
   }
 
   synchronized void start() {
     if (isRunning()) {
       return;
     }
-    if (!formatted) {
-      RootShell.CommandResult result =
-          machine.attempt(
-              "runuser -u "
-                  + deployment.user()
-                  + " -- "
-                  + deployment.program()
-                  + " format --config "
-                  + Deployment.CONFIG,
-              FORMAT_TIMEOUT_MILLIS);
-      if (result.exitCode() != 0) {
-        throw new LabException(
-            "formatting "
-                + machine.host()
-                + " failed with exit code "
-                + result.exitCode()
-                + ": "
-                + SshMachine.oneLine(result.output()));
-      }
-      formatted = true;
-    }
-    machine.run(
-        "systemctl reset-failed " + UNIT + " 2>/dev/null; systemctl start " + UNIT,
-        START_TIMEOUT_MILLIS);
+    logStart = logBytes();
+    program.start();
     invocationId = readState().getOrDefault("InvocationID", "");
     shouldRun = true;
     startNanos = System.nanoTime();
@@ -162,7 +116,7 @@ final class SystemdUnit {
     machine.run(
         KILL
             + "KILL "
-            + UNIT
+            + unit
             + """
 
             for i in $(seq 200); do
@@ -172,7 +126,7 @@ final class SystemdUnit {
             echo survived SIGKILL
             exit 1\
             """
-                .formatted(UNIT));
+                .formatted(unit));
   }
 
   synchronized void pause() {
@@ -185,7 +139,7 @@ final class SystemdUnit {
 
   private void signal(String signal) {
     if (isRunning()) {
-      RootShell.CommandResult result = machine.attempt(KILL + signal + " " + UNIT);
+      RootShell.CommandResult result = machine.attempt(KILL + signal + " " + unit);
       if (result.exitCode() != 0 && isRunning()) {
         throw new LabException(
             "SIG"
@@ -240,23 +194,25 @@ final class SystemdUnit {
   }
 
   private NodeRun currentRun(RunEnd end, Optional<Integer> exitCode) {
-    return new NodeRun(
-        machine.name(),
-        startNanos,
-        Optional.of(startNanos),
-        Optional.empty(),
-        System.nanoTime(),
-        end,
-        exitCode,
-        "",
-        List.of());
+    NodeRun run =
+        new NodeRun(
+            machine.name(),
+            startNanos,
+            Optional.of(startNanos),
+            Optional.empty(),
+            System.nanoTime(),
+            end,
+            exitCode,
+            "",
+            List.of());
+    return RunLog.withLog(run, lastLines(), pid -> false);
   }
 
   private Map<String, String> readState() {
-    return Deployment.parseProperties(machine.run(SHOW));
+    return Deployment.parseProperties(machine.run(SHOW + unit));
   }
 
-  /** The processes of the node, without their logs. Restarts that are expected do not count. */
+  /** The processes of the node. Restarts that are expected do not count. */
   synchronized List<NodeRun> runs() {
     isRunning();
     if (expectRestarts && !journalCursor.isEmpty()) {
@@ -280,7 +236,7 @@ final class SystemdUnit {
   private void rememberJournalPosition() {
     journalCursor =
         machine
-            .run("journalctl -u " + UNIT + " -n 0 --show-cursor")
+            .run("journalctl -u " + unit + " -n 0 --show-cursor")
             .replaceAll("(?s).*-- cursor: (\\S+).*", "$1");
     startsByLab = 0;
     knownFailures = 0;
@@ -292,7 +248,7 @@ final class SystemdUnit {
             "journalctl -q -o cat --after-cursor="
                 + ShellQuotes.quote(journalCursor)
                 + " -u "
-                + UNIT
+                + unit
                 + " MESSAGE_ID="
                 + message
                 + " | wc -l"));

@@ -31,7 +31,10 @@ final class TrafficControl {
   /** Tries a queue with a delay of zero, because many kernels have no netem. */
   FaultCapability capability(String mechanism) {
     String peer =
-        nodes.stream().filter(node -> !node.equals(machine.name())).findFirst().orElseThrow();
+        nodes.stream().filter(node -> !node.equals(machine.name())).findFirst().orElse(null);
+    if (peer == null) {
+      return new FaultCapability.Unavailable("a single node has no links");
+    }
     RootShell.CommandResult result = machine.attempt(root(peer) + " && " + queue(peer, 0));
     remove();
     return result.exitCode() == 0

@@ -1,5 +1,5 @@
 /**
- * The lab {@code ssh}: nodes that Ansible installed on several machines. An inventory names the
- * machines, systemd runs the nodes, and the kernel of each machine causes the faults.
+ * The lab {@code ssh}: nodes on several machines, which Ansible installed or the lab copies there.
+ * An inventory names the machines, systemd runs the nodes, and each kernel causes the faults.
  */
 package ariadne.chaos.ssh;

@@ -8,6 +8,7 @@ import java.util.Optional;
 /** A machine with one unit. The tests set its state. */
 class FakeSystemdMachine extends SshMachine {
   final List<String> commands = new ArrayList<>();
+  String log = "";
   int invocation;
   boolean running;
   int startsInJournal;
@@ -20,6 +21,9 @@ class FakeSystemdMachine extends SshMachine {
             name, "127.0.0.1", 22, "vagrant", Optional.empty(), Path.of("/none"), clientPort),
         Optional.empty());
   }
+
+  @Override
+  void reserve() {}
 
   @Override
   RootShell.CommandResult attempt(String command, long timeoutMillis) {
@@ -40,6 +44,13 @@ class FakeSystemdMachine extends SshMachine {
           command.contains("--show-cursor")
               ? "-- No entries --\n-- cursor: s=1;i=2\n"
               : (command.contains("39f53479") ? startsInJournal : failuresInJournal) + "\n");
+    }
+    if (command.startsWith("stat ")) {
+      return new RootShell.CommandResult(0, log.length() + "\n");
+    }
+    if (command.startsWith("tail -c +")) {
+      return new RootShell.CommandResult(
+          0, log.substring(Integer.parseInt(command.split(" ")[2]) - 1));
     }
     commands.add(command);
     if (command.contains("systemctl start")) {

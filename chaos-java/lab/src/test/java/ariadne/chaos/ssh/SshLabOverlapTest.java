@@ -56,8 +56,6 @@ class SshLabOverlapTest {
         return new RootShell.CommandResult(0, config.toString());
       } else if (command.contains("</dev/tcp/")) {
         return new RootShell.CommandResult(1, ""); // Another cut may stop the answer.
-      } else if (command.startsWith("stat ")) {
-        return new RootShell.CommandResult(0, "0\n");
       }
       return super.attempt(command, timeoutMillis);
     }
@@ -95,7 +93,12 @@ class SshLabOverlapTest {
       hosts.forEach(host -> machines.put(host.name(), new DeployedMachine(host, nodes)));
       Inventory inventory = new Inventory(directory.resolve("inventory"), hosts);
       try (SshLab lab =
-          new SshLab(inventory, directory, false, 0, host -> machines.get(host.name()))) {
+          new SshLab(
+              inventory,
+              directory,
+              false,
+              host -> machines.get(host.name()),
+              all -> DeployedProgram.on(all, 0))) {
         lab.startAll(5_000);
         action.accept(lab, machines);
       }

@@ -15,15 +15,31 @@ import org.junit.jupiter.api.io.TempDir;
 final class SystemdUnitTest {
   private final FakeSystemdMachine machine = new FakeSystemdMachine("n1", 7001);
 
+  private DeployedProgram program(int snapshotBlocks) {
+    return new DeployedProgram(
+        machine,
+        new Deployment(
+            "/opt/node", "ariadne", "c", "/var/lib/ariadne/data", Map.of("n1", "10.0.0.1")),
+        snapshotBlocks);
+  }
+
   private SystemdUnit unit(boolean expectRestarts) {
-    SystemdUnit unit =
-        new SystemdUnit(
-            machine,
-            new Deployment(
-                "/opt/node", "ariadne", "c", "/var/lib/ariadne/data", Map.of("n1", "10.0.0.1")),
-            expectRestarts);
+    SystemdUnit unit = new SystemdUnit(machine, program(0), expectRestarts);
     unit.start();
     return unit;
+  }
+
+  @Test
+  void eachProcessHasItsOwnPartOfTheLog() {
+    SystemdUnit unit = unit(false);
+    machine.log += "fatal: the first reason\n";
+    machine.running = false;
+    unit.start();
+    machine.log += "fatal: the second reason\n";
+    machine.running = false;
+    assertThat(unit.runs())
+        .extracting(NodeRun::lastLines)
+        .containsExactly(List.of("fatal: the first reason"), List.of("fatal: the second reason"));
   }
 
   @Test
@@ -66,14 +82,17 @@ final class SystemdUnitTest {
 
   @Test
   void theNodeIsFormattedOncePerTest() {
-    SystemdUnit unit = unit(false);
+    DeployedProgram program = program(0);
+    SystemdUnit unit = new SystemdUnit(machine, program, false);
+    unit.start();
     unit.kill();
     unit.start();
     assertThat(machine.commands)
         .filteredOn(command -> command.contains(" format "))
         .containsExactly(
             "runuser -u ariadne -- /opt/node format --config " + "/etc/ariadne/node.properties");
-    unit.prepare(0);
+    unit.prepare();
+    program.prepare(Map.of());
     unit.start();
     assertThat(machine.commands).filteredOn(command -> command.contains(" format ")).hasSize(2);
   }
@@ -82,9 +101,8 @@ final class SystemdUnitTest {
   @Test
   void theLabsSnapshotSettingIsRemovedAfterTheTest(@TempDir Path dir) throws Exception {
     Path config = Files.writeString(dir.resolve("config"), "node=n1\nsnapshot.blocks=9\n");
-    SystemdUnit unit = unit(false);
     for (int blocks : new int[] {200, 200, 0, 200}) {
-      unit.prepare(blocks);
+      program(blocks).prepare(Map.of());
       runSedCommandsOn(config);
       assertThat(Files.readString(config)).startsWith("node=n1\nsnapshot.blocks=9\n");
       assertThat(Files.readAllLines(config))
@@ -92,7 +110,7 @@ final class SystemdUnitTest {
           .last()
           .isEqualTo("snapshot.blocks=" + (blocks == 0 ? 9 : blocks));
     }
-    unit.release();
+    program(0).release();
     runSedCommandsOn(config);
     assertThat(config).hasContent("node=n1\nsnapshot.blocks=9\n");
   }
@@ -149,7 +167,7 @@ final class SystemdUnitTest {
   @Test
   void anExpectedRestartIsOnlyCounted() {
     SystemdUnit unit = unit(true);
-    unit.prepare(0);
+    unit.prepare();
     unit.start();
     unit.kill();
     unit.start();

@@ -1,0 +1,250 @@
+package ariadne.chaos.ssh;
+
+import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.NodeProgram;
+import ariadne.command.BadInput;
+import ariadne.command.ShellQuotes;
+import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The node of any database, which the lab copies into a new directory of a machine and runs as a
+ * transient unit, as the SSH user. Both are named after the test, and both are removed afterwards.
+ */
+final class CopiedProgram implements RemoteProgram {
+  /** Only root can write here, so whatever has the name of a test was made by a lab. */
+  private static final String HOME = "/var/lib/ariadne-lab";
+
+  private static final String TEST_PREFIX = "ariadne-lab-";
+
+  /** Below the ports that Linux gives to outgoing connections. */
+  private static final int FIRST_FREE_PORT = 17_001;
+
+  private static final long REMOVE_TIMEOUT_MILLIS = 120_000;
+
+  private final SshMachine machine;
+  private final CopiedDatabase database;
+  private final String test;
+  private final String directory;
+  private final int port;
+  private final Map<String, String> addresses;
+  private final LabSettings settings;
+
+  private CopiedProgram(
+      SshMachine machine,
+      CopiedDatabase database,
+      String test,
+      int port,
+      Map<String, String> addresses,
+      LabSettings settings) {
+    this.machine = machine;
+    this.database = database;
+    this.test = test;
+    this.port = port;
+    this.addresses = addresses;
+    this.settings = settings;
+    directory = HOME + "/" + test;
+  }
+
+  /**
+   * Plans a node on each machine, and changes nothing there.
+   *
+   * @throws BadInput if the port of the database is in use
+   */
+  static List<RemoteProgram> on(
+      List<SshMachine> machines, CopiedDatabase database, LabSettings settings) {
+    Map<Integer, SshMachine> usedPorts = new HashMap<>();
+    Map<String, String> addresses = new LinkedHashMap<>();
+    for (SshMachine machine : machines) {
+      machine.sockets().listeningPorts().forEach(used -> usedPorts.putIfAbsent(used, machine));
+      addresses.put(machine.name(), address(machine.host()));
+    }
+    int port =
+        database
+            .program()
+            .port()
+            .orElseGet(
+                () ->
+                    IntStream.iterate(FIRST_FREE_PORT, next -> next + 1)
+                        .filter(next -> !usedPorts.containsKey(next))
+                        .findFirst()
+                        .orElseThrow());
+    if (usedPorts.containsKey(port)) {
+      throw new BadInput(
+          "port %s is in use on %s; stop what listens there, or give the database another port"
+              .formatted(port, usedPorts.get(port).host()));
+    }
+    String test = TEST_PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+    return machines.stream()
+        .<RemoteProgram>map(
+            each -> new CopiedProgram(each, database, test, port, addresses, settings))
+        .toList();
+  }
+
+  /** A machine may resolve its own name to a loopback address, so the name is resolved here. */
+  private static String address(InventoryHost host) {
+    try {
+      return Stream.of(InetAddress.getAllByName(host.address()))
+          .filter(Inet4Address.class::isInstance)
+          .findFirst()
+          .orElseThrow(UnknownHostException::new)
+          .getHostAddress();
+    } catch (UnknownHostException e) {
+      throw new LabException(host + " has no IPv4 address", e);
+    }
+  }
+
+  /**
+   * Removes the units and directories of all tests, also of those whose lab was killed. The caller
+   * has locked the machine, so none of them is another lab's.
+   */
+  static void removeAll(SshMachine machine) {
+    machine.run(
+        """
+        [ -d %1$s ] || exit 0
+        for directory in %1$s/%2$s????????; do
+          [ -d "$directory" ] || continue
+          %3$s && rm -rf --one-file-system "$directory" || exit
+        done
+        rmdir --ignore-fail-on-non-empty %1$s\
+        """
+            .formatted(HOME, TEST_PREFIX, SystemdUnit.stopCommand("\"${directory##*/}.service\"")),
+        REMOVE_TIMEOUT_MILLIS);
+  }
+
+  @Override
+  public String unit() {
+    return test + ".service";
+  }
+
+  @Override
+  public String log() {
+    return directory + "/node.log";
+  }
+
+  @Override
+  public String description() {
+    return "the transient systemd unit " + unit();
+  }
+
+  @Override
+  public String clusterId() {
+    return settings.clusterId();
+  }
+
+  @Override
+  public Map<String, String> hosts() {
+    return addresses;
+  }
+
+  @Override
+  public int clientPort() {
+    return port;
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    Map<String, String> members = new LinkedHashMap<>();
+    addresses.forEach((node, address) -> members.put(node, address + ":" + port));
+    Path home = Path.of(directory, "node");
+    Map<String, String> environment =
+        database
+            .program()
+            .environment(
+                new NodeProgram.NodeContext(
+                    machine.name(),
+                    home,
+                    home.resolve("data"),
+                    members.get(machine.name()),
+                    "",
+                    members,
+                    0,
+                    settings));
+    environment.put("LAB_CLOCK", MachineClock.LAB_CLOCK);
+    return environment;
+  }
+
+  @Override
+  public MachineClock.ClockFileUse clockFileUse() {
+    return database.program().readsLabClock()
+        ? MachineClock.ClockFileUse.ONLY_SOURCE
+        : MachineClock.ClockFileUse.NONE;
+  }
+
+  @Override
+  public void prepare(Map<String, String> clockVariables) {
+    String node = directory + "/node";
+    machine.run(
+        """
+        umask 022 && mkdir -p %1$s && chmod 700 %1$s && cd %1$s &&
+        mkdir -p data target cache programs && : >%2$s\
+        """
+            .formatted(node, log()));
+    database.own().copyTo(machine, node + "/target");
+    database.cache().copyTo(machine, node + "/cache");
+    database.shared().copyTo(machine, node + "/programs");
+    // Not as a command: the values of --env may be secret, and errors quote commands.
+    machine.stream(
+        "cat >" + node + "/run",
+        new ByteArrayInputStream(script(node).getBytes(StandardCharsets.UTF_8)),
+        OutputStream.nullOutputStream());
+    machine.run("chown -hR " + ShellQuotes.quote(machine.host().user() + ":") + " " + node);
+  }
+
+  /** Sets the variables and becomes the node. In a unit's own settings systemd would expand "$". */
+  private String script(String node) {
+    Map<String, String> variables = new TreeMap<>(environment());
+    variables.keySet().removeIf(name -> !name.startsWith("LAB_")); // PATH is this machine's.
+    variables.put("LAB_CACHE", node + "/cache");
+    variables.putAll(database.variables());
+    StringBuilder script = new StringBuilder("PATH=$PATH:" + node + "/programs\nexec env --");
+    variables.forEach(
+        (name, value) -> script.append(' ').append(ShellQuotes.quote(name + "=" + value)));
+    return script + " /bin/sh -c " + ShellQuotes.quote(database.start()) + "\n";
+  }
+
+  /** The unit remains after its process ends, so that systemd can still say how it ended. */
+  @Override
+  public void start() {
+    machine.run(
+        """
+        %s && systemd-run --quiet --unit=%s --uid=%s --remain-after-exit -p KillSignal=SIGKILL \
+        -p TasksMax=infinity -p LimitNOFILE=65536 -p WorkingDirectory=%4$s/node/target \
+        -p StandardOutput=append:%5$s -p StandardError=inherit /bin/sh %4$s/node/run\
+        """
+            .formatted(
+                SystemdUnit.stopCommand(unit()),
+                unit(),
+                ShellQuotes.quote(machine.host().user()),
+                directory,
+                log()),
+        SystemdUnit.START_TIMEOUT_MILLIS);
+  }
+
+  /** Compressed, since many databases preallocate large files of zeros. */
+  @Override
+  public void fetch(Path local) {
+    machine.download(
+        "cd " + directory + "/node && tar -cf - data | gzip -1", local.resolve("data.tar.gz"));
+  }
+
+  @Override
+  public void release() {
+    removeAll(machine);
+  }
+}
