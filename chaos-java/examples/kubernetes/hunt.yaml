@@ -1,4 +1,4 @@
-# A hundred machines share a hunt: kubectl apply -f hunt.yaml. docs/hunt.md has the image.
+# A hundred pods share a hunt: kubectl apply -f hunt.yaml. See docs/kubernetes.md.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -9,26 +9,26 @@ spec:
   parallelism: 20
   backoffLimitPerIndex: 1
   maxFailedIndexes: 5
+  podFailurePolicy:
+    rules:
+      - action: Ignore # An eviction is no failure: the part starts again, and resumes its hunt.
+        onPodConditions: [{type: DisruptionTarget}]
+      - action: FailJob # Bad arguments are bad for every part.
+        onExitCodes: {operator: In, values: [254]}
   template:
     spec:
       restartPolicy: Never
+      terminationGracePeriodSeconds: 120 # To stop the clusters and write the report.
       containers:
         - name: hunt
           image: registry.example/ariadne-hunt:1
-          command: ["/bin/sh", "-c"]
-          args:
-            - |
-              ./ariadne hunt --target redis --hours 8 \
-                --part $((JOB_COMPLETION_INDEX + 1))/100 --store /results/$JOB_COMPLETION_INDEX
-              test $? -le 1 # 1 says that it found something.
-          env:
-            - name: HOME
-              value: /tmp
+          # For a crash test: ["100", crash-test, --target, redis, --time-limit, "3600"]
+          args: ["100", hunt, --target, redis, --hours, "8", --clusters, "2"]
           resources:
             requests: {cpu: "2", memory: 6Gi}
             limits: {memory: 6Gi}
           securityContext:
-            privileged: true # Else links fail by proxies, and disks and power not at all.
+            privileged: true # For network namespaces, and the FUSE disk of power and disk faults.
           volumeMounts:
             - {name: results, mountPath: /results}
       volumes:

@@ -1,11 +1,9 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.process.FreeMemory;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.function.DoubleSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 
 /** How many clusters run at a time: as many as the processors and the memory carry. */
 final class ClusterCount {
@@ -18,12 +16,14 @@ final class ClusterCount {
   private static final double TOO_BUSY = 0.97;
 
   private static final double LEAST_MEMORY = 0.2;
-  private static final Pattern MEMORY =
-      Pattern.compile("MemTotal: +(\\d+) kB.*?MemAvailable: +(\\d+) kB", Pattern.DOTALL);
+
+  /** For the first number: the JVM of a test may take 1 GB, and its nodes as much again. */
+  private static final long CLUSTER_BYTES = 2L << 30;
 
   private final int most;
   private final boolean isFixed;
   private final DoubleSupplier load;
+  private final Supplier<FreeMemory> memory;
   private int count;
   private long changedNanos = System.nanoTime();
 
@@ -31,12 +31,13 @@ final class ClusterCount {
    * @param wanted by the user; 0 leaves it to the machine
    */
   ClusterCount(int wanted) {
-    this(wanted, Runtime.getRuntime().availableProcessors(), load());
+    this(wanted, Runtime.getRuntime().availableProcessors(), load(), FreeMemory::now);
   }
 
-  ClusterCount(int wanted, int processors, DoubleSupplier load) {
+  ClusterCount(int wanted, int processors, DoubleSupplier load, Supplier<FreeMemory> memory) {
+    this.memory = memory;
     this.isFixed = wanted > 0;
-    this.count = isFixed ? wanted : processors;
+    this.count = isFixed ? wanted : memory.get().fitting(processors, CLUSTER_BYTES);
     this.most = isFixed ? wanted : 8 * processors;
     this.load = load;
     var unused = load.getAsDouble(); // It measures from here on.
@@ -57,7 +58,7 @@ final class ClusterCount {
       double busy = load.getAsDouble();
       if (busy > TOO_BUSY) {
         count = running > count ? count : Math.max(1, count - 1); // One is to end already.
-      } else if (busy < BUSY && count < most && freeMemory() > LEAST_MEMORY) {
+      } else if (busy < BUSY && count < most && memory.get().share() > LEAST_MEMORY) {
         count++;
       }
     }
@@ -70,17 +71,5 @@ final class ClusterCount {
             instanceof com.sun.management.OperatingSystemMXBean system
         ? system::getCpuLoad
         : () -> 1;
-  }
-
-  /** The part of the memory that programs can still get. Files that are kept in it don't count. */
-  private static double freeMemory() {
-    try {
-      Matcher matcher = MEMORY.matcher(Files.readString(Path.of("/proc/meminfo")));
-      return matcher.find()
-          ? Double.parseDouble(matcher.group(2)) / Double.parseDouble(matcher.group(1))
-          : 1;
-    } catch (java.io.IOException e) {
-      return 1; // Not Linux.
-    }
   }
 }

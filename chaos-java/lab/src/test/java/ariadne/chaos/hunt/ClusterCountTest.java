@@ -2,6 +2,7 @@ package ariadne.chaos.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.process.FreeMemory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,8 @@ final class ClusterCountTest {
 
   @Test
   void asManyRunAsTheMachineCarries() {
-    ClusterCount count = new ClusterCount(0, 4, () -> load);
+    ClusterCount count =
+        new ClusterCount(0, 4, () -> load, () -> new FreeMemory(64L << 30, 64L << 30));
     assertThat(after(count, ONE)).isEqualTo(2);
     assertThat(after(count, 2)).isEqualTo(1);
     assertThat(after(count, 0.1)).isEqualTo(8);
@@ -32,6 +34,13 @@ final class ClusterCountTest {
 
   @Test
   void whoNamesANumberGetsIt() {
-    assertThat(after(new ClusterCount(5, 4, () -> load), ONE)).isEqualTo(5);
+    assertThat(after(new ClusterCount(5, 4, () -> load, FreeMemory::now), ONE)).isEqualTo(5);
+  }
+
+  @Test
+  void aSmallContainerOnALargeMachineBeginsWithWhatFitsItsMemory() {
+    ClusterCount count =
+        new ClusterCount(0, 32, () -> load, () -> new FreeMemory(5L << 30, 6L << 30));
+    assertThat(count.now(0)).isEqualTo(2);
   }
 }
