@@ -20,7 +20,7 @@ final class Adapter implements Store {
     db =
         Iq80DBFactory.factory.open(
             folder.resolve("data").toFile(),
-            new Options().createIfMissing(true).writeBufferSize(1 << 20));
+            new Options().createIfMissing(true).paranoidChecks(true).writeBufferSize(1 << 20));
   }
 
   @Override

@@ -4,7 +4,6 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeProgram;
-import ariadne.chaos.plan.TestPlan;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -17,8 +16,14 @@ public final class AriadneTarget implements DefaultDatabase {
   }
 
   @Override
-  public ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
+  public NodeProgram programForCopies(String mutant) throws IOException, InterruptedException {
+    NodeLaunchers.requireMutant(mutant);
+    return NodeLaunchers.command(mutant).onCopies();
+  }
+
+  @Override
+  public ClusterUnderTest connect(Lab lab, int concurrency, Consumer<String> eventListener)
       throws IOException {
-    return new AriadneUnderTest(lab, plan, eventListener);
+    return new AriadneUnderTest(lab, concurrency, eventListener);
   }
 }

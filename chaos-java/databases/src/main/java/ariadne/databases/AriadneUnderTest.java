@@ -4,7 +4,6 @@ import ariadne.chain.Sha256Hasher;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TestPlan;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.workload.Database;
 import ariadne.checker.checks.NodeChain;
@@ -33,12 +32,12 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   private final NodeReplacer replacer;
   private NodeSampler sampler;
 
-  public AriadneUnderTest(Lab lab, TestPlan plan, Consumer<String> eventListener)
+  public AriadneUnderTest(Lab lab, int concurrency, Consumer<String> eventListener)
       throws IOException {
     this.lab = lab;
     this.eventListener = eventListener;
     this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
-    this.connections = new WorkerConnections(lab, network, plan.concurrency());
+    this.connections = new WorkerConnections(lab, network, concurrency);
     this.replacer =
         new NodeReplacer(
             lab,
@@ -86,6 +85,19 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   @Override
   public List<String> leaders() {
     return sampler.leaders();
+  }
+
+  @Override
+  public List<String> askLeaders() {
+    try (NodeSampler once = new NodeSampler(lab, System::nanoTime)) {
+      return lab.nodes().stream()
+          .filter(
+              node ->
+                  lab.isRunning(node) && once.query(node).filter(NodeState::leading).isPresent())
+          .toList();
+    } catch (IOException e) {
+      throw new LabException("the nodes can't be asked for their status: " + e.getMessage(), e);
+    }
   }
 
   @Override

@@ -8,5 +8,16 @@ package ariadne.disk;
  *     covers
  * @param diskFull the disk is full from this call on, until a call needs a new block. Otherwise the
  *     call gets EIO
+ * @param directory at the top of the disk: only the machine that has it is affected. Empty for all
  */
-public record CallFault(CallKind kind, String role, long position, boolean diskFull) {}
+public record CallFault(
+    CallKind kind, String role, long position, boolean diskFull, String directory) {
+  /** On the whole disk. */
+  public CallFault(CallKind kind, String role, long position, boolean diskFull) {
+    this(kind, role, position, diskFull, "");
+  }
+
+  boolean affects(TracedCall call) {
+    return directory.isEmpty() || call.isIn(directory);
+  }
+}

@@ -4,9 +4,12 @@ import ariadne.disk.RecordedOperation.CreateInode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /**
  * Replays a trace on the disk model, and lists what a crash may leave at each moment. Each state
@@ -16,8 +19,14 @@ public final class CrashStates {
   /** With more dirty files than this, only those that were written last are held back. */
   private static final int MOST_FILES_BEHIND = 3;
 
+  private static final Set<CallKind> NAME_CHANGES =
+      EnumSet.of(CallKind.CREATE, CallKind.LINK, CallKind.RENAME, CallKind.DELETE);
+
   private final DiskTrace trace;
   private final NodeDisk disk;
+
+  /** Calls on the disks of other machines, which the trace has, too. */
+  private final Predicate<TracedCall> isForeign;
 
   private int moment;
 
@@ -30,7 +39,12 @@ public final class CrashStates {
    * @param strict needed for the kinds of {@link CrashModel#STRICT_POSIX}, and wrong for all others
    */
   public CrashStates(DiskTrace trace, boolean strict) throws IOException {
+    this(trace, strict, call -> false);
+  }
+
+  CrashStates(DiskTrace trace, boolean strict, Predicate<TracedCall> isForeign) throws IOException {
     this.trace = trace;
+    this.isForeign = isForeign;
 
     disk = NodeDisk.inMemory(strict);
     for (RecordedOperation operation : trace.base().operations()) {
@@ -54,7 +68,11 @@ public final class CrashStates {
       throw new IllegalArgumentException("moment " + later + " is before " + moment);
     }
     for (; moment < later; moment++) {
-      apply(trace.effect(moment));
+      TracedCall call = trace.calls().get(moment);
+      // Foreign names are still applied, since the numbers of inodes depend on them.
+      if (!isForeign.test(call) || NAME_CHANGES.contains(call.kind())) {
+        apply(trace.effect(moment));
+      }
     }
   }
 

@@ -100,7 +100,8 @@ final class DiskCommands {
                 named(CallKind.class, words.get(1)),
                 words.get(2),
                 Long.parseLong(words.get(3)),
-                Boolean.parseBoolean(words.get(4)));
+                Boolean.parseBoolean(words.get(4)),
+                words.get(5).substring("/".length()));
     disk.recorder = new DiskRecorder(disk, Path.of(words.getFirst()), fault);
     disk.recorder.flush();
   }

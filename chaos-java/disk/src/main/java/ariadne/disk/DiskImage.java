@@ -125,8 +125,16 @@ public final class DiskImage {
 
   /** The same image, but with the files of one role as they are in another of the same disk. */
   public DiskImage withRole(String role, DiskImage other) {
+    return with(path -> TracedCall.roleOf(FileName.shown(path)).equals(role), other);
+  }
+
+  /** The same for a directory at the top. */
+  DiskImage withDirectory(String directory, DiskImage other) {
+    return with(path -> TracedCall.isIn(path, directory), other);
+  }
+
+  private DiskImage with(Predicate<String> isMeant, DiskImage other) {
     SortedMap<String, ImageEntry> mixed = new TreeMap<>(entries);
-    Predicate<String> isMeant = path -> TracedCall.roleOf(FileName.shown(path)).equals(role);
     mixed.keySet().removeIf(isMeant);
     other.entries.keySet().stream()
         .filter(isMeant)

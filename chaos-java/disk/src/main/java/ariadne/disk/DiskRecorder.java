@@ -22,6 +22,7 @@ final class DiskRecorder {
 
   private long matches;
   private boolean hasFailed;
+  private boolean isFull;
 
   /** A write that failed. It fails again, or the C library would hide a short write by a retry. */
   private TracedCall badWrite;
@@ -37,10 +38,13 @@ final class DiskRecorder {
     TracedCall call = names.describe(operation);
     if (fault != null && isTarget(call)) {
       if (fault.diskFull() && (call.kind().isWrite() || call.kind() == CallKind.ALLOCATE)) {
-        disk.space().leave(0);
+        isFull = true;
       } else {
         fail(operation, call);
       }
+    }
+    if (isFull && fault.affects(call) != disk.space().isLimited()) {
+      disk.space().leave(fault.affects(call) ? 0 : -1);
     }
     try {
       operation.applyTo(disk);
@@ -58,7 +62,9 @@ final class DiskRecorder {
   private boolean isTarget(TracedCall call) {
     if (call.equals(badWrite)) {
       return true;
-    } else if (call.kind() != fault.kind() || !call.role().equals(fault.role())) {
+    } else if (call.kind() != fault.kind()
+        || !call.role().equals(fault.role())
+        || !fault.affects(call)) {
       return false;
     } else if (call.kind() == CallKind.READ) { // Every time: the kernel tries twice.
       return call.offset() <= fault.position() && fault.position() < call.offset() + call.length();
@@ -101,6 +107,7 @@ final class DiskRecorder {
   /** Ends the fault. */
   void heal() {
     fault = null;
+    isFull = false;
     disk.space().leave(-1);
   }
 

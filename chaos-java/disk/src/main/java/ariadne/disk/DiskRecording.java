@@ -48,7 +48,15 @@ public final class DiskRecording implements AutoCloseable {
       control.ask("record", name, file);
     } else {
       CallFault it = fault.get();
-      control.ask("record", name, file, it.kind(), it.role(), it.position(), it.diskFull());
+      control.ask(
+          "record",
+          name,
+          file,
+          it.kind(),
+          it.role(),
+          it.position(),
+          it.diskFull(),
+          "/" + it.directory());
     }
     in = TraceFile.reader(file);
   }

@@ -42,6 +42,15 @@ public record TracedCall(
         path, it -> NUMBERED.matcher(RANDOM.matcher(it).replaceAll("#")).replaceAll("#"));
   }
 
+  /** Whether it is on this directory at the top of the disk, or within it. */
+  public boolean isIn(String directory) {
+    return isIn(path, directory);
+  }
+
+  static boolean isIn(String path, String directory) {
+    return path.equals(directory) || path.startsWith(directory + "/");
+  }
+
   TracedCall asFailed() {
     return new TracedCall(kind, path, newPath, offset, length, true);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A trace that a test writes by hand, of files at the top of a disk. */
+/** A trace that a test writes by hand, of files at the top of a disk or in its directories. */
 final class WrittenTrace {
   private static final long TOP = 1;
 
@@ -23,22 +23,40 @@ final class WrittenTrace {
   private long next = TOP + 1;
 
   WrittenTrace add(RecordedOperation operation) {
-    steps.add(new TraceStep(new TracedCall(CallKind.OTHER, "", "", 0, 0, false), operation));
+    return add(CallKind.OTHER, "", operation);
+  }
+
+  private WrittenTrace add(CallKind kind, String path, RecordedOperation operation) {
+    steps.add(new TraceStep(new TracedCall(kind, path, "", 0, 0, false), operation));
     return this;
   }
 
   WrittenTrace create(String name) {
-    inodes.put(name, next++);
-    return add(new CreateInode(TOP, name, new FileAttributes(Inode.FILE | 0644, 0, 0), 0, ""));
+    return create(name, Inode.FILE | 0644);
+  }
+
+  WrittenTrace mkdir(String name) {
+    return create(name, Inode.FOLDER | 0755);
+  }
+
+  private WrittenTrace create(String path, int mode) {
+    inodes.put(path, next++);
+    int slash = path.indexOf('/');
+    long folder = slash < 0 ? TOP : inodes.get(path.substring(0, slash));
+    return add(
+        CallKind.CREATE,
+        path,
+        new CreateInode(folder, path.substring(slash + 1), new FileAttributes(mode, 0, 0), 0, ""));
   }
 
   WrittenTrace write(String name, long offset, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-    return add(new WriteBytes(inodes.get(name), offset, bytes, WriteWay.BUFFERED));
+    return add(
+        CallKind.APPEND, name, new WriteBytes(inodes.get(name), offset, bytes, WriteWay.BUFFERED));
   }
 
   WrittenTrace fsync(String name) {
-    return add(new SyncInode(inodes.get(name), false));
+    return add(CallKind.FSYNC, name, new SyncInode(inodes.get(name), false));
   }
 
   WrittenTrace rename(String name, String newName) {
@@ -46,9 +64,13 @@ final class WrittenTrace {
     return add(new MoveName(TOP, name, TOP, newName, false));
   }
 
+  DiskTrace trace() {
+    return new DiskTrace(DiskImage.EMPTY, steps);
+  }
+
   /** At the end of the trace. */
   CrashStates states(boolean strict) throws IOException {
-    CrashStates states = new CrashStates(new DiskTrace(DiskImage.EMPTY, steps), strict);
+    CrashStates states = new CrashStates(trace(), strict);
     states.advanceTo(steps.size());
     return states;
   }
@@ -62,9 +84,9 @@ final class WrittenTrace {
 
   static String shown(Path directory) throws IOException {
     List<String> files = new ArrayList<>();
-    try (Stream<Path> listing = Files.list(directory)) {
+    try (Stream<Path> listing = Files.walk(directory).filter(Files::isRegularFile)) {
       for (Path file : listing.sorted().toList()) {
-        StringBuilder runs = new StringBuilder(file.getFileName() + "=");
+        StringBuilder runs = new StringBuilder(directory.relativize(file) + "=");
         byte[] bytes = Files.readAllBytes(file);
         for (int from = 0, to = 0; from < bytes.length; from = to) {
           while (to < bytes.length && bytes[to] == bytes[from]) {

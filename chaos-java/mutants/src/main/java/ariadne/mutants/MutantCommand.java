@@ -49,9 +49,14 @@ public final class MutantCommand implements Subcommand {
   int server(
       @Option(names = "--config", required = true) Path config,
       @Option(names = "--lab-clock") Path labClock,
+      @Option(names = "--newest-copy") boolean newestCopy,
       @Option(names = "--mutant", required = true) String name) {
     Mutant mutant =
         Mutant.named(name).orElseThrow(() -> new BadInput("no mutant is called " + name));
-    return ServerProcess.run(NodeConfig.load(config), new NodeClock(labClock), mutant.nodeFactory);
+    NodeConfig nodeConfig = NodeConfig.load(config);
+    if (newestCopy) {
+      ServerProcess.takeAsNewest(nodeConfig);
+    }
+    return ServerProcess.run(nodeConfig, new NodeClock(labClock), mutant.nodeFactory);
   }
 }

@@ -2,6 +2,8 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.cluster.AnyCluster;
+import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.crash.CrashPlan;
 import ariadne.chaos.crash.CrashTestRun;
 import ariadne.chaos.crash.CrashWorker;
@@ -12,6 +14,7 @@ import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.TestPlan;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.process.FreeMemory;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -42,10 +45,13 @@ import picocli.CommandLine.Spec;
         "Test crash consistency: record a program's file system calls, then let it recover from"
             + " each state that a kill, a power loss or a failed call may leave.")
 public final class CrashTestCommand implements Subcommand {
+  /** A worker's JVM, with the disks in its heap, and the database that it starts. */
+  private static final long WORKER_BYTES = 3L << 29;
+
   /** They say how much is tried and where results go, not what the program is. */
   private static final Set<String> NOT_FOR_REPLAY =
       Set.of(
-          "--time-limit --store --junit-xml --part --workers --writes --nodes --worker --replay"
+          "--time-limit --store --junit-xml --part --workers --writes --worker --replay"
               .split(" "));
 
   /** A recovery may hold up the first request, and all cores are busy. */
@@ -111,13 +117,32 @@ public final class CrashTestCommand implements Subcommand {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How many nodes; only 1 is supported.")
+      description = "Number of nodes: 1, or a cluster of 3 to 9 (default: ${DEFAULT-VALUE}).")
   private int nodes;
+
+  @Option(
+      names = "--mutant",
+      paramLabel = "NAME",
+      defaultValue = "",
+      description =
+          "Test Ariadne's database with an injected bug. The command mutants --list prints the"
+              + " names.")
+  private String mutant;
+
+  @Option(
+      names = "--repair",
+      paramLabel = "COMMAND",
+      description =
+          "The database is meant to refuse some crash states until this command has repaired"
+              + " $LAB_DATA (default: the program repair of --target). For one node.")
+  private String repair;
 
   @Option(
       names = "--workers",
       paramLabel = "N",
-      description = "How many copies of the program run at a time (default: one for each core).")
+      description =
+          "How many copies of the program run at a time (default: one for each core, fewer for a"
+              + " cluster).")
   private Integer workers;
 
   @Option(
@@ -161,9 +186,11 @@ public final class CrashTestCommand implements Subcommand {
             + " --image");
     TestedProgram program = run == null ? target.program(null) : null;
     require(
-        run != null || program != null,
-        "what should be tested? --target NAME, --start COMMAND or --image IMAGE names a database;"
-            + " --run COMMAND --check COMMAND any other program");
+        mutant.isEmpty() || (run == null && program == null),
+        "--mutant " + mutant + " is a bug of Ariadne's own database");
+    require(
+        repair == null || (program != null && nodes == 1),
+        "--repair belongs to --start, --target or --image, with one node");
     if (!target.image().isGiven()) {
       target.image().checkWords(0, "crash-test");
     }
@@ -201,7 +228,9 @@ public final class CrashTestCommand implements Subcommand {
     if (run != null) {
       target.refuseOptionsOfNodes();
     }
-    require(nodes == 1, "--nodes " + nodes + ": crash-test supports only 1 node");
+    require(
+        nodes == 1 || run == null, "--nodes " + nodes + ": --run tests one program, not a cluster");
+    require(nodes == 1 || (nodes >= 3 && nodes <= 9), "--nodes " + nodes + ": 1, or 3 to 9");
     TestCommand.requireTimeLimit(seconds);
     require(
         writes == null || writes >= 1 && writes <= 10_000, "--writes " + writes + ": 1 to 10000");
@@ -209,7 +238,34 @@ public final class CrashTestCommand implements Subcommand {
         workers == null || workers >= 1 && workers <= 1000, "--workers " + workers + ": 1 to 1000");
   }
 
-  private CrashPlan plan(TestedProgram program) {
+  /**
+   * @param program null for Ariadne's own database
+   */
+  private CrashPlan.DatabaseProgram database(TestedProgram program)
+      throws IOException, InterruptedException {
+    LocalLabChoice labs = LocalLabChoice.of("namespaces");
+    if (program == null) {
+      DefaultDatabase own = DefaultDatabase.find();
+      return new CrashPlan.DatabaseProgram(
+          TestedProgram.DEFAULT,
+          labs.factory(own.programForCopies(mutant)),
+          lab -> own.connect(lab, 1, event -> {}),
+          nodes,
+          false,
+          "");
+    }
+    TestedProgram patient =
+        program.withAnswerMillis(Math.max(program.answerMillis(), LEAST_ANSWER_MILLIS));
+    return new CrashPlan.DatabaseProgram(
+        patient,
+        labs.factory(target.node(program)),
+        lab -> new AnyCluster(lab, patient, 0, event -> {}),
+        nodes,
+        target.reopens(),
+        repair == null ? target.repair() : repair);
+  }
+
+  private CrashPlan plan(TestedProgram program) throws IOException, InterruptedException {
     MachinePart machine = MachinePart.parse(part);
     CrashPlan.WorkShare share = new CrashPlan.WorkShare(machine.number() - 1L, machine.count());
     String patience =
@@ -221,13 +277,12 @@ public final class CrashTestCommand implements Subcommand {
             && Integer.parseInt(patience) <= TestPlan.MAX_START_SECONDS,
         "--start-seconds " + patience + ": 1 to 3600");
     return new CrashPlan(
-        program == null ? "commands" : program.name(),
-        program == null
+        run != null
+            ? "commands"
+            : program != null ? program.name() : mutant.isEmpty() ? "ariadne" : mutant,
+        run != null
             ? new CrashPlan.FileCommands(setup == null ? "" : setup, run, check, target.variables())
-            : new CrashPlan.DatabaseProgram(
-                program.withAnswerMillis(Math.max(program.answerMillis(), LEAST_ANSWER_MILLIS)),
-                LocalLabChoice.of("namespaces").factory(target.node(program)),
-                target.reopens()),
+            : database(program),
         contract(),
         seconds,
         writes == null ? OptionalInt.empty() : OptionalInt.of(writes),
@@ -250,7 +305,9 @@ public final class CrashTestCommand implements Subcommand {
 
   private int test(CrashPlan plan) throws IOException, InterruptedException {
     JunitReport report = new JunitReport(junitXml, "crash-test-" + plan.name());
-    int count = workers == null ? Runtime.getRuntime().availableProcessors() : workers;
+    // The nodes of a cluster spend much of a recovery waiting for each other.
+    int wanted = Math.max(1, Runtime.getRuntime().availableProcessors() / ((nodes + 1) / 2));
+    int count = workers == null ? FreeMemory.now().fitting(wanted, WORKER_BYTES) : workers;
     long began = System.nanoTime();
     try (TestOutput output = TestOutput.ofSystem()) {
       CrashTestRun.CrashTestResult result =
@@ -289,7 +346,8 @@ public final class CrashTestCommand implements Subcommand {
   }
 
   private int replay(CrashPlan plan) throws IOException, InterruptedException {
-    var unused = KeptState.read(replay);
+    int kept = KeptState.read(replay).nodes().orElse(1);
+    require(kept == nodes, "--replay " + replay + " needs --nodes " + kept);
     if (!NetworkNamespaces.isInside()) {
       return NetworkNamespaces.reexec(
           LabMain.class.getName(),

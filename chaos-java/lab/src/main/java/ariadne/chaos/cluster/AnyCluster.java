@@ -243,7 +243,7 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   /** Runs a program of the user with the environment of a node. Returns -1 after a timeout. */
-  private int run(String command, String node, Path output, long seconds)
+  public int run(String command, String node, Path output, long seconds)
       throws InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder("/bin/sh", "-c", command)
@@ -294,9 +294,11 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   /** Runs the program that names them. If it fails, the last answer counts. */
-  private List<String> askLeaders() throws InterruptedException {
+  @Override
+  public List<String> askLeaders() throws InterruptedException {
     Path output = primariesLog();
-    if (run(program.primaries(), lab.nodes().getFirst(), output, LEADERS_SECONDS) != 0) {
+    if (program.primaries().isEmpty()
+        || run(program.primaries(), lab.nodes().getFirst(), output, LEADERS_SECONDS) != 0) {
       return leaders;
     }
     try {

@@ -79,6 +79,11 @@ public interface ClusterUnderTest extends AutoCloseable {
     return List.of();
   }
 
+  /** As {@link #leaders}, but asks now, and so needs no {@link #observe}. */
+  default List<String> askLeaders() throws InterruptedException {
+    return List.of();
+  }
+
   /** A leader that was not returned before. */
   default Optional<String> newLeader() {
     return Optional.empty();

@@ -18,8 +18,17 @@ public interface DefaultDatabase {
    */
   NodeProgram program(String mutant) throws IOException, InterruptedException;
 
+  /** The same for a crash test, whose nodes start on copies of their data, in any lab. */
+  NodeProgram programForCopies(String mutant) throws IOException, InterruptedException;
+
   /** As {@link ClusterUnderTest.Connector}. */
-  ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
+  default ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
+      throws IOException {
+    return connect(lab, plan.concurrency(), eventListener);
+  }
+
+  /** The same for so many clients. */
+  ClusterUnderTest connect(Lab lab, int concurrency, Consumer<String> eventListener)
       throws IOException;
 
   /**

@@ -167,7 +167,7 @@ final class CommandSubject implements CrashSubject {
     Workspace.FileListing before = Workspace.FileListing.of(directory);
     long screening = Math.max(LEAST_PATIENCE_MILLIS, PATIENCE_IN_CHECKS * slowestCheckMillis);
     check(ledger, scrutiny != Scrutiny.SCREEN ? limitMillis : Math.min(screening, limitMillis));
-    return new RecoveredState(before.changes(), ledger::equals);
+    return new RecoveredState(before.changes(), false, ledger::equals);
   }
 
   @Override

@@ -22,6 +22,8 @@ public final class CrashCoverage {
     MOMENTS_TRIED(false),
     /** From which the program had to recover. */
     STATES(false),
+    /** Those on which it started only after its repair program. */
+    STATES_REPAIRED(false),
     /** That were recorded, to crash them in turn. */
     RECOVERIES(false),
     /** Calls that are to fail. */

@@ -9,7 +9,6 @@ import ariadne.chaos.crash.RunRecorder.OpenRun;
 import ariadne.chaos.crash.RunRecorder.RunOrigin;
 import ariadne.chaos.crash.StateExaminer.CrashCase;
 import ariadne.chaos.evidence.RunStage;
-import ariadne.chaos.verdict.LossAllowance;
 import ariadne.disk.CallFault;
 import ariadne.disk.CallKind;
 import ariadne.disk.CrashKind;
@@ -156,7 +155,6 @@ final class CrashExplorer {
 
   /** One sweep for each stage, so that a short test reaches all of them. */
   private void addSweeps(RecordedRun run, List<CrashMoment> moments, int tier) {
-    LossAllowance mayLose = plan.contract().mayLose();
     Map<RunStage, List<CrashMoment>> byStage =
         moments.stream()
             .sorted(Comparator.comparingInt(CrashMoment::moment))
@@ -165,27 +163,26 @@ final class CrashExplorer {
         (stage, own) -> {
           if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
             JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
-            lanes.add(
-                lane, tier, new MomentSweep(run, own, TOTAL_LOSS, mayLose, examiner, it -> {}));
+            lanes.add(lane, tier, new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
             lanes.add(
                 lane,
                 tier + 2,
-                new MomentSweep(run, own, PARTIAL_LOSS, mayLose, examiner, this::tried));
+                new MomentSweep(run, own, PARTIAL_LOSS, plan, examiner, this::tried));
             return;
           }
           lanes.add(
               JobLane.CRASHES,
               tier,
-              new MomentSweep(run, own, TOTAL_LOSS, mayLose, examiner, it -> {}));
+              new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
           lanes.add(
               JobLane.PARTIAL_CRASHES,
               tier,
-              new MomentSweep(run, own, PARTIAL_LOSS, mayLose, examiner, this::tried));
+              new MomentSweep(run, own, PARTIAL_LOSS, plan, examiner, this::tried));
           for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
             lanes.add(
                 JobLane.NOTES,
                 tier + 1,
-                new MomentSweep(run, own, kinds, mayLose, examiner, it -> {}));
+                new MomentSweep(run, own, kinds, plan, examiner, it -> {}));
           }
         });
   }

@@ -1,8 +1,14 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.LossAllowance;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
@@ -28,12 +34,24 @@ public record CrashPlan(
   public sealed interface CrashProgram {}
 
   /**
-   * A database with one node.
+   * A database.
    *
    * @param reopens whether its client has the operations {@code close} and {@code open}
+   * @param repair the command that is meant to run if it refuses to start; may be empty
    */
-  public record DatabaseProgram(TestedProgram program, LabFactory labs, boolean reopens)
+  public record DatabaseProgram(
+      TestedProgram program,
+      LabFactory labs,
+      DatabaseConnector connector,
+      int nodes,
+      boolean reopens,
+      String repair)
       implements CrashProgram {}
+
+  /** Connects to the nodes of a lab, which do not run yet. */
+  public interface DatabaseConnector {
+    ClusterUnderTest connect(Lab lab) throws IOException;
+  }
 
   /** Commands for a shell, which run in the data directory. */
   public record FileCommands(
@@ -57,10 +75,27 @@ public record CrashPlan(
     }
   }
 
-  CrashSubject open(Workspace workspace) {
+  /**
+   * The nodes of a cluster, which are also their directories in a state; none for a single node.
+   */
+  public List<String> clusterNodes() {
+    return program instanceof DatabaseProgram database && database.nodes() > 1
+        ? LabSettings.nodeNames(database.nodes())
+        : List.of();
+  }
+
+  /** What a power loss of these nodes of a cluster, or of the single node, may take. */
+  LossAllowance mayLose(List<String> nodes) {
+    return contract.mayLose().forCut(Math.max(1, nodes.size()), Math.max(1, clusterNodes().size()));
+  }
+
+  CrashSubject open(Workspace workspace) throws IOException {
     long millis = TimeUnit.SECONDS.toMillis(startSeconds);
     return switch (program) {
-      case DatabaseProgram database -> new DatabaseSubject(database, workspace, millis);
+      case DatabaseProgram database ->
+          database.nodes() == 1
+              ? new DatabaseSubject(database, workspace, millis)
+              : new ClusterSubject(database, workspace, millis);
       case FileCommands commands -> new CommandSubject(commands, workspace, millis);
     };
   }

@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The program of a crash test: a database, or commands that write files. For one thread. */
@@ -20,10 +21,11 @@ interface CrashSubject extends AutoCloseable {
    * A recovery that succeeded.
    *
    * @param changes a digest of what it did to the files; empty if nothing
+   * @param repaired whether it needed the repair program
    * @param satisfies whether its data is also right for other writes, so that an equal state needs
    *     no second recovery
    */
-  record RecoveredState(String changes, Predicate<WriteLedger> satisfies) {}
+  record RecoveredState(String changes, boolean repaired, Predicate<WriteLedger> satisfies) {}
 
   /** How a write ended. */
   enum WriteOutcome {
@@ -40,7 +42,7 @@ interface CrashSubject extends AutoCloseable {
   CrashWorkload calibrate() throws IOException, InterruptedException;
 
   /** Takes what an earlier {@link #calibrate} found. */
-  void assume(CrashWorkload workload);
+  void assume(CrashWorkload workload) throws IOException, InterruptedException;
 
   /**
    * Starts the program on a directory, and waits until it is available.
@@ -54,6 +56,17 @@ interface CrashSubject extends AutoCloseable {
 
   /** Sends the write after those of the ledger. */
   WriteOutcome write(WriteLedger ledger) throws IOException, InterruptedException;
+
+  /** Of a cluster: kills the node whose turn it is, and waits until the others accept writes. */
+  default void killNode() throws SubjectFailure, InterruptedException {}
+
+  /** Of a cluster: starts that node again, and waits until it is available. */
+  default void startNode() throws SubjectFailure, InterruptedException {}
+
+  /** Of a cluster: the nodes that lead, as far as the database tells. */
+  default List<String> leaders() throws InterruptedException {
+    return List.of();
+  }
 
   /** Stops the program cleanly. */
   void stop() throws IOException, InterruptedException;
@@ -72,7 +85,7 @@ interface CrashSubject extends AutoCloseable {
   boolean reusesProcess();
 
   /** What the program printed in the last {@link #recover}. */
-  Path log();
+  Path log() throws IOException;
 
   @Override
   void close();

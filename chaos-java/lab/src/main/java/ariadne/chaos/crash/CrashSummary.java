@@ -147,6 +147,14 @@ final class CrashSummary {
                 counted(
                     count(CoverageCount.FAULTS_TRIED) - count(CoverageCount.FAULTS_NOT_HIT),
                     "failed call"))));
+    if (count(CoverageCount.STATES_REPAIRED) > 0) {
+      lines.add(
+          Map.entry(
+              "repaired",
+              "on "
+                  + counted(count(CoverageCount.STATES_REPAIRED), "state")
+                  + " it started only after its repair program"));
+    }
     List<String> gaps = gaps();
     if (!gaps.isEmpty()) {
       lines.add(Map.entry("not tried", String.join("; ", gaps)));
@@ -185,9 +193,12 @@ final class CrashSummary {
 
   private List<String> assumptions() {
     List<String> assumed = new ArrayList<>(List.of("ext4 with its default options"));
-    double mayLose = plan.contract().mayLose().seconds();
+    double mayLose = plan.mayLose(plan.clusterNodes()).seconds();
     if (Double.isInfinite(mayLose)) {
-      assumed.add("may-lose=all, so no power loss was tried");
+      assumed.add(
+          "may-lose=all, so no power loss"
+              + (plan.clusterNodes().isEmpty() ? "" : " of all nodes")
+              + " was tried");
     } else if (mayLose > 0) {
       assumed.add(
           "a power loss may take the last "

@@ -73,12 +73,14 @@ public final class CrashTestRun {
     output.print(
         "crash-test",
         plan.name()
+            + (plan.clusterNodes().isEmpty() ? "" : ", " + plan.clusterNodes().size() + " nodes")
             + ", "
             + (count == 1 ? "1 worker" : count + " workers")
             + ", at most "
             + plan.seconds()
             + " s");
     InterruptHandler.onFirst(this::askToStop);
+    InterruptHandler.onTermination(this::askToStop);
     long endMillis = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(plan.seconds());
     try {
       for (int i = 0; i < count; i++) {

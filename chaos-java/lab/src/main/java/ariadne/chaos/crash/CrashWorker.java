@@ -58,9 +58,9 @@ public final class CrashWorker {
 
   /** Explores until everything is tried or the time is over. */
   public void run() throws IOException, InterruptedException {
-    try (Workspace workspace = new Workspace(directory.resolve(name));
+    try (Workspace workspace = new Workspace(directory.resolve(name), plan.clusterNodes());
         CrashSubject subject = plan.open(workspace);
-        RunRecorder recorder = new RunRecorder(subject, workspace)) {
+        RunRecorder recorder = new RunRecorder(subject, workspace, plan.clusterNodes())) {
       explore(workspace, subject, recorder);
     } catch (BadInput e) {
       report(WorkerReport.refusing(e.getMessage()));
@@ -161,7 +161,7 @@ public final class CrashWorker {
       throws IOException, InterruptedException {
     KeptState kept = KeptState.read(folder);
     Path scratch = Files.createTempDirectory("ariadne-replay");
-    try (Workspace workspace = new Workspace(scratch);
+    try (Workspace workspace = new Workspace(scratch, plan.clusterNodes());
         CrashSubject subject = plan.open(workspace)) {
       workspace.allowDirectWrites();
       subject.assume(kept.workload());

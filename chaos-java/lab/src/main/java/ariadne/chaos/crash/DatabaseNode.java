@@ -1,22 +1,20 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.cluster.AnyCluster;
+import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.Lab;
-import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
-import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.workload.Database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The one node of a crash test, and a client of it. */
-final class DatabaseNode implements AutoCloseable {
+/** A node of a crash test, and a client of it. */
+final class DatabaseNode {
   private static final long POLL_MILLIS = 5;
   private static final long RETRY_MILLIS = 25;
   private static final long STOP_MILLIS = 10_000;
@@ -26,33 +24,28 @@ final class DatabaseNode implements AutoCloseable {
     Database.Reply send(Database client) throws InterruptedException;
   }
 
+  private final String name;
   private final Lab lab;
-  private final AnyCluster cluster;
-  private final Workspace workspace;
-  private final TestedProgram program;
+  private final ClusterUnderTest cluster;
+  private final CrashPlan.DatabaseProgram database;
+  private long stopDeadline;
 
   /** Null while there is none. */
   private Database client;
 
-  DatabaseNode(TestedProgram program, LabFactory labs, Workspace workspace) {
-    this.program = program;
-    this.workspace = workspace;
-    lab = labs.opener().open(List.of(Workspace.NODE), "crash-test", workspace.lab, 0);
-    cluster = new AnyCluster(lab, program, 0, event -> {});
+  DatabaseNode(String name, Lab lab, ClusterUnderTest cluster, CrashPlan.DatabaseProgram database) {
+    this.name = name;
+    this.lab = lab;
+    this.cluster = cluster;
+    this.database = database;
   }
 
-  /** The first start of all: a failure is explained as in a test. */
-  void startFirst(Path data, long millis) {
-    workspace.attach(data);
-    lab.startAll(millis);
+  void start() {
+    lab.start(name);
   }
 
-  /** Starts a process, and waits until it listens. */
-  void launch(Path data, long millis) throws SubjectFailure, InterruptedException {
-    kill();
-    workspace.attach(data);
-    lab.start(Workspace.NODE);
-    for (long end = after(millis); !lab.listens(Workspace.NODE); ) {
+  void awaitListening(long millis) throws SubjectFailure, InterruptedException {
+    for (long end = after(millis); !lab.listens(name); ) {
       requireRunning();
       if (System.nanoTime() - end > 0) {
         throw new SubjectFailure(SymptomKind.NOT_AVAILABLE, lastWords(), millis / 1000);
@@ -61,23 +54,28 @@ final class DatabaseNode implements AutoCloseable {
     }
   }
 
-  void setUp() throws InterruptedException {
-    cluster.awaitServing(0);
+  /** Runs the repair program on the data of the stopped node. Returns whether it succeeded. */
+  boolean repair(long millis) throws InterruptedException {
+    return cluster instanceof AnyCluster programs
+        && programs.run(database.repair(), name, log().resolveSibling("repair.log"), millis / 1000)
+            == 0;
   }
 
   /** Waits until the program {@code ready} agrees, or else until a read succeeds. */
   void awaitAvailable(long millis) throws SubjectFailure, InterruptedException {
-    NodeRequest probe =
-        program.ready().isEmpty()
-            ? it -> it.get(CrashWorkload.PROBE_KEY)
-            : it -> cluster.askReady(Workspace.NODE);
-    insist(probe, millis, SymptomKind.NOT_AVAILABLE);
+    insist(availability(), millis, SymptomKind.NOT_AVAILABLE);
+  }
+
+  private NodeRequest availability() {
+    return !database.program().ready().isEmpty() && cluster instanceof AnyCluster programs
+        ? it -> programs.askReady(name)
+        : it -> it.get(CrashWorkload.PROBE_KEY);
   }
 
   /** Sends a request once. */
   Database.Reply ask(NodeRequest request) throws InterruptedException {
     if (client == null) {
-      client = cluster.open(0);
+      client = cluster.open(lab.nodes().indexOf(name));
     }
     Database.Reply reply = request.send(client);
     if (reply.status() == Database.ReplyStatus.INDETERMINATE) {
@@ -94,14 +92,19 @@ final class DatabaseNode implements AutoCloseable {
    */
   String insist(NodeRequest request, long millis, SymptomKind kind)
       throws SubjectFailure, InterruptedException {
+    String refusal = ""; // The first one: a program may give up after it, and exit.
     for (long end = after(millis); ; TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS)) {
       Database.Reply reply = ask(request);
       if (reply.status() == Database.ReplyStatus.OK) {
         return reply.value();
       }
-      requireRunning();
-      if (System.nanoTime() - end > 0) {
-        throw new SubjectFailure(kind, reply.reason(), millis / 1000);
+      boolean isRequest = kind == SymptomKind.READ_FAILS || kind == SymptomKind.WRITE_FAILS;
+      if (refusal.isEmpty() || !isRequest) {
+        requireRunning();
+        refusal = reply.reason();
+      }
+      if (System.nanoTime() - end > 0 || !isRunning()) {
+        throw new SubjectFailure(kind, named(refusal), millis / 1000);
       }
     }
   }
@@ -111,10 +114,15 @@ final class DatabaseNode implements AutoCloseable {
   }
 
   boolean isRunning() {
-    return lab.isRunning(Workspace.NODE);
+    return lab.isRunning(name);
   }
 
-  private void requireRunning() throws SubjectFailure {
+  /** A text about this node, which names it if there are others. */
+  String named(String text) {
+    return lab.nodes().size() == 1 ? text : name + ": " + text;
+  }
+
+  void requireRunning() throws SubjectFailure {
     if (!isRunning()) {
       throw new SubjectFailure(SymptomKind.EXITS, lastWords(), 0);
     }
@@ -122,35 +130,36 @@ final class DatabaseNode implements AutoCloseable {
 
   private String lastWords() {
     try {
-      return LogReason.of(new NodeLog(log()).since(0), pid -> false);
+      return named(LogReason.of(new NodeLog(log()).since(0), pid -> false));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   Path log() {
-    return lab.logFile(Workspace.NODE);
-  }
-
-  void clearLog() throws IOException {
-    Files.write(log(), new byte[0]);
+    return lab.logFile(name);
   }
 
   /** Copies a directory while the node is paused: the copy is what a kill would leave. */
-  Path snapshot(Path directory) throws IOException {
-    lab.pause(Workspace.NODE);
+  Path snapshot(Path directory, Workspace workspace) throws IOException {
+    lab.pause(name);
     try {
       return workspace.fresh(StateSource.copyOf(directory, List.of()));
     } finally {
-      lab.resume(Workspace.NODE);
+      lab.resume(name);
     }
   }
 
-  /** Sends SIGTERM, and kills what is left after a while. */
-  void terminate() throws InterruptedException {
+  /** Sends SIGTERM. */
+  void askToStop() {
     disconnect(); // Some servers wait for their clients.
-    lab.terminate(Workspace.NODE);
-    for (long end = after(STOP_MILLIS); isRunning() && System.nanoTime() - end < 0; ) {
+    lab.terminate(name);
+    stopDeadline = after(STOP_MILLIS);
+  }
+
+  /** Kills what is left a while after {@link #askToStop}. */
+  void awaitStop() throws InterruptedException {
+    while (isRunning() && System.nanoTime() - stopDeadline < 0) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     kill();
@@ -158,7 +167,7 @@ final class DatabaseNode implements AutoCloseable {
 
   void kill() {
     disconnect();
-    lab.kill(Workspace.NODE);
+    lab.kill(name);
   }
 
   void disconnect() {
@@ -166,13 +175,5 @@ final class DatabaseNode implements AutoCloseable {
       client.close();
       client = null;
     }
-  }
-
-  @Override
-  public void close() {
-    kill();
-    workspace.close();
-    cluster.close();
-    lab.close();
   }
 }

@@ -1,33 +1,21 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
-import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.workload.Database;
-import ariadne.chaos.workload.StoredValues;
-import ariadne.checker.edn.Edn;
-import ariadne.checker.edn.EdnException;
-import ariadne.checker.edn.Keyword;
-import ariadne.command.BadInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A database in a crash test. If it declares {@code reopen}, one process opens state after state,
- * which saves its start-up time; findings are confirmed in new processes all the same.
+ * A database with one node in a crash test. If it declares {@code reopen}, one process opens state
+ * after state, which saves its start-up time; findings are confirmed in new processes all the same.
  */
 final class DatabaseSubject implements CrashSubject {
   private static final long LEAST_PATIENCE_MILLIS = 3000;
@@ -38,9 +26,11 @@ final class DatabaseSubject implements CrashSubject {
   /** A failed open may leave threads and memory behind. */
   private static final int MOST_FAILED_OPENS = 20;
 
+  private final DatabaseLab lab;
   private final DatabaseNode node;
   private final Workspace workspace;
   private final boolean reopens;
+  private final boolean hasRepair;
   private final long startMillis;
   private final long answerMillis;
   private CrashWorkload workload;
@@ -54,10 +44,13 @@ final class DatabaseSubject implements CrashSubject {
   /**
    * @param startMillis how long a start may take before that is a finding
    */
-  DatabaseSubject(CrashPlan.DatabaseProgram database, Workspace workspace, long startMillis) {
-    this.node = new DatabaseNode(database.program(), database.labs(), workspace);
+  DatabaseSubject(CrashPlan.DatabaseProgram database, Workspace workspace, long startMillis)
+      throws IOException {
+    lab = new DatabaseLab(database, workspace);
+    node = lab.nodes().getFirst();
     this.workspace = workspace;
     this.reopens = database.reopens();
+    this.hasRepair = !database.repair().isEmpty();
     this.startMillis = startMillis;
     this.answerMillis = database.program().answerMillis();
   }
@@ -65,55 +58,18 @@ final class DatabaseSubject implements CrashSubject {
   @Override
   public CrashWorkload calibrate() throws IOException, InterruptedException {
     long began = System.nanoTime();
-    node.startFirst(workspace.refill(empty -> {}), startMillis);
-    node.setUp();
+    lab.startFirst(startMillis);
     try {
       node.awaitAvailable(startMillis);
       node.insist(it -> it.put(CrashWorkload.PROBE_KEY, "1"), startMillis, SymptomKind.WRITE_FAILS);
     } catch (SubjectFailure e) {
-      throw new BadInput(
-          "crash-test needs a database that reads and writes keys; without any fault, "
-              + CrashText.symptom(e.symptom())
-              + ". ./ariadne try shows what it answers");
+      throw WorkloadRequests.refusal(e);
     }
     slowestStartMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-    workload = new CrashWorkload(takesLargeValues(), hasTransactions());
+    workload = WorkloadRequests.calibrate(node);
     isReused = reopens;
     release();
     return workload;
-  }
-
-  private boolean takesLargeValues() throws InterruptedException {
-    String value = new CrashWorkload(true, false).value(CrashWorkload.PROBE);
-    node.ask(it -> it.put(CrashWorkload.PROBE_KEY, value));
-    String read = node.ask(it -> it.get(CrashWorkload.PROBE_KEY)).value();
-    return read != null && value.equals(StoredValues.small(read));
-  }
-
-  private boolean hasTransactions() throws InterruptedException {
-    try {
-      node.ask(it -> it.transaction(List.of(step("w", "1", 7L), step("w", "2", 8L))));
-      return List.of("7", "8")
-          .equals(listOf(node.ask(it -> it.transaction(reads(List.of("1", "2")))).value()));
-    } catch (BadInput | EdnException e) { // Its client does not know the operation.
-      node.disconnect();
-      return false;
-    }
-  }
-
-  private static List<?> step(String function, String key, Long value) {
-    return Arrays.asList(Keyword.of(function), Long.parseLong(key), value);
-  }
-
-  private static List<?> reads(List<String> keys) {
-    return keys.stream().map(key -> step("r", key, null)).toList();
-  }
-
-  /** The elements of a list in EDN, as texts or null. */
-  private static List<String> listOf(String edn) {
-    return edn != null && Edn.parse(edn) instanceof List<?> list
-        ? list.stream().map(it -> it == null ? null : it.toString()).toList()
-        : List.of();
   }
 
   @Override
@@ -133,15 +89,15 @@ final class DatabaseSubject implements CrashSubject {
   @Override
   public void start(Path data, boolean isFirst)
       throws SubjectFailure, IOException, InterruptedException {
-    node.clearLog();
+    lab.clearLogs();
     if (reopens) {
       open(data);
     } else {
-      node.launch(data, patience(Scrutiny.CONFIRM));
+      startProcess(data, isFirst, patience(Scrutiny.CONFIRM));
     }
     if (isFirst) {
       try {
-        node.setUp();
+        lab.setUp(startMillis);
       } catch (LabException e) {
         throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);
       }
@@ -154,7 +110,7 @@ final class DatabaseSubject implements CrashSubject {
   private void open(Path data) throws SubjectFailure, IOException, InterruptedException {
     if (!isReused || !node.isRunning() || failedOpens > MOST_FAILED_OPENS) {
       node.kill();
-      node.launch(workspace.refill(empty -> {}), startMillis);
+      startProcess(workspace.refill(empty -> {}), true, startMillis);
       isReused = true;
       failedOpens = 0;
       node.insist(it -> it.call("close", "", null), 0, SymptomKind.EXITS);
@@ -172,10 +128,18 @@ final class DatabaseSubject implements CrashSubject {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) >= answerMillis;
   }
 
-  private void launch(Path data, Scrutiny scrutiny) throws SubjectFailure, InterruptedException {
+  private void startProcess(Path data, boolean isEmpty, long millis)
+      throws SubjectFailure, IOException, InterruptedException {
+    lab.attach(data, isEmpty);
+    node.start();
+    node.awaitListening(millis);
+  }
+
+  private void launch(Path data, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException {
     long began = System.nanoTime();
     isReused = false;
-    node.launch(data, patience(scrutiny));
+    startProcess(data, false, patience(scrutiny));
     if (!reopens) { // Such a database listens only when it is open.
       node.awaitAvailable(patience(scrutiny));
     }
@@ -185,60 +149,17 @@ final class DatabaseSubject implements CrashSubject {
 
   @Override
   public void verify(WriteLedger ledger) throws SubjectFailure, InterruptedException {
-    verified(ledger, Scrutiny.SCREEN);
+    requests().verified(ledger, retryMillis(Scrutiny.SCREEN));
   }
 
-  private Map<String, String> verified(WriteLedger ledger, Scrutiny scrutiny)
-      throws SubjectFailure, InterruptedException {
-    Map<String, String> values = read(workload.keys(ledger), scrutiny);
-    Optional<CrashSymptom> violation = workload.violation(values, ledger);
-    if (violation.isPresent()) {
-      throw new SubjectFailure(violation.get());
-    }
-    return values;
-  }
-
-  private Map<String, String> read(Set<String> keys, Scrutiny scrutiny)
-      throws SubjectFailure, InterruptedException {
-    Map<String, String> values = new TreeMap<>();
-    List<String> together = keys.stream().filter(CrashWorkload::isTransactionKey).toList();
-    for (String key : keys) {
-      if (!together.contains(key)) {
-        String value =
-            node.insist(it -> it.get(key), retryMillis(scrutiny), SymptomKind.READ_FAILS);
-        values.put(key, value == null ? null : StoredValues.small(value));
-      }
-    }
-    if (!together.isEmpty()) {
-      String answer =
-          node.insist(
-              it -> it.transaction(reads(together)), retryMillis(scrutiny), SymptomKind.READ_FAILS);
-      try {
-        List<String> list = listOf(answer);
-        for (int i = 0; i < together.size(); i++) {
-          values.put(together.get(i), i < list.size() ? list.get(i) : null);
-        }
-      } catch (EdnException e) {
-        throw new SubjectFailure(SymptomKind.FOREIGN_VALUE, together.getFirst(), 1);
-      }
-    }
-    values.values().removeIf(Objects::isNull);
-    return values;
+  private WorkloadRequests requests() {
+    return new WorkloadRequests(workload, node);
   }
 
   @Override
   public WriteOutcome write(WriteLedger ledger) throws InterruptedException {
-    int write = ledger.sent() + 1;
-    List<String> keys = workload.keys(write);
     long began = System.nanoTime();
-    Database.Reply reply =
-        node.ask(
-            it ->
-                workload.isTransaction(write)
-                    ? it.transaction(
-                        keys.stream().map(key -> step("w", key, (long) write)).toList())
-                    : it.put(keys.getFirst(), workload.value(write)));
-    if (reply.status() == Database.ReplyStatus.OK) {
+    if (requests().write(ledger)) {
       return WriteOutcome.ACKNOWLEDGED;
     }
     return tookTooLong(began) && node.isRunning() ? WriteOutcome.UNANSWERED : WriteOutcome.FAILED;
@@ -249,7 +170,7 @@ final class DatabaseSubject implements CrashSubject {
     if (isReused) {
       release();
     } else {
-      node.terminate();
+      lab.terminate();
     }
   }
 
@@ -274,13 +195,13 @@ final class DatabaseSubject implements CrashSubject {
     if (!reuse) {
       node.kill();
     }
-    node.clearLog();
+    lab.clearLogs();
     Deque<Path> directories = new ArrayDeque<>();
     directories.push(reuse ? workspace.fresh(state) : workspace.refill(state));
     try {
       Workspace.FileListing before = Workspace.FileListing.of(directories.peek());
-      startOn(directories.peek(), reuse, scrutiny);
-      Map<String, String> values = verified(ledger, scrutiny);
+      boolean repaired = startOrRepair(directories.peek(), reuse, scrutiny);
+      Map<String, String> values = requests().verified(ledger, retryMillis(scrutiny));
       String changes = before.changes();
       Map<String, Integer> found = CrashWorkload.writes(values);
       String probe = workload.value(CrashWorkload.PROBE);
@@ -291,14 +212,15 @@ final class DatabaseSubject implements CrashSubject {
       values.put(CrashWorkload.PROBE_KEY, probe);
       if (scrutiny != Scrutiny.CONFIRM_WITHOUT_KILL) {
         if (reuse) {
-          directories.push(node.snapshot(directories.peek()));
+          directories.push(node.snapshot(directories.peek(), workspace));
         }
         release();
-        startOn(directories.peek(), reuse, scrutiny);
-        requireUnchanged(values, read(values.keySet(), scrutiny));
+        startAgain(directories.peek(), reuse, scrutiny);
+        requireUnchanged(values, requests().read(values.keySet(), retryMillis(scrutiny)));
       }
       isReused = reopens; // A process that has passed can go on screening.
-      return new RecoveredState(changes, other -> workload.explains(found, other));
+      return new RecoveredState(
+          repaired ? "" : changes, repaired, other -> workload.explains(found, other));
     } finally {
       release();
       for (Path directory : reuse ? directories : List.<Path>of()) {
@@ -313,6 +235,36 @@ final class DatabaseSubject implements CrashSubject {
     } catch (IOException | UncheckedIOException e) { // A thread of the database still works there.
       node.kill();
       Workspace.delete(directory);
+    }
+  }
+
+  /** Returns whether the database started only after its repair program. */
+  private boolean startOrRepair(Path data, boolean reuse, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException {
+    try {
+      startOn(data, reuse, scrutiny);
+      return false;
+    } catch (SubjectFailure e) {
+      if (e.symptom().kind() != SymptomKind.EXITS || !hasRepair) {
+        throw e;
+      }
+      lab.attach(data, false);
+      if (!node.repair(startMillis)) {
+        throw e;
+      }
+      startOn(data, reuse, scrutiny);
+      return true;
+    }
+  }
+
+  private void startAgain(Path data, boolean reuse, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException {
+    try {
+      var unused = startOrRepair(data, reuse, scrutiny);
+    } catch (SubjectFailure e) {
+      throw e.symptom().kind() == SymptomKind.EXITS
+          ? new SubjectFailure(SymptomKind.EXITS_AFTER_RECOVERY, e.symptom().quote(), 0)
+          : e;
     }
   }
 
@@ -346,6 +298,6 @@ final class DatabaseSubject implements CrashSubject {
 
   @Override
   public void close() {
-    node.close();
+    lab.close();
   }
 }

@@ -14,8 +14,8 @@ import ariadne.chaos.evidence.RunStage;
 import ariadne.chaos.verdict.CrashFinding.CrashCategory;
 import ariadne.chaos.verdict.LossAllowance;
 import ariadne.disk.CallKind;
+import ariadne.disk.ClusterStates;
 import ariadne.disk.CrashKind;
-import ariadne.disk.CrashStates;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.util.List;
@@ -41,6 +41,9 @@ final class FaultExperiment {
   /** The marks at which the run is judged. */
   private final SortedSet<Integer> judgedMarks = new TreeSet<>();
 
+  /** Whether the step in which the call failed succeeded all the same. */
+  private boolean unnoticed;
+
   private int stalledMark;
   private int restartedMark;
 
@@ -60,6 +63,7 @@ final class FaultExperiment {
       boolean isUp = true;
       for (RunStep step : planned.steps()) {
         boolean succeeded = open.take(step);
+        unnoticed = succeeded;
         isUp = step != RunStep.STOP && (succeeded || step != RunStep.START);
         if (open.hasFailedCall() || !isUp || isOver.getAsBoolean()) {
           break;
@@ -103,8 +107,8 @@ final class FaultExperiment {
   }
 
   private void judge(RecordedRun run) throws IOException, InterruptedException {
-    CrashStates states = new CrashStates(run.trace(), false);
-    LossAllowance mayLose = plan.contract().mayLose();
+    ClusterStates states = run.states(false);
+    LossAllowance mayLose = plan.mayLose(run.nodes());
     CrashKind whole = run.trace().hasMappedWrites() ? CrashKind.ALL_WRITTEN : CrashKind.KILL;
     for (int mark : judgedMarks) {
       states.advanceTo(run.marks().get(mark).moment());
@@ -126,7 +130,7 @@ final class FaultExperiment {
     }
   }
 
-  private CrashCase crashCase(RecordedRun run, int mark, CrashKind kind, CrashStates states)
+  private CrashCase crashCase(RecordedRun run, int mark, CrashKind kind, ClusterStates states)
       throws IOException {
     TracedCall call =
         run.trace().calls().stream().filter(TracedCall::failed).findFirst().orElseThrow();
@@ -141,11 +145,13 @@ final class FaultExperiment {
         at.moment(),
         stage,
         kind,
-        Optional.of(new CrashEvidence.FailedCall(call, planned.fault().diskFull(), restarted)),
+        run.nodes(),
+        Optional.of(
+            new CrashEvidence.FailedCall(call, planned.fault().diskFull(), restarted, unnoticed)),
         List.of(call.role()),
-        states.states(kind).stream().findFirst().orElseGet(states::visible),
+        states.states(kind, run.nodes()).stream().findFirst().orElseGet(states::visible),
         states.visible(),
-        MomentSweep.ledger(run, run.endOf(mark), kind, plan.contract().mayLose()));
+        MomentSweep.ledger(run, run.endOf(mark), kind, plan.mayLose(run.nodes())));
   }
 
   /** The same steps and the same crash, without the fault. */
@@ -160,10 +166,10 @@ final class FaultExperiment {
       run = open.run();
     }
     CrashMoment end = run.endOf(mark);
-    CrashStates states = new CrashStates(run.trace(), false);
+    ClusterStates states = run.states(false);
     states.advanceTo(end.moment());
     return new ControlState(
-        states.states(kind).stream().findFirst().orElseGet(states::visible),
-        MomentSweep.ledger(run, end, kind, plan.contract().mayLose()));
+        states.states(kind, run.nodes()).stream().findFirst().orElseGet(states::visible),
+        MomentSweep.ledger(run, end, kind, plan.mayLose(run.nodes())));
   }
 }

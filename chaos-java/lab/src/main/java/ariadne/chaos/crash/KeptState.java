@@ -12,14 +12,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The folder of a finding: the files of the state, and what {@code --replay} needs to judge them.
  *
  * @param owners of the files; in the folder all belong to the user
+ * @param nodes of a cluster, each of which has a directory in the state; empty for a single node
  */
 public record KeptState(
-    long format, CrashWorkload workload, WriteLedger ledger, List<DiskImage.FileOwner> owners) {
+    long format,
+    CrashWorkload workload,
+    WriteLedger ledger,
+    List<DiskImage.FileOwner> owners,
+    Optional<Integer> nodes) {
   static final String STATE = "state";
   static final String FILE = "replay.edn";
 
@@ -27,10 +33,17 @@ public record KeptState(
   private static final int MOST_WRITES = CrashWorkload.PROBE;
 
   /** Writes a state and its description into a new folder. */
-  static void write(Path folder, DiskImage image, CrashWorkload workload, WriteLedger ledger)
+  static void write(
+      Path folder, DiskImage image, CrashWorkload workload, WriteLedger ledger, int clusterNodes)
       throws IOException {
     image.export(Files.createDirectories(folder.resolve(STATE)));
-    KeptState kept = new KeptState(FORMAT, workload, ledger, image.owners());
+    KeptState kept =
+        new KeptState(
+            FORMAT,
+            workload,
+            ledger,
+            image.owners(),
+            Optional.of(clusterNodes).filter(count -> count > 0));
     Files.writeString(folder.resolve(FILE), kept.text());
   }
 

@@ -7,7 +7,7 @@ import ariadne.chaos.crash.RunRecorder.RunOrigin;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.command.BadInput;
-import ariadne.disk.CrashStates;
+import ariadne.disk.ClusterStates;
 import ariadne.disk.DiskImage;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
@@ -86,6 +86,7 @@ final class MainRuns {
       requireStart(run);
       int writes = plan.writes().orElse(FIRST_WRITES);
       write(run, writes, pauseMillis(writes));
+      failOver(run);
       run.take(RunStep.STOP);
       if (restart(run)) {
         write(run, LATER_WRITES, 0);
@@ -95,9 +96,21 @@ final class MainRuns {
     }
   }
 
+  /** Each node of a cluster is down in turn, so one was the leader, and each has to catch up. */
+  private void failOver(OpenRun run) throws IOException, InterruptedException {
+    for (int i = 0; i < plan.clusterNodes().size() && !isOver.getAsBoolean(); i++) {
+      if (run.take(RunStep.KILL_NODE)) {
+        write(run, LATER_WRITES, 0);
+      }
+      if (!run.take(RunStep.START_NODE)) {
+        return;
+      }
+    }
+  }
+
   /** A database that may lose its last second is tested only by a run that lasts longer. */
   private long pauseMillis(int writes) {
-    double seconds = plan.contract().mayLose().seconds();
+    double seconds = plan.mayLose(plan.clusterNodes()).seconds();
     return seconds <= 0 || Double.isInfinite(seconds)
         ? 0
         : (long) (1000 * Math.min(2 * seconds + 1, SHARE_OF_TIME * plan.seconds()) / writes);
@@ -106,7 +119,7 @@ final class MainRuns {
   /** Goes on from the first clean stop of the main run, until files roll over. */
   Optional<RecordedRun> longRun(RecordedRun main) throws IOException, InterruptedException {
     List<Integer> restarts = starts(main);
-    if (plan.writes().isPresent() || restarts.size() < 2) {
+    if (plan.writes().isPresent() || isOver.getAsBoolean() || restarts.size() < 2) {
       return Optional.empty();
     }
     long end = System.nanoTime() + (long) (SHARE_OF_TIME * plan.seconds() * 1e9);
@@ -145,9 +158,9 @@ final class MainRuns {
   }
 
   /** If the program has lost data, the run ends before: all later states would lack it too. */
-  private static boolean restart(OpenRun run) throws IOException, InterruptedException {
+  private boolean restart(OpenRun run) throws IOException, InterruptedException {
     int before = run.steps();
-    if (run.take(RunStep.START) && run.take(RunStep.READ)) {
+    if (!isOver.getAsBoolean() && run.take(RunStep.START) && run.take(RunStep.READ)) {
       return true;
     }
     run.forget(run.steps() - before);
@@ -179,13 +192,15 @@ final class MainRuns {
   /** An origin for runs that repeat what followed this mark. */
   static RunOrigin origin(RecordedRun run, int mark) {
     RunStage stage = run.marks().get(mark + 1).stage();
-    boolean isFirst = stage == RunStage.FIRST_START && run.trace().base() == DiskImage.EMPTY;
+    boolean isFirst =
+        mark == 0 && stage == RunStage.FIRST_START && run.trace().base() == DiskImage.EMPTY;
     return new RunOrigin(visible(run, mark), run.marks().get(mark).ledger(), stage, isFirst);
   }
 
-  private static DiskImage visible(RecordedRun run, int mark) {
+  /** The files at the end of a step. */
+  static DiskImage visible(RecordedRun run, int mark) {
     try {
-      CrashStates states = new CrashStates(run.trace(), false);
+      ClusterStates states = run.states(false);
       states.advanceTo(run.marks().get(mark).moment());
       return states.visible();
     } catch (IOException e) {

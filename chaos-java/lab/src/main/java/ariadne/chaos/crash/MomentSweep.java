@@ -6,12 +6,13 @@ import ariadne.chaos.crash.StateExaminer.CrashCase;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.chaos.verdict.CrashFinding.CrashCategory;
 import ariadne.chaos.verdict.LossAllowance;
+import ariadne.disk.ClusterStates;
 import ariadne.disk.CrashKind;
 import ariadne.disk.CrashModel;
-import ariadne.disk.CrashStates;
 import ariadne.disk.DiskImage;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +25,19 @@ final class MomentSweep implements ExplorerJob {
   private final Iterator<CrashMoment> moments;
   private final Set<CrashKind> kinds;
   private final CrashModel model;
-  private final LossAllowance mayLose;
+  private final CrashPlan plan;
   private final StateExaminer examiner;
   private final Consumer<CrashMoment> onTried;
 
   /** Made at the first step, since most sweeps wait long for their turn. */
-  private CrashStates states;
+  private ClusterStates states;
 
   private boolean isSetUp;
 
-  /** The last state that passed without a power loss: the control of the next ones. */
+  /**
+   * The last state that passed without a power loss: the control of the next ones. Null before
+   * there is one.
+   */
   private ControlState earlier;
 
   /**
@@ -43,17 +47,16 @@ final class MomentSweep implements ExplorerJob {
       RecordedRun run,
       List<CrashMoment> moments,
       Set<CrashKind> kinds,
-      LossAllowance mayLose,
+      CrashPlan plan,
       StateExaminer examiner,
       Consumer<CrashMoment> onTried) {
     this.run = run;
     this.moments = moments.iterator();
     this.kinds = kinds;
     this.model = kinds.iterator().next().model();
-    this.mayLose = mayLose;
+    this.plan = plan;
     this.examiner = examiner;
     this.onTried = onTried;
-    earlier = new ControlState(run.trace().base(), run.marks().getFirst().ledger());
   }
 
   @Override
@@ -80,7 +83,7 @@ final class MomentSweep implements ExplorerJob {
 
   private void advanceTo(CrashMoment at) throws IOException {
     if (states == null) {
-      states = new CrashStates(run.trace(), model == CrashModel.STRICT_POSIX);
+      states = run.states(model == CrashModel.STRICT_POSIX);
     }
     if (model == CrashModel.STRICT_POSIX && !isSetUp && at.mark() >= 1) {
       // Else the first crash takes the whole data directory, of nearly every program.
@@ -95,6 +98,7 @@ final class MomentSweep implements ExplorerJob {
 
   private void crashAt(CrashMoment at) throws IOException, InterruptedException {
     DiskImage visible = states.visible();
+    LossAllowance mayLose = plan.mayLose(run.nodes());
     CrashKind whole = run.trace().hasMappedWrites() ? CrashKind.ALL_WRITTEN : CrashKind.KILL;
     if (!isTested(whole, mayLose)) {
       return;
@@ -103,29 +107,79 @@ final class MomentSweep implements ExplorerJob {
     List<String> last = run.callsBefore(at.moment(), 1).stream().map(TracedCall::role).toList();
     CrashCase kill =
         new CrashCase(
-            run, at.moment(), at.stage(), whole, Optional.empty(), last, visible, visible, ledger);
-    if (!examiner.examine(kill, () -> earlier)) {
+            run,
+            at.moment(),
+            at.stage(),
+            whole,
+            run.nodes(),
+            Optional.empty(),
+            last,
+            visible,
+            visible,
+            ledger);
+    if (!examiner.examine(kill, this::control)) {
       return; // A power loss would show the same, and be blamed for it.
     }
     earlier = new ControlState(visible, ledger);
+    for (CrashKind kind : kindsAt(at, visible)) {
+      cutPower(at, kind, run.nodes(), visible);
+      // A partial loss on one node shows nothing more, unless the contract excuses that of all.
+      if (!at.node().isEmpty() && (kind == CrashKind.UNSYNCED_LOST || mayLose.seconds() > 0)) {
+        cutPower(at, kind, List.of(at.node()), visible);
+      }
+    }
+  }
+
+  /**
+   * A database may need more than an empty directory, so its first control follows its first start.
+   */
+  private ControlState control() {
+    if (earlier != null) {
+      return earlier;
+    }
+    int mark = MainRuns.origin(run, 0).isFirst() ? 1 : 0;
+    return new ControlState(MainRuns.visible(run, mark), run.marks().get(mark).ledger());
+  }
+
+  /**
+   * A state of a cluster costs seconds. So each moment gets only one of the kinds that lose
+   * something there, and the kinds take turns.
+   */
+  private List<CrashKind> kindsAt(CrashMoment at, DiskImage visible) throws IOException {
+    if (run.nodes().isEmpty()) {
+      return List.copyOf(kinds);
+    }
+    List<CrashKind> losing = new ArrayList<>();
     for (CrashKind kind : kinds) {
-      for (DiskImage image : isTested(kind, mayLose) ? states.states(kind) : List.<DiskImage>of()) {
-        List<String> files =
-            image.differences(visible).stream().map(TracedCall::roleOf).distinct().toList();
-        CrashCase cut =
-            new CrashCase(
-                run,
-                at.moment(),
-                at.stage(),
-                kind,
-                Optional.empty(),
-                files,
-                image,
-                visible,
-                ledger(run, at, kind, mayLose));
-        if (!files.isEmpty()) {
-          examiner.examine(cut, () -> earlier);
-        }
+      if (states.states(kind, run.nodes()).stream()
+          .anyMatch(image -> image.fingerprint() != visible.fingerprint())) {
+        losing.add(kind);
+      }
+    }
+    return losing.isEmpty() ? losing : List.of(losing.get(at.moment() % losing.size()));
+  }
+
+  private void cutPower(CrashMoment at, CrashKind kind, List<String> nodes, DiskImage visible)
+      throws IOException, InterruptedException {
+    LossAllowance mayLose = plan.mayLose(nodes);
+    for (DiskImage image :
+        isTested(kind, mayLose) ? states.states(kind, nodes) : List.<DiskImage>of()) {
+      List<String> files =
+          image.differences(visible).stream().map(TracedCall::roleOf).distinct().toList();
+      CrashCase cut =
+          new CrashCase(
+              run,
+              at.moment(),
+              at.stage(),
+              kind,
+              nodes,
+              Optional.empty(),
+              files,
+              image,
+              visible,
+              ledger(run, at, kind, mayLose));
+      if (!files.isEmpty()) {
+        examiner.examine(cut, this::control);
       }
     }
   }

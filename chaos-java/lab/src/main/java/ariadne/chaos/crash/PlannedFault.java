@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
@@ -21,7 +20,8 @@ import java.util.stream.LongStream;
  * An experiment: repeat a part of a run, and let one call fail.
  *
  * @param steps from a start of the program to its end
- * @param family equal for faults that differ only in the call before, or in their offset
+ * @param family equal for faults that differ only in the call before, in their offset, or in their
+ *     node
  * @param group equal for faults that are likely to behave alike
  */
 record PlannedFault(
@@ -57,8 +57,8 @@ record PlannedFault(
             .toList();
     List<PlannedFault> faults = new ArrayList<>();
     Map<String, Long> counts = new HashMap<>();
-    Map<String, SortedSet<Long>> blocksRead = new TreeMap<>();
-    String before = "";
+    Map<List<String>, SortedSet<Long>> blocksRead = new LinkedHashMap<>(); // By node and role.
+    Map<String, String> before = new HashMap<>();
     for (int i = first + 1; i <= last; i++) {
       RunStage stage = run.marks().get(i).stage();
       for (TracedCall call :
@@ -66,25 +66,35 @@ record PlannedFault(
               .calls()
               .subList(run.marks().get(i - 1).moment(), run.marks().get(i).moment())) {
         String event = call.kind() + " " + call.role();
+        String node = run.nodeOf(call);
         if (call.kind() == CallKind.READ && stage != RunStage.FIRST_START) {
-          SortedSet<Long> blocks = blocksRead.computeIfAbsent(call.role(), it -> new TreeSet<>());
+          SortedSet<Long> blocks =
+              blocksRead.computeIfAbsent(List.of(node, call.role()), it -> new TreeSet<>());
           LongStream.iterate(
                   call.offset(), at -> at < call.offset() + call.length(), at -> at + BLOCK)
               .forEach(blocks::add);
         } else if (call.kind().changesDisk()) {
-          long number = counts.merge(event, 1L, Long::sum);
+          long number = counts.merge(node + event, 1L, Long::sum);
           for (boolean full : errors(call.kind())) {
             String family = stage + " " + event + " " + full;
-            CallFault fault = new CallFault(call.kind(), call.role(), number, full);
+            CallFault fault = new CallFault(call.kind(), call.role(), number, full, node);
             faults.add(
-                new PlannedFault(origin, steps, fault, stage, family, family + " " + before));
+                new PlannedFault(
+                    origin,
+                    steps,
+                    fault,
+                    stage,
+                    family,
+                    family + " " + before.getOrDefault(node, "") + node));
           }
-          before = event;
+          before.put(node, event);
         }
       }
     }
     blocksRead.forEach(
-        (role, blocks) -> faults.addAll(reads(origin, steps, role, List.copyOf(blocks))));
+        (file, blocks) ->
+            faults.addAll(
+                reads(origin, steps, file.getFirst(), file.getLast(), List.copyOf(blocks))));
     return faults;
   }
 
@@ -100,12 +110,13 @@ record PlannedFault(
   }
 
   private static List<PlannedFault> reads(
-      RunOrigin origin, List<RunStep> steps, String role, List<Long> blocks) {
+      RunOrigin origin, List<RunStep> steps, String node, String role, List<Long> blocks) {
     String family = origin.stage() + " READ " + role;
     List<PlannedFault> faults = new ArrayList<>();
     for (double place : blocks.isEmpty() ? new double[0] : READ_PLACES) {
       CallFault fault =
-          new CallFault(CallKind.READ, role, blocks.get((int) (place * blocks.size())), false);
+          new CallFault(
+              CallKind.READ, role, blocks.get((int) (place * blocks.size())), false, node);
       if (faults.stream().noneMatch(known -> known.fault.equals(fault))) {
         String size =
             " "
@@ -113,7 +124,7 @@ record PlannedFault(
                     / 4; // A long file is read differently.
         faults.add(
             new PlannedFault(
-                origin, steps, fault, origin.stage(), family + size, family + size + place));
+                origin, steps, fault, origin.stage(), family + size, family + size + place + node));
       }
     }
     return faults;

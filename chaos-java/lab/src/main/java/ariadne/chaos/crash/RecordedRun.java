@@ -2,8 +2,10 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.evidence.RunStage;
 import ariadne.disk.CallKind;
+import ariadne.disk.ClusterStates;
 import ariadne.disk.DiskTrace;
 import ariadne.disk.TracedCall;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,8 +21,9 @@ import java.util.Set;
  * n calls.
  *
  * @param marks the first is at moment 0 and has no step
+ * @param nodes as {@link CrashPlan#clusterNodes}
  */
-record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks) {
+record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, List<String> nodes) {
   /** A moment's group is its stage and so many distinct events before it. */
   private static final int CONTEXT = 3;
 
@@ -40,7 +43,10 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks) {
     READ,
     WRITE,
     STOP,
-    KILL
+    KILL,
+    /** Of one node of a cluster; the nodes take turns. */
+    KILL_NODE,
+    START_NODE
   }
 
   /**
@@ -48,8 +54,15 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks) {
    *
    * @param stage during the step
    * @param ledger after it
+   * @param leaders of a cluster after it, as far as they are known
    */
-  record RunMark(RunStep step, int moment, RunStage stage, WriteLedger ledger, long nanos) {}
+  record RunMark(
+      RunStep step,
+      int moment,
+      RunStage stage,
+      WriteLedger ledger,
+      List<String> leaders,
+      long nanos) {}
 
   /**
    * A time at which the program may crash.
@@ -57,46 +70,73 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks) {
    * @param mark the index of the last step that had ended
    * @param event the stage, and what happened last
    * @param group equal for moments that are likely to behave alike
+   * @param node of a cluster, the one that wrote last; else empty
    */
-  record CrashMoment(int moment, int mark, RunStage stage, String event, String group) {}
+  record CrashMoment(
+      int moment, int mark, RunStage stage, String event, String group, String node) {}
 
-  /** The moments after which a crash may leave something new, in order. */
+  /** The node of a cluster that made a call; else empty. */
+  String nodeOf(TracedCall call) {
+    return nodes.stream().filter(call::isIn).findFirst().orElse("");
+  }
+
+  /** The states of this run, at moment 0. */
+  ClusterStates states(boolean strict) throws IOException {
+    return new ClusterStates(trace, strict, nodes);
+  }
+
+  /**
+   * The moments after which a crash may leave something new, in order. In a cluster, the events of
+   * a group are those of the node that wrote last, and its role counts instead of its name.
+   */
   List<CrashMoment> moments() {
     List<CrashMoment> moments = new ArrayList<>();
-    Deque<String> recent = new ArrayDeque<>();
+    Map<String, Deque<String>> recent = new HashMap<>();
+    String node = "";
     for (int i = 1; i < marks.size(); i++) {
       RunMark mark = marks.get(i);
       for (int call = marks.get(i - 1).moment(); call < mark.moment(); call++) {
         TracedCall traced = trace.calls().get(call);
         if (traced.kind().changesDisk()) {
-          moments.add(
-              moment(call + 1, i - 1, mark.stage(), recent, traced.kind() + " " + traced.role()));
+          node = nodeOf(traced);
+          String event =
+              (mark.leaders().contains(node) ? "leader " : "")
+                  + traced.kind()
+                  + " "
+                  + traced.role();
+          moments.add(moment(call + 1, i - 1, mark.stage(), recent, event, node));
         }
       }
       if (mark.step() != RunStep.READ) {
         boolean isFirstWrite =
             mark.stage() == RunStage.FIRST_START && mark.ledger().lastAcknowledged() > 0;
         RunStage stage = isFirstWrite ? RunStage.WRITING : mark.stage();
-        moments.add(moment(mark.moment(), i, stage, recent, mark.step().name()));
+        moments.add(moment(mark.moment(), i, stage, recent, mark.step().name(), node));
       }
     }
     return moments;
   }
 
   private static CrashMoment moment(
-      int moment, int mark, RunStage stage, Deque<String> recent, String event) {
+      int moment,
+      int mark,
+      RunStage stage,
+      Map<String, Deque<String>> byNode,
+      String event,
+      String node) {
+    Deque<String> recent = byNode.computeIfAbsent(node, it -> new ArrayDeque<>());
     if (!event.equals(recent.peekLast())) {
       recent.addLast(event);
       if (recent.size() > CONTEXT) {
         recent.removeFirst();
       }
     }
-    return new CrashMoment(moment, mark, stage, stage + " " + event, stage + " " + recent);
+    return new CrashMoment(moment, mark, stage, stage + " " + event, stage + " " + recent, node);
   }
 
   /** The moment at which a step ended. */
   CrashMoment endOf(int mark) {
-    return new CrashMoment(marks.get(mark).moment(), mark, marks.get(mark).stage(), "", "");
+    return new CrashMoment(marks.get(mark).moment(), mark, marks.get(mark).stage(), "", "", "");
   }
 
   /** What had been written by then, with the write that was in flight. */

@@ -12,16 +12,22 @@ import ariadne.disk.DiskProcess;
 import ariadne.disk.DiskRecording;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Runs the program step by step on a disk that records its calls. */
 final class RunRecorder implements AutoCloseable {
   /** A server has room for 1,000 disks. */
   private static final int DISKS_PER_SERVER = 900;
 
+  private static final Set<RunStep> LEADERS_MAY_CHANGE =
+      EnumSet.of(RunStep.START, RunStep.KILL_NODE, RunStep.START_NODE);
+
   private final CrashSubject subject;
   private final Workspace workspace;
+  private final List<String> nodes;
   private DiskProcess server;
   private int disks;
 
@@ -34,8 +40,9 @@ final class RunRecorder implements AutoCloseable {
   record RunOrigin(DiskImage image, WriteLedger ledger, RunStage stage, boolean isFirst) {}
 
   /** Mounts the disks. Do that before the program starts, which gets the mounts of that time. */
-  RunRecorder(CrashSubject subject, Workspace workspace) throws IOException {
+  RunRecorder(CrashSubject subject, Workspace workspace, List<String> nodes) throws IOException {
     this.subject = subject;
+    this.nodes = nodes;
     this.workspace = workspace;
     try {
       startServer();
@@ -68,6 +75,7 @@ final class RunRecorder implements AutoCloseable {
     private final List<RunMark> marks = new ArrayList<>();
     private WriteLedger ledger;
     private RunStage stage;
+    private List<String> leaders = List.of();
     private CrashSubject.WriteOutcome lastWrite;
     private Optional<CrashSymptom> failure = Optional.empty();
 
@@ -77,7 +85,7 @@ final class RunRecorder implements AutoCloseable {
       this.disk = disk;
       ledger = origin.ledger();
       stage = origin.stage();
-      marks.add(new RunMark(RunStep.NONE, 0, stage, ledger, System.nanoTime()));
+      marks.add(new RunMark(RunStep.NONE, 0, stage, ledger, leaders, System.nanoTime()));
     }
 
     /** Takes a step, and returns whether it succeeded. */
@@ -86,6 +94,8 @@ final class RunRecorder implements AutoCloseable {
         stage = RunStage.STOPPING;
       } else if (step == RunStep.WRITE && stage != RunStage.FIRST_START) {
         stage = RunStage.WRITING;
+      } else if (step == RunStep.KILL_NODE || step == RunStep.START_NODE) {
+        stage = step == RunStep.KILL_NODE ? RunStage.FAILOVER : RunStage.CATCH_UP;
       }
       boolean succeeded;
       try {
@@ -94,7 +104,10 @@ final class RunRecorder implements AutoCloseable {
         failure = Optional.of(e.symptom());
         succeeded = false;
       }
-      marks.add(new RunMark(step, disk.position(), stage, ledger, System.nanoTime()));
+      if (succeeded && purpose != RunPurpose.FAILED_CALL && LEADERS_MAY_CHANGE.contains(step)) {
+        leaders = subject.leaders();
+      }
+      marks.add(new RunMark(step, disk.position(), stage, ledger, leaders, System.nanoTime()));
       if (step == RunStep.WRITE && succeeded) {
         stage = RunStage.WRITING;
       } else if (stage != RunStage.FIRST_START && (step == RunStep.STOP || step == RunStep.KILL)) {
@@ -120,6 +133,8 @@ final class RunRecorder implements AutoCloseable {
         }
         case STOP -> subject.stop();
         case KILL -> subject.kill();
+        case KILL_NODE -> subject.killNode();
+        case START_NODE -> subject.startNode();
         case NONE -> {}
       }
       return true;
@@ -155,7 +170,7 @@ final class RunRecorder implements AutoCloseable {
 
     /** The run until now. */
     RecordedRun run() {
-      return new RecordedRun(purpose, disk.trace(), List.copyOf(marks));
+      return new RecordedRun(purpose, disk.trace(), List.copyOf(marks), nodes);
     }
 
     @Override

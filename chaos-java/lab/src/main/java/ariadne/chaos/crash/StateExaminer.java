@@ -35,6 +35,7 @@ final class StateExaminer {
   /**
    * A state to examine.
    *
+   * @param nodes of a cluster, those that the crash affected
    * @param files the roles of the files that the crash or fault affected
    * @param whole the files as processes saw them at that moment
    */
@@ -43,6 +44,7 @@ final class StateExaminer {
       int moment,
       RunStage stage,
       CrashKind crash,
+      List<String> nodes,
       Optional<CrashEvidence.FailedCall> fault,
       List<String> files,
       DiskImage image,
@@ -128,6 +130,7 @@ final class StateExaminer {
       try {
         CrashSubject.RecoveredState result =
             subject.recover(StateSource.of(state.image()), state.ledger(), Scrutiny.SCREEN);
+        coverage.add(CoverageCount.STATES_REPAIRED, result.repaired() ? 1 : 0);
         recovered.put(key.fingerprint, result.satisfies());
         listener.recovered(state, result.changes());
         passed = true;
@@ -200,6 +203,7 @@ final class StateExaminer {
     return new CrashEvidence(
         state.stage(),
         state.crash(),
+        state.nodes(),
         state.fault(),
         files,
         symptom,
@@ -283,7 +287,7 @@ final class StateExaminer {
   private CrashEvidence keep(CrashCase state, CrashEvidence evidence, Path log) throws IOException {
     String name = worker + "-" + (failures.size() + 1);
     Path folder = directory.resolve(name);
-    KeptState.write(folder, state.image(), workload, state.ledger());
+    KeptState.write(folder, state.image(), workload, state.ledger(), state.run().nodes().size());
     Files.move(log, folder.resolve("output.log"));
     Files.write(
         folder.resolve("calls.txt"),

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,37 +23,48 @@ import java.util.stream.Stream;
  * every worker and in every replay, since programs write it into their files. States are in memory.
  */
 final class Workspace implements AutoCloseable {
-  static final String NODE = "n1";
 
   private static final Path ROOT = Path.of("/run/crash-test");
 
   /** For the lab: logs, and the files of an image. */
   final Path lab = ROOT.resolve("lab");
 
-  /** {@code LAB_DATA}. */
-  final Path data = lab.resolve(NODE).resolve("data");
+  /** {@code LAB_DATA} of a single node. */
+  final Path data = data("n1");
 
   /** For the server of the recording disks. */
   final Path disks = ROOT.resolve("disks");
 
   private final Path states = ROOT.resolve("states");
 
-  /** What is mounted at {@link #data}; null if nothing is. */
+  /** Each {@code LAB_DATA}, and its place within a state. */
+  private final Map<Path, String> mounts = new LinkedHashMap<>();
+
+  /** The state that is mounted there; null if none is. */
   private Path attached;
 
   private int count;
 
   /**
    * @param scratch an ordinary directory, for what may be too large for memory
+   * @param clusterNodes as {@link CrashPlan#clusterNodes}
    */
-  Workspace(Path scratch) throws IOException {
+  Workspace(Path scratch, List<String> clusterNodes) throws IOException {
+    clusterNodes.forEach(node -> mounts.put(data(node), node));
+    mounts.putIfAbsent(data, "");
     Files.createDirectories(scratch);
     for (Path directory : List.of(lab, disks, states)) {
       Files.createDirectories(directory);
     }
     SystemTool.run("mount", "--bind", scratch.toString(), lab.toString());
-    Files.createDirectories(data);
+    for (Path mount : mounts.keySet()) {
+      Files.createDirectories(mount);
+    }
     SystemTool.run("mount", "-t", "tmpfs", "states", states.toString());
+  }
+
+  private Path data(String node) {
+    return lab.resolve(node).resolve("data");
   }
 
   /** Keeps states on the ordinary disk from now on: tmpfs has O_DIRECT only since Linux 6.6. */
@@ -66,23 +78,29 @@ final class Workspace implements AutoCloseable {
   }
 
   /** Makes a directory appear as {@code LAB_DATA}. No process may be using the one before. */
-  void attach(Path directory) {
+  void attach(Path directory) throws IOException {
     if (!directory.equals(attached)) {
       detach();
-      SystemTool.run("mount", "--bind", directory.toString(), data.toString());
+      for (Map.Entry<Path, String> mount : mounts.entrySet()) {
+        Path part = Files.createDirectories(directory.resolve(mount.getValue()));
+        SystemTool.run("mount", "--bind", part.toString(), mount.getKey().toString());
+      }
       attached = directory;
     }
   }
 
   private void detach() {
     if (attached != null) {
-      SystemTool.run("umount", "-l", data.toString());
+      mounts.keySet().forEach(mount -> SystemTool.run("umount", "-l", mount.toString()));
       attached = null;
     }
   }
 
   /** Puts a state into the directory that every new process gets, which saves a mount. */
   Path refill(StateSource state) throws IOException {
+    if (mounts.size() > 1) {
+      detach(); // The directories of the nodes are about to be replaced.
+    }
     Path directory = Files.createDirectories(states.resolve("current"));
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path entry : entries.toList()) {

@@ -9,6 +9,7 @@ import java.util.Optional;
  * A state from which a program did not recover, and how the state came about.
  *
  * @param stage of the crash, or of the failed call if there is one
+ * @param nodes of a cluster, those that the crash affected; empty for a single node
  * @param fault the call that was made to fail before the crash
  * @param files the roles of the files that the crash or the fault affected
  * @param lastCalls before the crash, oldest first
@@ -18,6 +19,7 @@ import java.util.Optional;
 public record CrashEvidence(
     RunStage stage,
     CrashKind crash,
+    List<String> nodes,
     Optional<FailedCall> fault,
     List<String> files,
     CrashSymptom symptom,
@@ -31,8 +33,10 @@ public record CrashEvidence(
    *
    * @param diskFull it got ENOSPC, not EIO
    * @param restarted the program was restarted and wrote again before the crash
+   * @param unnoticed the start or request in which the call failed succeeded all the same
    */
-  public record FailedCall(TracedCall call, boolean diskFull, boolean restarted) {}
+  public record FailedCall(
+      TracedCall call, boolean diskFull, boolean restarted, boolean unnoticed) {}
 
   /** The result of judging the state again in a new process, beside a control. */
   public enum Confirmation {
@@ -46,11 +50,12 @@ public record CrashEvidence(
 
   /** The same state after another look at it. */
   public CrashEvidence judgedAgain(CrashSymptom seen, Confirmation result, String keptIn) {
-    return new CrashEvidence(stage, crash, fault, files, seen, result, lastCalls, keptIn, states);
+    return new CrashEvidence(
+        stage, crash, nodes, fault, files, seen, result, lastCalls, keptIn, states);
   }
 
   public CrashEvidence withStates(int count) {
     return new CrashEvidence(
-        stage, crash, fault, files, symptom, confirmation, lastCalls, folder, count);
+        stage, crash, nodes, fault, files, symptom, confirmation, lastCalls, folder, count);
   }
 }

@@ -18,6 +18,8 @@ public record CrashSymptom(SymptomKind kind, String quote, int number) {
     WRITE_FAILS,
     /** After the recovery, a write, a kill and another start, the data is different. */
     CHANGES_AFTER_RECOVERY,
+    /** The recovery succeeds, but not the start after the next kill. */
+    EXITS_AFTER_RECOVERY,
     CHECK_FAILS,
     CHECK_HANGS,
     /** The running program stopped answering after a failed call. */

@@ -10,5 +10,9 @@ public enum RunStage {
   /** It starts after a clean stop. */
   RESTART,
   /** It starts after a crash. */
-  RECOVERY
+  RECOVERY,
+  /** A node of a cluster was killed, and the others may have to elect a leader. */
+  FAILOVER,
+  /** That node starts again. */
+  CATCH_UP
 }

@@ -111,6 +111,13 @@ public interface Lab extends FaultInjector, AutoCloseable {
   void replace(String node, int id);
 
   /**
+   * Tells the lab that the data directory of a stopped node was exchanged.
+   *
+   * @param isEmpty whether the node has to be formatted before its next start
+   */
+  default void dataExchanged(String node, boolean isEmpty) {}
+
+  /**
    * Makes lasting what was written so far, where disks can fail.
    *
    * @param all if not, only what the scripts have written that start the nodes

@@ -1,8 +1,10 @@
 package ariadne.chaos.lab;
 
+import ariadne.chaos.lab.NodeProgram.NodeContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +18,32 @@ import java.util.TreeMap;
  */
 public record NodeCommand(List<String> program, List<String> extraServerArgs)
     implements NodeProgram {
+  private static final String NEWEST_COPY = "--newest-copy";
+
   public NodeCommand {
     program = List.copyOf(program);
     extraServerArgs = List.copyOf(extraServerArgs);
   }
 
+  /** The same for nodes that start on copies of their data, which may come from another lab. */
+  public NodeCommand onCopies() {
+    List<String> arguments = new ArrayList<>(extraServerArgs);
+    arguments.add(NEWEST_COPY);
+    return new NodeCommand(program, arguments);
+  }
+
   @Override
   public void prepare(NodeContext node) throws IOException {
+    if (extraServerArgs.contains(NEWEST_COPY)) {
+      // Data belongs to the secret that it was formatted with. Only this lab reaches these nodes.
+      Files.writeString(secret(node), "id=" + "1".repeat(32) + "\nkey=" + "2".repeat(64) + "\n");
+      Files.setPosixFilePermissions(secret(node), PosixFilePermissions.fromString("rw-------"));
+    }
     Files.writeString(config(node), configText(node));
+  }
+
+  private static Path secret(NodeContext node) {
+    return node.settings().directory().resolve("cluster.secret");
   }
 
   private static Path config(NodeContext node) {
@@ -72,7 +92,7 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
       lines.put("id", Integer.toString(node.joinId()));
     }
     lines.put("data", node.data().toString());
-    lines.put("secret", node.settings().directory().resolve("cluster.secret").toString());
+    lines.put("secret", secret(node).toString());
     lines.put("log", "keep"); // The checker needs the whole chain.
     lines.put("disk.reserve.bytes", "16777216"); // The minimum: all nodes share one disk.
     if (node.settings().snapshotBlocks() > 0) {

@@ -252,6 +252,11 @@ final class LocalLab implements Lab {
   }
 
   @Override
+  public void dataExchanged(String node, boolean isEmpty) {
+    process(node).setFormatted(!isEmpty);
+  }
+
+  @Override
   public void pause(String node) {
     process(node).pause();
   }

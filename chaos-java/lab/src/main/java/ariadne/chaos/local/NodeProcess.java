@@ -375,6 +375,18 @@ final class NodeProcess {
     start();
   }
 
+  synchronized void setFormatted(boolean isFormatted) {
+    try {
+      if (isFormatted) {
+        Files.writeString(formattedMarker(), "");
+      } else {
+        Files.deleteIfExists(formattedMarker());
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot write to " + directory + ": " + e, e);
+    }
+  }
+
   private Path formattedMarker() {
     return directory.resolve("formatted");
   }

@@ -64,7 +64,7 @@ public final class CrashJudge {
    * Whether a failure counts as the cause of a known one: they have the same trigger, and the same
    * file or symptom; or the program gives the same reason for both; or both abort a start, with one
    * symptom; or that kind of crash alone gives that symptom for that file; or the file does not
-   * even survive a kill.
+   * even survive a kill; or both are errors of writing that the program ignored.
    */
   public static boolean sameCause(CrashEvidence one, CrashEvidence other) {
     if (category(one) != category(other)) {
@@ -74,10 +74,9 @@ public final class CrashJudge {
     } else if (isForeign(one) != isForeign(other)) {
       return false;
     }
-    boolean sameSymptom =
-        one.symptom().kind() == other.symptom().kind() && reason(one).equals(reason(other));
+    boolean sameSymptom = kind(one) == kind(other) && reason(one).equals(reason(other));
     boolean sameFile = !Collections.disjoint(one.files(), other.files());
-    if (isExplainedByKill(one, other, sameFile)) {
+    if (isExplainedByKill(one, other, sameFile) || areIgnoredAlike(one, other)) {
       return true;
     } else if (trigger(one) != trigger(other)) {
       return sameSymptom
@@ -101,13 +100,35 @@ public final class CrashJudge {
     return sameFile
         || (other.crash() == CrashKind.KILL
             && other.fault().isPresent()
-            && other.symptom().kind() == kill.symptom().kind());
+            && kind(other) == kind(kill)
+            && reason(other).equals(reason(kill)));
   }
 
-  /** Whichever change fails during a start, the same code usually cleans up. */
+  /** One handler that swallows errors usually serves writes and fsyncs of all files. */
+  private static boolean areIgnoredAlike(CrashEvidence one, CrashEvidence other) {
+    return ignoresWriteError(one)
+        && ignoresWriteError(other)
+        && (reason(one).isEmpty() || reason(other).isEmpty() || reason(one).equals(reason(other)));
+  }
+
+  private static boolean ignoresWriteError(CrashEvidence evidence) {
+    return evidence.fault().filter(CrashEvidence.FailedCall::unnoticed).isPresent()
+        && (trigger(evidence) == CrashTrigger.FAILED_WRITE
+            || trigger(evidence) == CrashTrigger.FAILED_FSYNC);
+  }
+
+  /** Damage that stops the second start is the same as if it stopped the first. */
+  private static CrashSymptom.SymptomKind kind(CrashEvidence evidence) {
+    CrashSymptom.SymptomKind kind = evidence.symptom().kind();
+    return kind == CrashSymptom.SymptomKind.EXITS_AFTER_RECOVERY
+        ? CrashSymptom.SymptomKind.EXITS
+        : kind;
+  }
+
+  /** Whichever call makes a start fail, the same code usually cleans up. */
   private static boolean abortsStart(CrashEvidence evidence) {
     return (evidence.stage() == RunStage.RESTART || evidence.stage() == RunStage.RECOVERY)
-        && evidence.fault().filter(it -> it.call().kind().changesDisk()).isPresent();
+        && evidence.fault().filter(it -> !it.unnoticed()).isPresent();
   }
 
   /** A program that accepts damaged data lacks a check, whatever else it does with that file. */
@@ -117,7 +138,7 @@ public final class CrashJudge {
 
   /** The program's words without numbers and paths; empty if it gave none. */
   private static String reason(CrashEvidence evidence) {
-    return switch (evidence.symptom().kind()) {
+    return switch (kind(evidence)) {
       case EXITS, READ_FAILS, WRITE_FAILS, CHECK_FAILS ->
           evidence.symptom().quote().replaceAll("[^\\s\\d/]*+[\\d/]\\S*", "#");
       default -> "";

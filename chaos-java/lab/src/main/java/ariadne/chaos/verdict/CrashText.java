@@ -70,7 +70,7 @@ public final class CrashText {
 
   private static String trigger(CrashEvidence evidence) {
     if (evidence.fault().isEmpty()) {
-      return crash(evidence.crash()) + stage(evidence.stage()) + disk(evidence);
+      return crash(evidence) + stage(evidence.stage()) + disk(evidence);
     }
     CrashEvidence.FailedCall fault = evidence.fault().get();
     String failed = failure(fault) + stage(evidence.stage());
@@ -80,7 +80,7 @@ public final class CrashText {
     return failed
         + (fault.restarted() ? ", a restart" : "")
         + ", and then "
-        + (evidence.crash() == CrashKind.KILL ? "a restart" : "a power loss");
+        + (evidence.crash() == CrashKind.KILL ? "a restart" + nodes(evidence) : crash(evidence));
   }
 
   private static String failure(CrashEvidence.FailedCall fault) {
@@ -91,8 +91,16 @@ public final class CrashText {
         + (fault.diskFull() ? " (ENOSPC)" : " (EIO)");
   }
 
-  private static String crash(CrashKind kind) {
-    return kind == CrashKind.KILL ? "a kill" : "a power loss";
+  private static String crash(CrashEvidence evidence) {
+    return (evidence.crash() == CrashKind.KILL ? "a kill" : "a power loss") + nodes(evidence);
+  }
+
+  private static String nodes(CrashEvidence evidence) {
+    return switch (evidence.nodes().size()) {
+      case 0 -> "";
+      case 1 -> " of " + evidence.nodes().getFirst();
+      default -> " of all nodes";
+    };
   }
 
   private static String stage(RunStage stage) {
@@ -102,6 +110,8 @@ public final class CrashText {
       case STOPPING -> " during a clean stop";
       case RESTART -> " during a restart";
       case RECOVERY -> " during crash recovery";
+      case FAILOVER -> " during a failover";
+      case CATCH_UP -> " while a node catches up";
     };
   }
 
@@ -148,6 +158,8 @@ public final class CrashText {
       case WRITE_FAILS -> "the recovered database rejects writes" + quote;
       case CHANGES_AFTER_RECOVERY ->
           "the database recovers, but the next kill loses or changes the key " + symptom.quote();
+      case EXITS_AFTER_RECOVERY ->
+          "the database recovers, but does not start after the next kill" + quote;
       case CHECK_FAILS -> "--check exits with code " + number + quote;
       case CHECK_HANGS -> "--check does not finish within " + number + " s";
       case STALLS -> "writes get no answer for " + number + " s";

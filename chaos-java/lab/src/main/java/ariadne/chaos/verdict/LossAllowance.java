@@ -76,6 +76,13 @@ public record LossAllowance(double seconds, CutScope scope) {
   List<InjectedFault> coveredCuts(List<InjectedFault> faults, int nodes) {
     List<InjectedFault> cuts =
         faults.stream().filter(fault -> fault.kind() == FaultKind.POWER).toList();
+    return cuts.stream()
+        .filter(cut -> forCut(nodesWithoutPower(cut.startNanos(), cuts), nodes).seconds >= 0)
+        .toList();
+  }
+
+  /** What is declared for a cut of so many of the nodes at the same time. */
+  public LossAllowance forCut(long withoutPower, int nodes) {
     int needed =
         switch (scope) {
           case ANY -> 0;
@@ -83,9 +90,7 @@ public record LossAllowance(double seconds, CutScope scope) {
           case MAJORITY -> nodes / 2 + 1;
           case TOGETHER -> nodes;
         };
-    return cuts.stream()
-        .filter(cut -> seconds >= 0 && nodesWithoutPower(cut.startNanos(), cuts) >= needed)
-        .toList();
+    return withoutPower >= needed ? this : parse("");
   }
 
   private static long nodesWithoutPower(long nanos, List<InjectedFault> cuts) {

@@ -187,4 +187,35 @@ final class CrashTestCommandTest {
     assertThatThrownBy(result::assertCrashSafe)
         .hasMessageContainingAll("acknowledged writes are lost", "index.html");
   }
+
+  /** With all three nodes up, the one that has synced a write would hide the loss. */
+  @Test
+  void replicasThatAnswerBeforeTheirFsyncAreFound() {
+    String start = "--start=src/test/resources/ariadne/chaos/cli/quorum_store.py";
+    CommandOutput correct = crashTest(start, "--nodes=3", "--writes=3", "--time-limit=20");
+    assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
+    String bug = "--env=REPLICA_FSYNC=no";
+    CommandOutput found = crashTest(start, bug, "--nodes=3", "--writes=3", "--time-limit=20");
+    assertThat(text(found))
+        .containsPattern(
+            "proved After a power loss of all nodes .*n#/log, acknowledged writes are lost");
+    String replay = "--replay=" + store.resolve("latest/finding-1");
+    assertThat(crashTest(start, bug, "--nodes=3", replay).exitCode()).isEqualTo(Main.NOT_DONE);
+    assertThat(text(crashTest(start, bug, replay))).contains("needs --nodes 3");
+  }
+
+  @Test
+  void aRefusedStartIsNoBugIfTheRepairProgramFixesIt() {
+    String start =
+        "--start=cd $LAB_DATA; [ ! -e running ] || { echo error: unclean; exit 1; }; touch running;"
+            + " sync .; exec "
+            + Path.of("../examples/sound.py").toAbsolutePath()
+            + ScheduledRun.NODE_OPTIONS;
+    assertThat(text(crashTest(start, "--repair=true", "--writes=2", "--time-limit=6")))
+        .contains("proved", "unclean");
+    CommandOutput repaired =
+        crashTest(start, "--repair=rm $LAB_DATA/running", "--writes=2", "--time-limit=6");
+    assertThat(text(repaired))
+        .contains("it started only after its repair program", "No bug was proved");
+  }
 }

@@ -104,14 +104,17 @@ class CrashWorkloadTest {
                 1,
                 WORKLOAD,
                 new WriteLedger(41, List.of(41)),
-                List.of(new DiskImage.FileOwner("data", 999, 998))));
+                List.of(new DiskImage.FileOwner("data", 999, 998)),
+                Optional.empty()));
     // The keys and values of the writes are part of the format: a state has them in its files.
     assertThat(new TreeMap<>(after(300)).toString().hashCode()).isEqualTo(1096962289);
   }
 
   @Test
   void aDamagedDescriptionIsReadOrRefused() {
-    String text = new KeptState(1, WORKLOAD, new WriteLedger(41, List.of(7, 41)), List.of()).text();
+    String text =
+        new KeptState(1, WORKLOAD, new WriteLedger(41, List.of(7, 41)), List.of(), Optional.of(3))
+            .text();
     assertThat(KeptState.parse(text).text()).isEqualTo(text);
     SplittableRandom random = new SplittableRandom(1);
     int refused = 0;

@@ -30,6 +30,7 @@ class CrashJudgeTest {
     return new CrashEvidence(
         stage,
         kind,
+        List.of(),
         Optional.empty(),
         List.of(file),
         symptom,
@@ -44,10 +45,12 @@ class CrashJudgeTest {
   }
 
   private static CrashEvidence failed(CallKind kind, boolean restarted, CrashSymptom symptom) {
-    FailedCall call = new FailedCall(new TracedCall(kind, "log", "", 0, 0, true), false, restarted);
+    FailedCall call =
+        new FailedCall(new TracedCall(kind, "log", "", 0, 0, true), false, restarted, false);
     return new CrashEvidence(
         RunStage.WRITING,
         CrashKind.UNSYNCED_LOST,
+        List.of(),
         Optional.of(call),
         List.of("log"),
         symptom,
@@ -144,5 +147,49 @@ class CrashJudgeTest {
                 failed(CallKind.FSYNC, false, LOST),
                 crash("log", LOST)))
         .hasSize(1);
+  }
+
+  private static CrashEvidence failed(
+      RunStage stage, CallKind kind, String file, boolean unnoticed, CrashSymptom symptom) {
+    FailedCall call =
+        new FailedCall(new TracedCall(kind, file, "", 0, 0, true), false, false, unnoticed);
+    return new CrashEvidence(
+        stage,
+        CrashKind.KILL,
+        List.of(),
+        Optional.of(call),
+        List.of(file),
+        symptom,
+        Confirmation.CONFIRMED,
+        List.of(),
+        "",
+        1);
+  }
+
+  /** As in HSQLDB, where one handler swallows them all. */
+  @Test
+  void ignoredErrorsOfWritingAreOneCauseUnlessTheirReasonsDiffer() {
+    CrashEvidence append = failed(RunStage.WRITING, CallKind.APPEND, "log", true, LOST);
+    assertThat(
+            judged(
+                append, failed(RunStage.STOPPING, CallKind.FSYNC, "script", true, exits("empty"))))
+        .hasSize(1);
+    assertThat(judged(append, failed(RunStage.WRITING, CallKind.FSYNC, "log", false, LOST)))
+        .hasSize(2);
+    assertThat(
+            judged(
+                failed(RunStage.WRITING, CallKind.APPEND, "table", true, exits("bad block")),
+                failed(RunStage.WRITING, CallKind.FSYNC, "manifest", true, exits("no such table"))))
+        .hasSize(2);
+  }
+
+  /** Infinispan cleans up wrongly after any failed start; LevelDB goes on after a failed read. */
+  @Test
+  void callsThatAbortAStartAreOneCause() {
+    CrashEvidence create = failed(RunStage.RECOVERY, CallKind.CREATE, "index", false, LOST);
+    assertThat(judged(create, failed(RunStage.RECOVERY, CallKind.READ, "log", false, LOST)))
+        .hasSize(1);
+    assertThat(judged(create, failed(RunStage.RECOVERY, CallKind.READ, "log", true, LOST)))
+        .hasSize(2);
   }
 }

@@ -1,0 +1,337 @@
+package ariadne.chaos.crash;
+
+import ariadne.chaos.crash.CrashSubject.Scrutiny;
+import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
+import ariadne.chaos.lab.LabException;
+import ariadne.chaos.workload.Database;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A cluster in a crash test. After a crash it must accept writes again, and each node must start
+ * and have every acknowledged write.
+ *
+ * <p>A node that has kept a write would hide that the others lost it. So if a majority is known to
+ * serve alone, a recovery starts one node late, and first reads from the others.
+ */
+final class ClusterSubject implements CrashSubject {
+  private static final long LEAST_PATIENCE_MILLIS = 8000;
+  private static final int PATIENCE_IN_STARTS = 3;
+  private static final long RETRY_MILLIS = 50;
+
+  /** For so long a replica may be behind when the cluster accepts writes. */
+  private static final long SCREEN_LAG_MILLIS = 2000;
+
+  private static final long CONFIRM_LAG_MILLIS = 10_000;
+
+  private final DatabaseLab lab;
+  private final List<DatabaseNode> nodes;
+  private final Workspace workspace;
+  private final long startMillis;
+  private CrashWorkload workload;
+  private long patienceMillis;
+
+  /** What the calibration saw. A standby may answer no reads. */
+  private boolean majorityServes;
+
+  private boolean allNodesRead;
+
+  /** The node that accepted the last write. */
+  private DatabaseNode writer;
+
+  private int killedNodes;
+  private int lateNode;
+
+  /**
+   * @param startMillis how long a start may take before that is a finding
+   */
+  ClusterSubject(CrashPlan.DatabaseProgram database, Workspace workspace, long startMillis)
+      throws IOException {
+    lab = new DatabaseLab(database, workspace);
+    nodes = lab.nodes();
+    writer = nodes.getFirst();
+    this.workspace = workspace;
+    this.startMillis = startMillis;
+  }
+
+  @Override
+  public CrashWorkload calibrate() throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    lab.startFirst(startMillis);
+    try {
+      findWriter(nodes, startMillis);
+    } catch (SubjectFailure e) {
+      throw WorkloadRequests.refusal(e);
+    }
+    long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+    patienceMillis =
+        Math.min(startMillis, Math.max(LEAST_PATIENCE_MILLIS, PATIENCE_IN_STARTS * tookMillis));
+    workload = WorkloadRequests.calibrate(writer);
+    allNodesRead =
+        succeeds(
+            () -> {
+              for (DatabaseNode node : nodes) {
+                node.awaitAvailable(patienceMillis);
+              }
+            });
+    DatabaseNode late = writer;
+    lab.kill();
+    majorityServes = succeeds(() -> startAndFindWriter(without(late), patienceMillis));
+    lab.kill();
+    return workload;
+  }
+
+  private interface ClusterAction {
+    void run() throws SubjectFailure, InterruptedException;
+  }
+
+  private static boolean succeeds(ClusterAction action) throws InterruptedException {
+    try {
+      action.run();
+      return true;
+    } catch (SubjectFailure e) {
+      return false;
+    }
+  }
+
+  private List<DatabaseNode> without(DatabaseNode node) {
+    return nodes.stream().filter(other -> other != node).toList();
+  }
+
+  /** A replay has to calibrate, too: the state does not say how the cluster behaves. */
+  @Override
+  public void assume(CrashWorkload known) throws IOException, InterruptedException {
+    calibrate();
+    workload = known;
+  }
+
+  private void startAndListen(List<DatabaseNode> started, long millis)
+      throws SubjectFailure, InterruptedException {
+    started.forEach(DatabaseNode::start);
+    for (DatabaseNode node : started) {
+      node.awaitListening(millis);
+    }
+  }
+
+  private void startAndFindWriter(List<DatabaseNode> started, long millis)
+      throws SubjectFailure, InterruptedException {
+    startAndListen(started, millis);
+    findWriter(started, millis);
+  }
+
+  /**
+   * Asks these nodes in turn until one accepts a write.
+   *
+   * @throws SubjectFailure after the time, or at once if one of them has exited
+   */
+  private void findWriter(List<DatabaseNode> asked, long millis)
+      throws SubjectFailure, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    for (int turn = Math.max(0, asked.indexOf(writer)); ; turn++) {
+      for (DatabaseNode node : asked) {
+        node.requireRunning();
+      }
+      DatabaseNode node = asked.get(turn % asked.size());
+      Database.Reply reply = node.ask(it -> it.put(CrashWorkload.PROBE_KEY, "1"));
+      if (reply.status() == Database.ReplyStatus.OK) {
+        writer = node;
+        return;
+      } else if (System.nanoTime() - end > 0) {
+        throw new SubjectFailure(
+            SymptomKind.NOT_AVAILABLE, node.named(reply.reason()), millis / 1000);
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    }
+  }
+
+  /** During a run, a node may have exited on a failed call. */
+  private void findWriterAmongRunning() throws SubjectFailure, InterruptedException {
+    List<DatabaseNode> running = nodes.stream().filter(DatabaseNode::isRunning).toList();
+    try {
+      findWriter(running.size() > nodes.size() / 2 ? running : nodes, patienceMillis);
+    } catch (SubjectFailure e) {
+      if (e.symptom().kind() != SymptomKind.EXITS || running.size() <= nodes.size() / 2 + 1) {
+        throw e;
+      }
+      findWriterAmongRunning(); // One more has exited meanwhile.
+    }
+  }
+
+  @Override
+  public void start(Path data, boolean isFirst)
+      throws SubjectFailure, IOException, InterruptedException {
+    lab.attach(data, isFirst);
+    lab.clearLogs();
+    killedNodes = 0;
+    try {
+      startAndListen(nodes, startMillis);
+      if (isFirst) {
+        lab.setUp(startMillis);
+      }
+    } catch (LabException e) {
+      throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);
+    }
+    findWriter(nodes, startMillis);
+  }
+
+  @Override
+  public void killNode() throws SubjectFailure, InterruptedException {
+    nodes.get(killedNodes++ % nodes.size()).kill();
+    if (!majorityServes) {
+      throw new SubjectFailure(SymptomKind.NOT_AVAILABLE, "", 0);
+    }
+    findWriterAmongRunning();
+  }
+
+  @Override
+  public void startNode() throws SubjectFailure, InterruptedException {
+    DatabaseNode node = nodes.get((killedNodes - 1) % nodes.size());
+    startAndListen(List.of(node), startMillis);
+    if (allNodesRead) {
+      node.awaitAvailable(patienceMillis);
+    }
+    findWriterAmongRunning();
+  }
+
+  @Override
+  public List<String> leaders() throws InterruptedException {
+    return lab.leaders();
+  }
+
+  @Override
+  public void verify(WriteLedger ledger) throws SubjectFailure, InterruptedException {
+    verified(writer, ledger, Scrutiny.SCREEN);
+  }
+
+  /** Reads until the node has caught up. Stale reads are for {@code test} to find. */
+  private Map<String, String> verified(DatabaseNode node, WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, InterruptedException {
+    long lag = scrutiny == Scrutiny.SCREEN ? SCREEN_LAG_MILLIS : CONFIRM_LAG_MILLIS;
+    for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(lag); ; ) {
+      try {
+        return new WorkloadRequests(workload, node).verified(ledger, patience(scrutiny));
+      } catch (SubjectFailure e) {
+        SymptomKind kind = e.symptom().kind();
+        boolean mayLag = kind == SymptomKind.LOST_WRITES || kind == SymptomKind.PARTIAL_TRANSACTION;
+        if (!mayLag || System.nanoTime() - end > 0) {
+          throw e;
+        }
+        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+      }
+    }
+  }
+
+  private long patience(Scrutiny scrutiny) {
+    return scrutiny == Scrutiny.SCREEN ? patienceMillis : startMillis;
+  }
+
+  @Override
+  public WriteOutcome write(WriteLedger ledger) throws InterruptedException {
+    if (new WorkloadRequests(workload, writer).write(ledger)) {
+      return WriteOutcome.ACKNOWLEDGED;
+    }
+    boolean serves = succeeds(this::findWriterAmongRunning);
+    // Without one of its nodes, only a cluster whose majority serves is expected to go on.
+    return serves || !majorityServes ? WriteOutcome.FAILED : WriteOutcome.UNANSWERED;
+  }
+
+  @Override
+  public void stop() throws InterruptedException {
+    lab.terminate();
+  }
+
+  @Override
+  public void kill() {
+    lab.kill();
+  }
+
+  @Override
+  public void release() {
+    lab.kill();
+  }
+
+  /**
+   * Screening lets the nodes take turns in being late. A confirmation tries each, first the one of
+   * the last recovery.
+   */
+  @Override
+  public RecoveredState recover(StateSource state, WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException {
+    int orders = scrutiny == Scrutiny.SCREEN || !majorityServes ? 1 : nodes.size();
+    RecoveredState recovered = null;
+    for (int i = 0; i < orders; i++) {
+      recovered = recover(state, ledger, scrutiny, nodes.get(lateNode));
+      lateNode = (lateNode + 1) % nodes.size();
+    }
+    return recovered;
+  }
+
+  private RecoveredState recover(
+      StateSource state, WriteLedger ledger, Scrutiny scrutiny, DatabaseNode late)
+      throws SubjectFailure, IOException, InterruptedException {
+    lab.kill();
+    Path directory = workspace.refill(state);
+    lab.attach(directory, false);
+    lab.clearLogs();
+    try {
+      Workspace.FileListing before = Workspace.FileListing.of(directory);
+      if (majorityServes && servesWithout(late)) {
+        verified(writer, ledger, scrutiny);
+      }
+      startAndFindWriter(nodes, patience(scrutiny));
+      Map<String, Integer> found = CrashWorkload.writes(verified(writer, ledger, scrutiny));
+      for (DatabaseNode node : allNodesRead ? without(writer) : List.<DatabaseNode>of()) {
+        node.awaitAvailable(patience(scrutiny));
+        verified(node, ledger, scrutiny);
+      }
+      for (DatabaseNode node : nodes) {
+        node.requireRunning();
+      }
+      return new RecoveredState(before.changes(), false, other -> workload.explains(found, other));
+    } finally {
+      lab.kill();
+    }
+  }
+
+  /** A majority may need the last node, as in a first start. But none of it may exit. */
+  private boolean servesWithout(DatabaseNode late) throws SubjectFailure, InterruptedException {
+    try {
+      startAndFindWriter(without(late), patienceMillis);
+      return true;
+    } catch (SubjectFailure e) {
+      if (e.symptom().kind() == SymptomKind.EXITS) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  @Override
+  public boolean reusesProcess() {
+    return false;
+  }
+
+  /** The logs of all nodes, one after the other. */
+  @Override
+  public Path log() throws IOException {
+    Path all = workspace.lab.resolve("nodes.log");
+    try (OutputStream out = Files.newOutputStream(all)) {
+      for (DatabaseNode node : nodes) {
+        out.write(node.named("\n").getBytes(StandardCharsets.UTF_8));
+        Files.copy(node.log(), out);
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public void close() {
+    lab.close();
+  }
+}

@@ -1,0 +1,82 @@
+package ariadne.chaos.crash;
+
+import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.lab.Lab;
+import ariadne.chaos.lab.LabSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The lab of a database in a crash test, with its nodes. */
+final class DatabaseLab implements AutoCloseable {
+  /** For Ariadne's own node: a short run meets several snapshots. */
+  private static final int SNAPSHOT_BLOCKS = 30;
+
+  private final Lab lab;
+  private final ClusterUnderTest cluster;
+  private final Workspace workspace;
+  private final List<DatabaseNode> nodes;
+
+  DatabaseLab(CrashPlan.DatabaseProgram database, Workspace workspace) throws IOException {
+    this.workspace = workspace;
+    List<String> names = LabSettings.nodeNames(database.nodes());
+    lab = database.labs().opener().open(names, "crash-test", workspace.lab, SNAPSHOT_BLOCKS);
+    cluster = database.connector().connect(lab);
+    nodes = names.stream().map(name -> new DatabaseNode(name, lab, cluster, database)).toList();
+  }
+
+  List<DatabaseNode> nodes() {
+    return nodes;
+  }
+
+  /** The first start of all: a failure is explained as in a test. */
+  void startFirst(long millis) throws IOException, InterruptedException {
+    attach(workspace.refill(empty -> {}), true);
+    lab.startAll(millis);
+    setUp(millis);
+  }
+
+  /** Kills all nodes, and gives them a state. */
+  void attach(Path state, boolean isEmpty) throws IOException {
+    kill();
+    workspace.attach(state);
+    lab.nodes().forEach(node -> lab.dataExchanged(node, isEmpty));
+  }
+
+  /** Prepares a new database whose nodes listen. */
+  void setUp(long millis) throws InterruptedException {
+    cluster.awaitServing(millis);
+  }
+
+  /** As far as the database tells. */
+  List<String> leaders() throws InterruptedException {
+    return cluster.askLeaders();
+  }
+
+  void clearLogs() throws IOException {
+    for (DatabaseNode node : nodes) {
+      Files.write(node.log(), new byte[0]);
+    }
+  }
+
+  /** Sends SIGTERM to all nodes, and kills what is left after a while. */
+  void terminate() throws InterruptedException {
+    nodes.forEach(DatabaseNode::askToStop);
+    for (DatabaseNode node : nodes) {
+      node.awaitStop();
+    }
+  }
+
+  void kill() {
+    nodes.forEach(DatabaseNode::kill);
+  }
+
+  @Override
+  public void close() {
+    kill();
+    workspace.close();
+    cluster.close();
+    lab.close();
+  }
+}

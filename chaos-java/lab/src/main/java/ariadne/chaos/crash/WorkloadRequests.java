@@ -1,0 +1,118 @@
+package ariadne.chaos.crash;
+
+import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
+import ariadne.chaos.verdict.CrashText;
+import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.StoredValues;
+import ariadne.checker.edn.Edn;
+import ariadne.checker.edn.EdnException;
+import ariadne.checker.edn.Keyword;
+import ariadne.command.BadInput;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Sends the reads and writes of the workload to a node. */
+record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
+  /** Finds out what a node that accepts writes can do. */
+  static CrashWorkload calibrate(DatabaseNode node) throws InterruptedException {
+    return new CrashWorkload(takesLargeValues(node), hasTransactions(node));
+  }
+
+  /** For a database that fails before any fault. */
+  static BadInput refusal(SubjectFailure failure) {
+    return new BadInput(
+        "crash-test needs a database that reads and writes keys; without any fault, "
+            + CrashText.symptom(failure.symptom())
+            + ". ./ariadne try shows what it answers");
+  }
+
+  private static boolean takesLargeValues(DatabaseNode node) throws InterruptedException {
+    String value = new CrashWorkload(true, false).value(CrashWorkload.PROBE);
+    node.ask(it -> it.put(CrashWorkload.PROBE_KEY, value));
+    String read = node.ask(it -> it.get(CrashWorkload.PROBE_KEY)).value();
+    return read != null && value.equals(StoredValues.small(read));
+  }
+
+  private static boolean hasTransactions(DatabaseNode node) throws InterruptedException {
+    try {
+      node.ask(it -> it.transaction(List.of(step("w", "1", 7L), step("w", "2", 8L))));
+      return List.of("7", "8")
+          .equals(listOf(node.ask(it -> it.transaction(reads(List.of("1", "2")))).value()));
+    } catch (BadInput | EdnException e) { // Its client does not know the operation.
+      node.disconnect();
+      return false;
+    }
+  }
+
+  private static List<?> step(String function, String key, Long value) {
+    return Arrays.asList(Keyword.of(function), Long.parseLong(key), value);
+  }
+
+  private static List<?> reads(List<String> keys) {
+    return keys.stream().map(key -> step("r", key, null)).toList();
+  }
+
+  /** The elements of a list in EDN, as texts or null. */
+  private static List<String> listOf(String edn) {
+    return edn != null && Edn.parse(edn) instanceof List<?> list
+        ? list.stream().map(it -> it == null ? null : it.toString()).toList()
+        : List.of();
+  }
+
+  /** Reads all keys, and compares them with what was written. */
+  Map<String, String> verified(WriteLedger ledger, long retryMillis)
+      throws SubjectFailure, InterruptedException {
+    Map<String, String> values = read(workload.keys(ledger), retryMillis);
+    Optional<CrashSymptom> violation = workload.violation(values, ledger);
+    if (violation.isPresent()) {
+      throw new SubjectFailure(violation.get());
+    }
+    return values;
+  }
+
+  Map<String, String> read(Set<String> keys, long retryMillis)
+      throws SubjectFailure, InterruptedException {
+    Map<String, String> values = new TreeMap<>();
+    List<String> together = keys.stream().filter(CrashWorkload::isTransactionKey).toList();
+    for (String key : keys) {
+      if (!together.contains(key)) {
+        String value = node.insist(it -> it.get(key), retryMillis, SymptomKind.READ_FAILS);
+        values.put(key, value == null ? null : StoredValues.small(value));
+      }
+    }
+    if (!together.isEmpty()) {
+      String answer =
+          node.insist(it -> it.transaction(reads(together)), retryMillis, SymptomKind.READ_FAILS);
+      try {
+        List<String> list = listOf(answer);
+        for (int i = 0; i < together.size(); i++) {
+          values.put(together.get(i), i < list.size() ? list.get(i) : null);
+        }
+      } catch (EdnException e) {
+        throw new SubjectFailure(SymptomKind.FOREIGN_VALUE, together.getFirst(), 1);
+      }
+    }
+    values.values().removeIf(Objects::isNull);
+    return values;
+  }
+
+  /** Sends the write after those of the ledger, and returns whether it was acknowledged. */
+  boolean write(WriteLedger ledger) throws InterruptedException {
+    int write = ledger.sent() + 1;
+    List<String> keys = workload.keys(write);
+    Database.Reply reply =
+        node.ask(
+            it ->
+                workload.isTransaction(write)
+                    ? it.transaction(
+                        keys.stream().map(key -> step("w", key, (long) write)).toList())
+                    : it.put(keys.getFirst(), workload.value(write)));
+    return reply.status() == Database.ReplyStatus.OK;
+  }
+}

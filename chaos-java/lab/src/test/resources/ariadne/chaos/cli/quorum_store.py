@@ -1,0 +1,84 @@
+#!/usr/bin/env python3
+"""A store whose writes reach a majority, and whose reads take the newest value of a majority.
+
+REPLICA_FSYNC=no: only the node that got the request syncs a write. That is the bug.
+"""
+import json
+import os
+import time
+from http.client import HTTPConnection, HTTPException
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from threading import Lock
+
+own = os.environ["LAB_LISTEN"]
+nodes = [peer.split("=")[1] for peer in os.environ["LAB_PEERS"].split(",")]
+lock = Lock()
+values = {}
+log = os.open(os.environ["LAB_DATA"] + "/log", os.O_RDWR | os.O_CREAT | os.O_APPEND)
+os.fsync(os.open(os.environ["LAB_DATA"], os.O_RDONLY))
+with open(log, "rb", closefd=False) as lines:
+    for line in lines:
+        try:
+            key, entry = json.loads(line)
+            values[key] = entry
+        except ValueError:
+            pass  # A write that a crash has torn.
+
+
+def save(key, entry, sync):
+    record = b"\n" + json.dumps([key, entry]).encode() + b"\n"
+    with lock:
+        try:
+            if os.write(log, record) < len(record):
+                os._exit(1)
+            if sync:
+                os.fsync(log)
+        except OSError:
+            os._exit(1)
+        values[key] = entry
+
+
+def ask_others(key, entry):
+    answers = []
+    for node in set(nodes) - {own}:
+        try:
+            connection = HTTPConnection(node, timeout=1)
+            connection.request("POST", key, json.dumps(entry))
+            answers.append(json.load(connection.getresponse()))
+        except (OSError, HTTPException, ValueError):
+            pass
+    return answers
+
+
+class Node(BaseHTTPRequestHandler):
+    def answer(self, status, text=""):
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(text)))
+        self.end_headers()
+        self.wfile.write(text.encode())
+
+    def body(self):
+        return self.rfile.read(int(self.headers["Content-Length"])).decode()
+
+    def do_GET(self):
+        answers = ask_others(self.path, None) + [values.get(self.path, [0, ""])]
+        version, value = max(answers)
+        self.answer(503 if len(answers) <= len(nodes) // 2 else 200 if version else 404, value)
+
+    def do_PUT(self):
+        entry = [time.time_ns(), self.body()]
+        save(self.path, entry, True)
+        self.answer(200 if len(ask_others(self.path, entry)) >= len(nodes) // 2 else 503)
+
+    def do_POST(self):
+        entry = json.loads(self.body())
+        if entry:
+            save(self.path, entry, os.environ.get("REPLICA_FSYNC") != "no")
+        self.answer(200, json.dumps(values.get(self.path, [0, ""])))
+
+    def log_message(self, *_):
+        pass
+
+
+host, port = own.rsplit(":", 1)
+ThreadingHTTPServer((host, int(port)), Node).serve_forever()
