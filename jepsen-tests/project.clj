@@ -1,11 +1,42 @@
+;; Ariadne's client and checker come from the build in this clone, which site.yml deploys.
+(require '[clojure.java.io :as io]
+         '[clojure.java.shell :as shell]
+         '[clojure.string :as str])
+
+(def home (.getParentFile (.getParentFile (.getCanonicalFile (io/file *file*)))))
+
+(defn run-program
+  "The output of a program of this clone. Leiningen ends if it fails."
+  [program & args]
+  (let [{:keys [exit out err]} (apply shell/sh (str (io/file home program)) args)]
+    (if (zero? exit) (str/trim out) (leiningen.core.main/abort err))))
+
+(defn jars [directory]
+  (->> (.listFiles (io/file home directory))
+       (map str)
+       (filter #(re-find #"(?<!-tests)[.]jar$" %))
+       sort))
+
+(def ariadne-jars
+  (let [directories ["node-java/node/target" "node-java/node/target/lib"
+                     "chaos-java/checker/target" "chaos-java/faults/target"]]
+    (when (some (comp empty? jars) directories)
+      (leiningen.core.main/warn "building Ariadne ...")
+      (run-program "node-java/archive/deployable"))
+    (vec (mapcat jars directories))))
+
+(def java-21
+  "JAVA_CMD if the user has set it; the script lein sets it to java."
+  (let [chosen (System/getenv "JAVA_CMD")]
+    (if (contains? #{nil "java"} chosen) (run-program "ariadne" "--java") chosen)))
+
 (defproject ariadne/jepsen-tests "0.2.0"
   :description "Jepsen tests of Ariadne, checked by Knossos, Elle and its own checker"
   :min-lein-version "2.9.0"
   :dependencies [[org.clojure/clojure "1.12.5"]
-                 [jepsen "0.3.13"]
-                 [ariadne/ariadne-node "0.2.0"]
-                 [ariadne/ariadne-checker "0.2.0"]
-                 [ariadne/ariadne-faults "0.2.0"]]
+                 [jepsen "0.3.13"]]
+  :resource-paths ~ariadne-jars
+  :java-cmd ~java-21
   :main jepsen.ariadne.core
   ;; For machines that can't reach Clojars: Leiningen's own base profile needs it.
   :aliases {"bare" ["with-profile" "-base,-dev"]}

@@ -103,15 +103,29 @@
     (concat (map line main-checkers)
             (for [k other-checkers :when (not (true? (:valid? (results k))))] (line k)))))
 
+(defn conclusion
+  "The verdict for people. `directory` has the results of the test."
+  [tested results directory]
+  (str/join "\n" (concat [(str "Tested: " (deployment/describe tested))
+                          "Verdicts, side by side:"]
+                         (summary results)
+                         [(str "Charts and results: " directory)])))
+
+(defn wrapped
+  "Breaks lines at spaces to fit 80 columns, and indents what follows a break."
+  [text]
+  (str/join "\n" (for [line (str/split-lines text)]
+                   (str/join "\n    " (map second (re-seq #"(.{1,76}|\S+)(?: |$)" line))))))
+
 (defn with-summary
-  "Wraps a checker and logs a summary of its results."
-  [composed]
+  "Wraps a checker. Logs its conclusion, and leaves it in the atom `last-conclusion`."
+  [composed last-conclusion]
   (reify checker/Checker
     (check [_ test history opts]
       ;; Elle needs the pairs in all its threads at once. If it had to find them then, it would wait
       ;; for itself forever on a machine with two processors.
       (h/ensure-pair-index history)
       (let [results (checker/check composed test history opts)]
-        (info (str "Tested: " (deployment/describe (:tested test)) "\nVerdicts, side by side:\n"
-                   (str/join "\n" (summary results))))
+        (info (reset! last-conclusion
+                      (conclusion (:tested test) results (.getCanonicalPath (store/path test)))))
         results))))

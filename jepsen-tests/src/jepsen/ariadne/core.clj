@@ -51,6 +51,8 @@
 (defn- cluster-of [{:keys [cluster-file]}]
   (atom (when cluster-file (database/cluster-of (slurp cluster-file)))))
 
+(def ^:private last-conclusion (atom nil))
+
 (defn- test-checker [workload nemesis]
   (ariadne/with-summary
     (checker/compose
@@ -63,7 +65,8 @@
               :caused     (ariadne/caused)
               :settled    (ariadne/settled)
               :last-reads (last-reads/checker)
-              :tested     (ariadne/tested)}))))
+              :tested     (ariadne/tested)}))
+    last-conclusion))
 
 (defn ariadne-test
   "The test map for these options."
@@ -127,9 +130,17 @@
                (System/exit 254))
              (run (assoc-in parsed [:options :tested] tested))))))
 
+(defn- conclude-at-exit!
+  "Jepsen prints thousands of lines of results after the checker, and then exits by itself."
+  []
+  (.addShutdownHook (Runtime/getRuntime)
+                    (Thread. #(some->> @last-conclusion ariadne/wrapped (str "\n") println))))
+
 (defn -main
   "Exit codes as in Jepsen: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the lab failed."
   [& args]
+  (when (#{"test" "analyze"} (first args))
+    (conclude-at-exit!))
   (let [spec (fn [workload faults]
                (conj options/common
                      (options/workload-option (keys workloads) workload)
