@@ -11,6 +11,8 @@ import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerOperation;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +33,9 @@ final class BenchRound {
   private final Peer peer;
   private final BenchPlan plan;
   private final Consumer<BenchSample> samples;
+
+  /** Operations a second in the second half of each warm-up, by operation and load. */
+  private final Map<String, Double> warmUpRates = new HashMap<>();
 
   BenchRound(Peer peer, BenchPlan plan, Consumer<BenchSample> samples) {
     this.peer = peer;
@@ -152,7 +157,8 @@ final class BenchRound {
             new LoadGenerator(puts, workload)
                 .runClosedLoop(Growth.OUTSTANDING, GROWTH_LEAD_IN_SECONDS, growth.seconds(plan));
         samples.accept(
-            BenchSample.ofTrial(peer.name(), growth.label, value, 0, result, usage.sinceStart()));
+            BenchSample.ofTrial(
+                peer.name(), growth.label, value, 0, result, Double.NaN, usage.sinceStart()));
         cluster.processes().requireRunning();
       }
     }
@@ -174,7 +180,9 @@ final class BenchRound {
         try (PeerOperation operation = client.operation(op, plan.keys())) {
           LoadGenerator load = new LoadGenerator(operation, workload(op));
           for (int outstanding : plan.outstanding(op)) {
-            load.runClosedLoop(outstanding, 0, plan.warmUpSeconds());
+            double half = plan.warmUpSeconds() / 2;
+            warmUpRates.put(
+                op + outstanding, load.runClosedLoop(outstanding, half, half).opsPerSecond());
           }
         }
       }
@@ -191,13 +199,21 @@ final class BenchRound {
       ProcessUsage usage = new ProcessUsage(cluster.processes().pids());
       TrialResult result = load.runClosedLoop(outstanding, LEAD_IN_SECONDS, plan.seconds());
       samples.accept(
-          BenchSample.ofTrial(peer.name(), op, outstanding, 0, result, usage.sinceStart()));
+          BenchSample.ofTrial(
+              peer.name(),
+              op,
+              outstanding,
+              0,
+              result,
+              warmUpRates.get(op + outstanding),
+              usage.sinceStart()));
       cluster.processes().requireRunning();
     }
     for (int rate : plan.rates()) {
       ProcessUsage usage = new ProcessUsage(cluster.processes().pids());
       TrialResult result = load.runOpenLoop(rate, LEAD_IN_SECONDS, plan.seconds());
-      samples.accept(BenchSample.ofTrial(peer.name(), op, 0, rate, result, usage.sinceStart()));
+      samples.accept(
+          BenchSample.ofTrial(peer.name(), op, 0, rate, result, Double.NaN, usage.sinceStart()));
       cluster.processes().requireRunning();
     }
   }

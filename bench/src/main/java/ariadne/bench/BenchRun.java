@@ -21,6 +21,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** Runs all rounds. Peers take turns, so that a disturbance of the machine affects all of them. */
@@ -49,6 +51,11 @@ final class BenchRun {
     BenchPlan first = plans.getFirst();
     Path dir = createDirectory();
     Map<String, String> facts = new LinkedHashMap<>(MachineInfo.facts(dir));
+    StringJoiner versions = new StringJoiner(", ");
+    for (Peer peer : peers) {
+      versions.add(peer.name() + " " + peer.version());
+    }
+    facts.put("versions", versions.toString());
     System.out.print(MachineInfo.text(facts));
     peers.forEach(peer -> System.out.printf("%-12s %s%n", peer.name(), peer.comparison()));
     System.out.printf(
@@ -70,6 +77,8 @@ final class BenchRun {
     List<ResultRow> rows = Medians.rows(samples, peers.getFirst().name());
     Files.writeString(dir.resolve("bench.json"), BenchResults.json(rows));
     facts.put("plan", first.describe());
+    Optional<String> rising = Medians.risingThroughput(samples);
+    rising.ifPresent(warning -> facts.put("warning", warning));
     BenchPage.write(dir.resolve("index.html"), rows, facts, peers, failures);
     String table = ResultTable.text(rows);
     Files.writeString(dir.resolve("results.txt"), MachineInfo.text(facts) + "\n" + table + "\n");
@@ -77,6 +86,7 @@ final class BenchRun {
     System.out.println(
         "ratio: Ariadne to this peer; processor: percent of one core; MB: resident"
             + " memory of the largest node");
+    rising.ifPresent(warning -> System.out.println("warning: " + warning));
     failures.forEach(failure -> System.out.println("failed: " + failure));
     System.out.println("report       " + dir.resolve("index.html"));
     return failures.isEmpty();

@@ -7,6 +7,7 @@ import ariadne.bench.load.TrialResult;
  *
  * @param load operations outstanding, or what grows; 0 in an open loop
  * @param rate requested operations a second; 0 in a closed loop
+ * @param warmUpOpsPerSecond in the second half of the warm-up of this trial
  * @param p50Micros for a failover or a start: its duration
  * @param nodesCpu percent of one core, all nodes together
  * @param clientCpu percent of one core
@@ -18,6 +19,7 @@ record BenchSample(
     int load,
     int rate,
     double opsPerSecond,
+    double warmUpOpsPerSecond,
     double p50Micros,
     double p99Micros,
     double nodesCpu,
@@ -31,6 +33,7 @@ record BenchSample(
       int load,
       int rate,
       TrialResult result,
+      double warmUpOpsPerSecond,
       ProcessUsage.UsageSince usage) {
     return new BenchSample(
         peer,
@@ -38,6 +41,7 @@ record BenchSample(
         load,
         rate,
         result.opsPerSecond(),
+        warmUpOpsPerSecond,
         result.micros(50),
         result.micros(99),
         usage.nodes(),
@@ -54,6 +58,7 @@ record BenchSample(
         0,
         0,
         Double.NaN,
+        Double.NaN,
         nanos / 1000.0,
         nanos / 1000.0,
         Double.NaN,
@@ -69,6 +74,7 @@ record BenchSample(
         "idle",
         0,
         0,
+        Double.NaN,
         Double.NaN,
         Double.NaN,
         Double.NaN,

@@ -5,13 +5,45 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** Computes the rows of the result table from samples. */
 final class Medians {
   private record SampleKind(String op, int load, int rate) {}
 
+  /** A trial that is so much faster than the end of its warm-up was not warm yet. */
+  private static final double MAX_RISE = 1.1;
+
   private Medians() {}
+
+  /** Names the trials whose throughput was still rising, in the median of the rounds. */
+  static Optional<String> risingThroughput(List<BenchSample> samples) {
+    Map<String, List<BenchSample>> trials = new LinkedHashMap<>();
+    samples.stream()
+        .filter(sample -> sample.warmUpOpsPerSecond() > 0)
+        .forEach(
+            sample ->
+                trials
+                    .computeIfAbsent(
+                        sample.peer() + " " + sample.op() + " " + sample.load(),
+                        it -> new ArrayList<>())
+                    .add(sample));
+    List<String> rising = new ArrayList<>();
+    trials.forEach(
+        (trial, rounds) -> {
+          double rise = median(rounds, it -> it.opsPerSecond() / it.warmUpOpsPerSecond());
+          if (rise > MAX_RISE) {
+            rising.add(trial + " (+" + Math.round(100 * (rise - 1)) + " %)");
+          }
+        });
+    return rising.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "throughput was still rising after the warm-up: "
+                + String.join(", ", rising)
+                + "; raise --warm-up");
+  }
 
   /** Rows by kind of load in the order of first appearance. Within a kind, Ariadne comes first. */
   static List<ResultRow> rows(List<BenchSample> samples, String ours) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class MediansTest {
   private static BenchSample closed(String peer, int outstanding, double ops, double p50) {
-    return new BenchSample(peer, "put", outstanding, 0, ops, p50, 2 * p50, 80, 20, 100, 0, "");
+    return new BenchSample(peer, "put", outstanding, 0, ops, ops, p50, 2 * p50, 80, 20, 100, 0, "");
   }
 
   @Test
@@ -52,8 +52,10 @@ class MediansTest {
 
   @Test
   void openLoopRatioComparesMedianLatency() {
-    BenchSample ours = new BenchSample("ariadne", "get", 0, 500, 500, 100, 300, 1, 1, 1, 0, "");
-    BenchSample theirs = new BenchSample("etcd", "get", 0, 500, 480, 400, 900, 1, 1, 1, 0, "");
+    BenchSample ours =
+        new BenchSample("ariadne", "get", 0, 500, 500, Double.NaN, 100, 300, 1, 1, 1, 0, "");
+    BenchSample theirs =
+        new BenchSample("etcd", "get", 0, 500, 480, Double.NaN, 400, 900, 1, 1, 1, 0, "");
     assertThat(Medians.rows(List.of(ours, theirs), "ariadne").getLast().ratio()).isEqualTo(0.25);
   }
 
@@ -76,5 +78,26 @@ class MediansTest {
             "\"ops_per_s\" : null",
             "\"p50_us\" : 5000.0");
     assertThat(json).doesNotContain("NaN");
+  }
+
+  private static BenchSample afterWarmUp(String peer, double warmUpOps) {
+    return new BenchSample(peer, "put", 512, 0, 1200, warmUpOps, 1, 1, 1, 1, 1, 0, "");
+  }
+
+  @Test
+  void aTrialThatIsFasterThanItsWarmUpInMostRoundsGetsAWarning() {
+    List<BenchSample> samples =
+        List.of(
+            afterWarmUp("cold", 1000),
+            afterWarmUp("cold", 900),
+            afterWarmUp("cold", 1200),
+            afterWarmUp("warm", 600),
+            afterWarmUp("warm", 1150),
+            afterWarmUp("warm", 1250),
+            afterWarmUp("none", Double.NaN));
+    assertThat(Medians.risingThroughput(samples).orElseThrow())
+        .contains("cold put 512 (+20 %)")
+        .doesNotContain("warm put", "none");
+    assertThat(Medians.risingThroughput(samples.subList(3, 7))).isEmpty();
   }
 }

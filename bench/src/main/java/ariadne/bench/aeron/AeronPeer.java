@@ -5,6 +5,7 @@ import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
+import io.aeron.Aeron;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,11 @@ public final class AeronPeer implements Peer {
   @Override
   public String name() {
     return "aeron";
+  }
+
+  @Override
+  public String version() {
+    return Peer.jarVersion(Aeron.class);
   }
 
   @Override

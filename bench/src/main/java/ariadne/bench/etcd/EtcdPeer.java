@@ -6,6 +6,7 @@ import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
 import ariadne.chaos.network.LinkProxy;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,6 +43,17 @@ public final class EtcdPeer implements Peer {
   @Override
   public String name() {
     return ours ? "ariadne" : "etcd";
+  }
+
+  @Override
+  public String version() throws IOException {
+    if (ours) {
+      return Peer.super.version();
+    }
+    Process etcd = new ProcessBuilder(program().orElseThrow().toString(), "--version").start();
+    try (BufferedReader lines = etcd.inputReader()) {
+      return lines.lines().findFirst().orElse("unknown").replaceFirst("^etcd Version: ", "");
+    }
   }
 
   @Override

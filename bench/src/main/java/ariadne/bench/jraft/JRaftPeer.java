@@ -4,6 +4,7 @@ import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
+import com.alipay.sofa.jraft.Node;
 import java.util.List;
 
 /** SOFAJRaft over SOFA Bolt, its log in RocksDB. */
@@ -11,6 +12,11 @@ public final class JRaftPeer implements Peer {
   @Override
   public String name() {
     return "jraft";
+  }
+
+  @Override
+  public String version() {
+    return Peer.jarVersion(Node.class);
   }
 
   @Override

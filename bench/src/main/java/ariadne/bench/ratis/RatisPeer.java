@@ -5,12 +5,18 @@ import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import java.util.List;
+import org.apache.ratis.server.RaftServer;
 
 /** Apache Ratis over gRPC. */
 public final class RatisPeer implements Peer {
   @Override
   public String name() {
     return "ratis";
+  }
+
+  @Override
+  public String version() {
+    return Peer.jarVersion(RaftServer.class);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Servers with the settings of ZooKeeper's sample file. */
@@ -16,6 +17,11 @@ public final class ZooKeeperPeer implements Peer {
   @Override
   public String name() {
     return "zookeeper";
+  }
+
+  @Override
+  public String version() {
+    return Peer.jarVersion(ZooKeeper.class);
   }
 
   @Override
