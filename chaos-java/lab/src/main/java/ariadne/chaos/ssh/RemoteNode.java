@@ -80,6 +80,13 @@ final class RemoteNode {
     return addresses;
   }
 
+  /** Ends the faults of a killed lab on a machine that gets no node in this test. */
+  static void endFaults(SshMachine machine) {
+    new Firewall(machine, Map.of()).remove();
+    new TrafficControl(machine, Map.of()).remove();
+    new MachineClock(machine, MachineClock.ClockFileUse.NONE).release();
+  }
+
   InventoryHost host() {
     return machine.host();
   }

@@ -35,6 +35,7 @@ public final class SshLab implements Lab {
   private static final Logger LOG = LogManager.getLogger(SshLab.class);
 
   private final Inventory inventory;
+  private final List<String> nodes;
   private final Path directory;
   private final List<SshMachine> machines;
   private final Map<String, RemoteNode> remotes = new ConcurrentSkipListMap<>();
@@ -52,6 +53,7 @@ public final class SshLab implements Lab {
         (nodes, clusterId, directory, snapshotBlocks) ->
             new SshLab(
                 inventory,
+                inventory.nodes(),
                 directory,
                 expectRestarts,
                 SshMachine::new,
@@ -82,7 +84,8 @@ public final class SshLab implements Lab {
         (nodes, clusterId, directory, snapshotBlocks) -> {
           LabSettings settings = new LabSettings(nodes, clusterId, directory, database.program());
           return new SshLab(
-              new Inventory(inventory.file(), inventory.hosts().subList(0, nodes.size())),
+              inventory,
+              nodes,
               directory,
               false,
               SshMachine::new,
@@ -91,23 +94,28 @@ public final class SshLab implements Lab {
   }
 
   /**
-   * Reserves the machines, and removes the nodes that a killed lab has left there.
+   * Reserves all machines of the inventory, and removes what a killed lab has left there.
    *
-   * @param programsOn returns the program of each machine, in the same order
+   * @param nodes of the test: the first ones of the inventory
+   * @param programsOn returns the program of each of their machines, in the same order
    */
   SshLab(
       Inventory inventory,
+      List<String> nodes,
       Path directory,
       boolean expectRestarts,
       Function<InventoryHost, SshMachine> machineOf,
       Function<List<SshMachine>, List<RemoteProgram>> programsOn) {
     this.inventory = inventory;
+    this.nodes = nodes;
     this.directory = directory.toAbsolutePath().normalize();
     machines = inventory.hosts().stream().map(machineOf).toList();
     try {
-      ParallelTasks.forEach(nodes(), node -> machines.get(nodes().indexOf(node)).reserve());
+      List<String> all = inventory.nodes();
+      ParallelTasks.forEach(all, node -> machines.get(all.indexOf(node)).reserve());
       machines.forEach(CopiedProgram::removeAll);
-      List<RemoteProgram> programs = programsOn.apply(machines);
+      machines.subList(nodes.size(), machines.size()).forEach(RemoteNode::endFaults);
+      List<RemoteProgram> programs = programsOn.apply(machines.subList(0, nodes.size()));
       ParallelTasks.forEach(
           nodes(),
           node -> {
@@ -148,7 +156,7 @@ public final class SshLab implements Lab {
 
   @Override
   public List<String> nodes() {
-    return inventory.nodes();
+    return nodes;
   }
 
   @Override

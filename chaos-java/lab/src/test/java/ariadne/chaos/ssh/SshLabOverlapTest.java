@@ -95,6 +95,7 @@ class SshLabOverlapTest {
       try (SshLab lab =
           new SshLab(
               inventory,
+              inventory.nodes(),
               directory,
               false,
               host -> machines.get(host.name()),
