@@ -600,7 +600,9 @@ public final class TestCommand implements Subcommand {
   void checkOptions() {
     checkProgram();
     checkMachines();
-    if (!huntedKinds.isEmpty() && !fetchOnly) {
+    if (fetchOnly) {
+      return; // A hunt would ask the machines for their faults.
+    } else if (!huntedKinds.isEmpty()) {
       widen();
     }
     try {
