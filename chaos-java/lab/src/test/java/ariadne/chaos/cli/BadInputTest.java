@@ -44,7 +44,7 @@ final class BadInputTest {
           test --target nowhere              | --target nowhere is not a folder; the bundled targets
           test --start x --target y          | --target DIR replaces --start COMMAND
           test --start x --port 70000        | port 70000: 1 to 65535
-          test --start x --lab ssh           | --lab ssh tests Ariadne's own database only
+          test --start x --lab ssh           | --lab ssh needs --inventory FILE
           test --start x --mutant y          | --mutant y is a bug of Ariadne's own database
           test --start x --fault-seconds y   | --fault-seconds y: a number, or a range such as 2-5
           test --start x --answer-seconds 0  | --answer-seconds 0: a number from 0.1 to 60
@@ -79,12 +79,15 @@ final class BadInputTest {
       delimiter = '|',
       textBlock =
           """
-          crash-test                         | what should be tested?
+          crash-test                         | which database?
           crash-test --run x                 | --run and --check need each other
           crash-test --setup x --start y     | --setup belongs to --run
           crash-test --run x --check y --start z | --run and --check replace --target
           crash-test --run x --check y --port 1  | --port belongs to --start
-          crash-test --start x --nodes 3     | --nodes 3: crash-test supports only 1 node
+          crash-test --start x --nodes 2     | --nodes 2: 1, or 3 to 9
+          crash-test --start x --mutant y    | is a bug of Ariadne's own database
+          crash-test --repair x              | --repair belongs to --start
+          crash-test --run x --check y --nodes 3 | --run tests one program
           crash-test --start x --writes 0    | --writes 0: 1 to 10000
           """)
   void badInputOfACrashTestIsReportedInOneLine(String command, String line) {
