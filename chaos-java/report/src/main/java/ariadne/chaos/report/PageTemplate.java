@@ -22,7 +22,7 @@ public final class PageTemplate {
         target.resolveSibling(target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
     try {
       Files.writeString(draft, page);
-      Files.move(draft, target, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE); // A reader always finds one.
     } finally {
       Files.deleteIfExists(draft);
     }
