@@ -8,14 +8,18 @@ import ariadne.chaos.tested.TestedStore;
 import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +46,46 @@ final class CrashTestCommandTest {
     List<String> words = new ArrayList<>(List.of("crash-test", "--store=" + store));
     words.addAll(List.of(options));
     return CommandOutput.of(words.toArray(String[]::new));
+  }
+
+  /**
+   * Ends a crash test when a worker reports a confirmed failure or so many states. A time limit
+   * would leave it to the load of the machine how far the test gets.
+   */
+  private CommandOutput crashTestUntil(int states, String... options) throws Exception {
+    String[] all =
+        Stream.concat(Stream.of(options), Stream.of("--time-limit=300")).toArray(String[]::new);
+    FutureTask<CommandOutput> test = new FutureTask<>(() -> crashTest(all));
+    Thread.ofPlatform().start(test);
+    Pattern count = Pattern.compile(":states,?\\s+:value (\\d+)");
+    for (; !test.isDone(); Thread.sleep(200)) {
+      for (Path report : workerReports()) {
+        try {
+          String text = Files.readString(report);
+          if (text.contains(":confirmed")
+              || count
+                  .matcher(text)
+                  .results()
+                  .anyMatch(it -> Integer.parseInt(it.group(1)) >= states)) {
+            Files.writeString(report.resolveSibling("stop"), "");
+            return test.get();
+          }
+        } catch (NoSuchFileException e) {
+          break; // The test has ended by itself.
+        }
+      }
+    }
+    return test.get();
+  }
+
+  private List<Path> workerReports() throws IOException {
+    try (Stream<Path> files = Files.walk(store, 4)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("worker\\d+[.]edn"))
+          .toList();
+    } catch (UncheckedIOException e) {
+      return List.of(); // A file went away during the walk.
+    }
   }
 
   private CommandOutput commands(String setup, String run, String check, String... more) {
@@ -124,9 +168,9 @@ final class CrashTestCommandTest {
   }
 
   @Test
-  void theCorrectExamplePassesAndLosesWritesWithoutItsFsync() throws IOException {
+  void theCorrectExamplePassesAndLosesWritesWithoutItsFsync() throws Exception {
     String start = ScheduledRun.CORRECT_STORE + ScheduledRun.NODE_OPTIONS;
-    CommandOutput correct = crashTest("--start=" + start, "--writes=6", "--time-limit=20");
+    CommandOutput correct = crashTestUntil(10, "--start=" + start, "--writes=6");
     assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
     Path buggy =
         Files.writeString(
@@ -134,10 +178,8 @@ final class CrashTestCommandTest {
             Files.readString(Path.of("../examples/sound.py"))
                 .replace("os.fsync(self.log.fileno())", "pass"));
     CommandOutput found =
-        crashTest(
-            "--start=python3 '" + buggy + "'" + ScheduledRun.NODE_OPTIONS,
-            "--writes=6",
-            "--time-limit=20");
+        crashTestUntil(
+            100, "--start=python3 '" + buggy + "'" + ScheduledRun.NODE_OPTIONS, "--writes=6");
     assertThat(text(found)).contains("operations, acknowledged writes are lost", "1 cause proved");
   }
 
@@ -190,12 +232,12 @@ final class CrashTestCommandTest {
 
   /** With all three nodes up, the one that has synced a write would hide the loss. */
   @Test
-  void replicasThatAnswerBeforeTheirFsyncAreFound() {
+  void replicasThatAnswerBeforeTheirFsyncAreFound() throws Exception {
     String start = "--start=src/test/resources/ariadne/chaos/cli/quorum_store.py";
-    CommandOutput correct = crashTest(start, "--nodes=3", "--writes=3", "--time-limit=20");
+    CommandOutput correct = crashTestUntil(6, start, "--nodes=3", "--writes=3");
     assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
     String bug = "--env=REPLICA_FSYNC=no";
-    CommandOutput found = crashTest(start, bug, "--nodes=3", "--writes=3", "--time-limit=20");
+    CommandOutput found = crashTestUntil(100, start, bug, "--nodes=3", "--writes=3");
     assertThat(text(found))
         .containsPattern(
             "proved After a power loss of all nodes .*n#/log, acknowledged writes are lost");
@@ -205,16 +247,16 @@ final class CrashTestCommandTest {
   }
 
   @Test
-  void aRefusedStartIsNoBugIfTheRepairProgramFixesIt() {
+  void aRefusedStartIsNoBugIfTheRepairProgramFixesIt() throws Exception {
     String start =
         "--start=cd $LAB_DATA; [ ! -e running ] || { echo error: unclean; exit 1; }; touch running;"
             + " sync .; exec "
             + Path.of("../examples/sound.py").toAbsolutePath()
             + ScheduledRun.NODE_OPTIONS;
-    assertThat(text(crashTest(start, "--repair=true", "--writes=2", "--time-limit=6")))
-        .contains("proved", "unclean");
+    assertThat(text(crashTestUntil(100, start, "--repair=true", "--writes=2", "--workers=1")))
+        .contains("1 cause proved", "unclean");
     CommandOutput repaired =
-        crashTest(start, "--repair=rm $LAB_DATA/running", "--writes=2", "--time-limit=6");
+        crashTestUntil(2, start, "--repair=rm $LAB_DATA/running", "--writes=2", "--workers=1");
     assertThat(text(repaired))
         .contains("it started only after its repair program", "No bug was proved");
   }
