@@ -253,8 +253,9 @@ final class CrashTestCommandTest {
             + " sync .; exec "
             + Path.of("../examples/sound.py").toAbsolutePath()
             + ScheduledRun.NODE_OPTIONS;
-    assertThat(text(crashTestUntil(100, start, "--repair=true", "--writes=2", "--workers=1")))
-        .contains("1 cause proved", "unclean");
+    // Every control has the mark of an unclean stop, too, so nothing is proved.
+    assertThat(text(crashTestUntil(5, start, "--repair=true", "--writes=2", "--workers=1")))
+        .contains("does not start or exits: \"unclean\"", "Unknown.");
     CommandOutput repaired =
         crashTestUntil(2, start, "--repair=rm $LAB_DATA/running", "--writes=2", "--workers=1");
     assertThat(text(repaired))
