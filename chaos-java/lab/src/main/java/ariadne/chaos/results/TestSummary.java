@@ -287,13 +287,17 @@ public final class TestSummary {
     if (!workload.proven().isEmpty()) {
       return workload.proven();
     }
-    Optional<CheckResult> witness = result.analysis().report().check(Checker.WITNESS);
-    boolean passed =
-        witness.isPresent() && witness.get().outcome() == CheckResult.CheckOutcome.PASSED;
-    return passed
-        ? "The order in the chain explains every response. A second check, without the chain,"
-            + " agrees."
-        : "An order was found that explains every response.";
+    List<String> passed =
+        checks().stream()
+            .filter(check -> check.outcome() == CheckResult.CheckOutcome.PASSED)
+            .map(CheckResult::name)
+            .filter(name -> !name.equals(Checker.INTEGRITY))
+            .toList();
+    if (!passed.contains(Checker.WITNESS)) {
+      return "An order was found that explains every response.";
+    }
+    return "The order in the chain explains every response."
+        + (passed.size() > 1 ? " A second check, without the chain, agrees." : "");
   }
 
   /** The checks that ran. The one that decided comes first. */

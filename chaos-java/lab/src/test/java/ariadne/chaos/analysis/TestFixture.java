@@ -118,6 +118,16 @@ public final class TestFixture {
     return run;
   }
 
+  /** A valid run that writes one value twice, which the check by zones cannot decide. */
+  public static TestFixture repeatedValue() {
+    TestFixture run = new TestFixture();
+    run.completed(write(0, 1, 1), 1, "n1");
+    run.completed(write(1, 2, 3), 2, "n2");
+    run.completed(write(0, 1, 5), 3, "n1");
+    run.read(1, 8, 1L, 3);
+    return run;
+  }
+
   /** A stale read. */
   public static TestFixture stale() {
     TestFixture run = new TestFixture();

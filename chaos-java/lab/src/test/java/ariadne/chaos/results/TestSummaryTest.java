@@ -32,6 +32,12 @@ final class TestSummaryTest {
   }
 
   @Test
+  void anUndecidedSecondCheckIsNotSaidToAgree() {
+    assertThat(summary(TestFixture.repeatedValue()).sentence())
+        .endsWith(" The order in the chain explains every response.");
+  }
+
+  @Test
   void manyNodesAreCountedInDigits() {
     TestPlan plan = TestFixture.plan("register", 25);
     assertThat(new TestSummary(TestFixture.valid().result(DIRECTORY, plan)).sentence())
