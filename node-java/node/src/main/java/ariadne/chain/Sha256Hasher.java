@@ -26,6 +26,10 @@ public final class Sha256Hasher implements Hasher {
   private static final ThreadLocal<MessageDigest> DIGEST =
       ThreadLocal.withInitial(Sha256Hasher::newDigest);
 
+  /** Small transactions are hashed together: a call for each takes a third longer. */
+  private static final ThreadLocal<ByteBuffer> GATHERED =
+      ThreadLocal.withInitial(() -> ByteBuffer.allocate(16 << 10));
+
   /** The hash below the first block of a cluster: SHA-256 of "ariadne genesis" and the id. */
   public static Hash genesis(String cluster) {
     MessageDigest digest = DIGEST.get();
@@ -36,16 +40,24 @@ public final class Sha256Hasher implements Hasher {
   @Override
   public Hash hash(long height, Hash parent, List<byte[]> transactions) {
     MessageDigest digest = DIGEST.get();
-    ByteBuffer fixed = ByteBuffer.allocate(PREFIX_BYTES + HASH_BYTES + Integer.BYTES);
-    fixed.put(VERSION).putLong(height);
-    put(fixed, parent);
-    digest.update(fixed.putInt(transactions.size()).array());
-    byte[] length = new byte[Integer.BYTES];
+    ByteBuffer gathered = GATHERED.get().clear().put(VERSION).putLong(height);
+    put(gathered, parent);
+    gathered.putInt(transactions.size());
     for (byte[] transaction : transactions) {
-      ByteBuffer.wrap(length).putInt(transaction.length);
-      digest.update(length);
-      digest.update(transaction);
+      if (gathered.remaining() < Integer.BYTES + transaction.length) {
+        digest.update(gathered.flip());
+        gathered.clear();
+      }
+      gathered.putInt(transaction.length);
+      if (gathered.remaining() >= transaction.length) {
+        gathered.put(transaction);
+      } else {
+        digest.update(gathered.flip());
+        digest.update(transaction);
+        gathered.clear();
+      }
     }
+    digest.update(gathered.flip());
     return finish(digest);
   }
 
