@@ -61,6 +61,13 @@ final class ClientMemory {
     }
   }
 
+  /** Whether a client has a connection besides this one. */
+  boolean hasOtherThan(QueuedConnection connection) {
+    return buffersByClient.values().stream()
+        .flatMap(buffers -> buffers.connections.stream())
+        .anyMatch(other -> other != connection && !other.isExempt());
+  }
+
   void addBytes(ClientBuffers buffers, long change) {
     buffers.bytes += change;
     bytes += change;

@@ -10,7 +10,9 @@ import java.util.function.LongSupplier;
 /**
  * Reads from one client after the other, each for a limited time in one poll. Otherwise a client
  * that sends requests without end would delay all others, and peers would think that this node is
- * dead. After a request that took longer than that, its connection pauses.
+ * dead. After a request that took longer than that, its connection pauses in favour of the others.
+ * The only connection does not: on a busy machine any request may take that long, and the node
+ * would be idle.
  */
 final class ClientTurns {
   static final long TURN_NANOS = 1_000_000;
@@ -52,7 +54,7 @@ final class ClientTurns {
         if (connection.readSome(shared)) {
           connections.add(connection);
         }
-        if (nanoClock.getAsLong() - beganNanos >= 2 * TURN_NANOS) {
+        if (nanoClock.getAsLong() - beganNanos >= 2 * TURN_NANOS && !connection.isOnlyClient()) {
           connection.pauseReading();
         }
       }

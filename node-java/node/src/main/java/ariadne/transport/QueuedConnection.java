@@ -227,6 +227,11 @@ public abstract class QueuedConnection implements Connection {
     }
   }
 
+  /** Whether no other connection of a client is open. */
+  final boolean isOnlyClient() {
+    return !pending.memory().hasOtherThan(this);
+  }
+
   /** When {@link #pauseReading} was called. */
   final long pausedNanos() {
     return pausedNanos;

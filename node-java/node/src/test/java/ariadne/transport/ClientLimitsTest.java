@@ -226,6 +226,21 @@ class ClientLimitsTest {
   }
 
   @Test
+  void theOnlyClientDoesNotPauseAfterARequestThatTookLong() throws IOException {
+    int[] handled = {0};
+    server.onFrame =
+        (connection, payload) -> {
+          loopback.millis(5);
+          handled[0]++;
+        };
+    try (Socket slow = dial()) {
+      slow.getOutputStream().write(new byte[] {0, 0, 0, 1, 0, 0, 0, 0, 1, 0});
+      loopback.pollUntil(() -> handled[0] == 2); // Only requests move the clock.
+    }
+    assertThat(handled[0]).isEqualTo(2);
+  }
+
+  @Test
   void aConnectionPausesAfterARequestThatTookLong() throws IOException {
     int[] handled = {0, 0};
     server.onFrame =
@@ -235,11 +250,13 @@ class ClientLimitsTest {
         };
     try (Socket slow = dialFrom("127.0.0.2");
         Socket other = dial()) {
+      other.getOutputStream().write(new byte[] {0, 0, 0, 1, 1});
+      loopback.pollUntil(() -> handled[1] == 1);
       slow.getOutputStream().write(new byte[] {0, 0, 0, 1, 0, 0, 0, 0, 1, 0});
       loopback.pollUntil(() -> handled[0] == 1);
       for (int pause = 0; pause < PendingConnections.READ_PAUSE_MILLIS; pause++) {
         other.getOutputStream().write(new byte[] {0, 0, 0, 1, 1});
-        int expected = pause + 1;
+        int expected = pause + 2;
         loopback.pollUntil(() -> handled[1] == expected);
         assertThat(handled[0]).isEqualTo(1);
         loopback.millis(1);
