@@ -29,6 +29,10 @@ public record ClusterSetup(
           "java.base/java.util",
           "java.base/java.lang");
 
+  /** What Ariadne's launchers give to the JIT compiler of a node. */
+  public static final List<String> COMPILER_OPTIONS =
+      List.of("-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=800", "-XX:FreqInlineSize=120");
+
   /**
    * The command of a JVM with the benchmark's class path. The options are the same for every peer.
    */
@@ -63,6 +67,7 @@ public record ClusterSetup(
   /** The command of a JVM with only the class path of an Ariadne node. */
   public List<String> ariadneCommand(String... arguments) throws IOException {
     List<String> command = jvmCommand();
+    command.addAll(COMPILER_OPTIONS);
     command.addAll(List.of("-cp", classPath("node-java/node"), Main.class.getName()));
     command.addAll(List.of(arguments));
     return command;
@@ -75,6 +80,7 @@ public record ClusterSetup(
     if (Runtime.version().feature() >= 23) {
       command.add("--sun-misc-unsafe-memory-access=allow");
     }
+    command.addAll(COMPILER_OPTIONS);
     command.addAll(List.of("-cp", classPath("node-java/etcd"), Main.class.getName(), "etcd"));
     return command;
   }
