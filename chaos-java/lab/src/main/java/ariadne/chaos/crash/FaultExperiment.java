@@ -121,7 +121,7 @@ final class FaultExperiment {
             new CrashSymptom(SymptomKind.STALLS, "", (int) seconds));
       }
       for (CrashKind kind : List.of(whole, CrashKind.UNSYNCED_LOST)) {
-        if (MomentSweep.isTested(kind, mayLose)
+        if (MomentSweep.isTested(run, run.endOf(mark), kind, mayLose)
             && !examiner.examine(
                 crashCase(run, mark, kind, states), () -> control(run, mark, kind))) {
           return;

@@ -100,7 +100,7 @@ final class MomentSweep implements ExplorerJob {
     DiskImage visible = states.visible();
     LossAllowance mayLose = plan.mayLose(run.nodes());
     CrashKind whole = run.trace().hasMappedWrites() ? CrashKind.ALL_WRITTEN : CrashKind.KILL;
-    if (!isTested(whole, mayLose)) {
+    if (!isTested(run, at, whole, mayLose)) {
       return;
     }
     WriteLedger ledger = ledger(run, at, whole, mayLose);
@@ -163,7 +163,7 @@ final class MomentSweep implements ExplorerJob {
       throws IOException, InterruptedException {
     LossAllowance mayLose = plan.mayLose(nodes);
     for (DiskImage image :
-        isTested(kind, mayLose) ? states.states(kind, nodes) : List.<DiskImage>of()) {
+        isTested(run, at, kind, mayLose) ? states.states(kind, nodes) : List.<DiskImage>of()) {
       List<String> files =
           image.differences(visible).stream().map(TracedCall::roleOf).distinct().toList();
       CrashCase cut =
@@ -184,9 +184,15 @@ final class MomentSweep implements ExplorerJob {
     }
   }
 
-  /** A program that declares {@code may-lose=all} promises nothing about a power loss. */
-  static boolean isTested(CrashKind kind, LossAllowance mayLose) {
-    return kind == CrashKind.KILL || Double.isFinite(mayLose.seconds());
+  /**
+   * Whether the program promises anything about such a crash. If a power loss may take all writes
+   * so far, it may also take the tables that were created just before them.
+   */
+  static boolean isTested(RecordedRun run, CrashMoment at, CrashKind kind, LossAllowance mayLose) {
+    return kind == CrashKind.KILL
+        || mayLose.seconds() <= 0
+        || (Double.isFinite(mayLose.seconds())
+            && ledger(run, at, kind, mayLose).lastAcknowledged() > 0);
   }
 
   /** The writes that must survive such a crash. */

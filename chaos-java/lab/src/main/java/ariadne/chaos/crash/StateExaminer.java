@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -28,6 +29,9 @@ import java.util.function.Supplier;
 final class StateExaminer {
   private static final int LAST_CALLS = 30;
   private static final int MOST_RESTORED = 12;
+
+  /** No file is restored later than this: each try may last until a timeout. */
+  private static final long RESTORE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   /** So often a cause is tried again that did not hold up. */
   private static final int MOST_CONFIRMATIONS = 3;
@@ -237,9 +241,12 @@ final class StateExaminer {
       return needed;
     }
     DiskImage image = state.image();
+    long end = System.nanoTime() + RESTORE_NANOS;
     for (String role : state.files().subList(0, Math.min(MOST_RESTORED, needed.size()))) {
       DiskImage restored = image.withRole(role, state.whole());
-      if (needed.size() > 1 && !passes(restored, state.ledger(), Scrutiny.SCREEN)) {
+      if (needed.size() > 1
+          && System.nanoTime() - end < 0
+          && !passes(restored, state.ledger(), Scrutiny.SCREEN)) {
         needed.remove(role);
         image = restored;
       }
