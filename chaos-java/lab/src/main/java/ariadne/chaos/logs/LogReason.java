@@ -28,11 +28,15 @@ public final class LogReason {
 
   private record LoggedReason(Weight weight, String text) {}
 
-  /** Lines below an error that say where it happened, and not what. Most are indented. */
+  /**
+   * Lines below an error that say where it happened, and not what. Most are indented; but an
+   * indented line that begins with a date is an entry of its own.
+   */
   public static final Pattern FRAME =
       Pattern.compile(
-          "\\s.*|goroutine \\d+ .*|[\\w./*()-]+\\(.*\\)|created by .*|exit status \\d+|note: .*"
-              + "|stack backtrace:|Node\\.js v.*|\\[signal .*|Aborted.*|\\.\\.\\. \\d+ more");
+          "\\s(?!\\s*\\d{4}[-/]\\d\\d).*|goroutine \\d+ .*|[\\w./*()-]+\\(.*\\)|created by .*"
+              + "|exit status \\d+|note: .*|stack backtrace:"
+              + "|Node\\.js v.*|\\[signal .*|Aborted.*|\\.\\.\\. \\d+ more");
 
   /** The number of the process, as Redis, PostgreSQL and syslog put it before the text. */
   private static final Pattern SPEAKER =

@@ -56,6 +56,14 @@ final class LogReasonTest {
   private static List<KnownLog> ofRuntimes() {
     return List.of(
         new KnownLog(
+            "indented entries, as of Consul",
+            "agent: the node ID is empty",
+            """
+            ==> Starting the agent...
+                2026-12-21T10:00:00.370Z [ERROR] agent: the node ID is empty
+                2026-12-21T10:00:00.371Z [INFO]  agent: Exit code: code=1
+            """),
+        new KnownLog(
             "Go",
             "runtime error: index out of range [3] with length 3",
             """
