@@ -21,8 +21,8 @@ public final class TcpTransport implements Transport {
   /** Limits one poll, in which all others wait while new connections are accepted. */
   private static final long ACCEPT_NANOS = ClientTurns.TURN_NANOS;
 
-  /** After a turn that was used up. A client that only connects gets a tenth of the time. */
-  private static final long ACCEPT_PAUSE_NANOS = 9 * ACCEPT_NANOS;
+  /** A client that only connects gets a tenth of the time, in bursts or at a steady rate. */
+  private static final long ACCEPT_SHARE = 10;
 
   private static final long FAILED_ACCEPT_PAUSE_NANOS = 100_000_000L;
 
@@ -41,6 +41,9 @@ public final class TcpTransport implements Transport {
   private final List<SelectionKey> pausedListeners = new ArrayList<>();
 
   private long resumeAcceptingNanos;
+
+  /** When the time spent on accepting so far will be within its share. */
+  private long acceptDebtEndNanos;
 
   private record ListeningSocket(ServerSocketChannel channel, ConnectionHandler handler) {}
 
@@ -68,6 +71,7 @@ public final class TcpTransport implements Transport {
     this.pending = pending;
     this.tls = tls;
     this.turns = new ClientTurns(pending::nanos);
+    acceptDebtEndNanos = pending.nanos();
     selector = Selector.open();
   }
 
@@ -194,11 +198,17 @@ public final class TcpTransport implements Transport {
       while (nanos() - began < ACCEPT_NANOS) {
         SocketChannel channel = listener.channel().accept();
         if (channel == null) {
-          return;
+          break;
         }
         accept(listener.handler(), channel);
       }
-      pauseAccepting(key, ACCEPT_PAUSE_NANOS);
+      long now = nanos();
+      long spent = Math.min(now - began, ACCEPT_NANOS); // More if the process was paused.
+      long debt = Math.max(acceptDebtEndNanos - began, 0) + (ACCEPT_SHARE - 1) * spent;
+      acceptDebtEndNanos = now + debt;
+      if (debt >= (ACCEPT_SHARE - 1) * ACCEPT_NANOS) {
+        pauseAccepting(key, debt);
+      }
     } catch (IOException e) {
       // The listener still works, but the selector would report it again and again.
       events++;

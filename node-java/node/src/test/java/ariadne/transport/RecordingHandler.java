@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Records all events. */
-final class RecordingHandler implements ConnectionHandler {
+class RecordingHandler implements ConnectionHandler {
   final List<Connection> accepted = new ArrayList<>();
   final List<Connection> connected = new ArrayList<>();
   final List<byte[]> frames = new ArrayList<>();

@@ -257,6 +257,32 @@ class TcpTransportTest {
     }
   }
 
+  /** No poll finds more than one connection, so none uses up its turn. */
+  @Test
+  void aSteadyStreamOfConnectionsGetsATenthOfTheTimeToo() throws IOException {
+    long acceptNanos = 500_000;
+    long[] nanos = {0};
+    ConnectionHandler costly =
+        new RecordingHandler() {
+          @Override
+          public void onAccepted(Connection connection) {
+            nanos[0] += acceptNanos;
+            server.onAccepted(connection);
+          }
+        };
+    try (TcpTransport slow = new TcpTransport(LIMITS, () -> nanos[0])) {
+      InetSocketAddress its = slow.listen(LoopbackTransports.ANY, costly);
+      for (int i = 1; i <= 100; i++) {
+        new Socket(its.getAddress(), its.getPort()).close();
+        while (server.accepted.size() < i) {
+          nanos[0] += 100_000;
+          slow.poll(0);
+        }
+      }
+    }
+    assertThat(nanos[0]).isBetween(9 * 100 * acceptNanos, 11 * 100 * acceptNanos);
+  }
+
   @Test
   void aWakeupEndsAPollThatWaits() throws IOException {
     clientNetwork.wakeup();
