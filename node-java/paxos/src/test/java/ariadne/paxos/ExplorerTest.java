@@ -68,12 +68,15 @@ class ExplorerTest {
   enum Larger {
     THREE_BALLOTS_ONE_CRASH(ExplorationPlan.ballots(1, 2, 3).crashes(1), 700),
     A_TAIL_LOST_ONE_CRASH(ExplorationPlan.ballots(1, 2).damages(1).crashes(1), 1500),
-    A_TAIL_LOST_ONE_PROPOSAL(ExplorationPlan.ballots(1, 2).proposals(1).damages(1), 3000),
+    // Together they exceed the limit on states. The tail of node 2 is lost in MutantPlans.
+    THE_FIRST_LEADERS_TAIL_LOST_ONE_PROPOSAL(
+        ExplorationPlan.ballots(1, 2).proposals(1).damagedNode(1), 3000),
+    THE_LAST_FOLLOWERS_TAIL_LOST_ONE_PROPOSAL(
+        ExplorationPlan.ballots(1, 2).proposals(1).damagedNode(3), 3000),
     FETCHES_OF_THREE_BALLOTS(ExplorationPlan.ballots(1, 2, 3).fetches(), 1500),
+    // With fetches it exceeds the limit on states. They are in MutantPlans.A_NODE_ADDED.
     A_NODE_ADDED_BY_EITHER_LEADER(
-        ExplorationPlan.after(Collections.nCopies(4, ModelDisk.EMPTY), 1, 2)
-            .change(1, 2, 3, 4)
-            .fetches(),
+        ExplorationPlan.after(Collections.nCopies(4, ModelDisk.EMPTY), 1, 2).change(1, 2, 3, 4),
         3000),
     A_NODE_REPLACED_AND_A_TAIL_LOST(
         ExplorationPlan.after(Collections.nCopies(4, ModelDisk.EMPTY), 1)
