@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.cluster.SimulationSchedule;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,18 @@ class MutantRunnerTest {
     assertThat(found.seed())
         .as("seed %d misses it; write %d in Mutant.%s", mutant.knownSeed, found.seed(), mutant)
         .matches(seed -> seed == mutant.knownSeed || seed <= QUICK_SEEDS);
+  }
+
+  @Tag("slow")
+  @Test
+  void aRunInWhichLeadersNeverStopChangingEnds() {
+    Mutant mutant = Mutant.DUELING;
+    assertThat(
+            LongStream.rangeClosed(7, 100)
+                .mapToObj(
+                    seed -> MutantRunner.findSeed(mutant.nodeFactory, mutant::schedule, seed, seed))
+                .anyMatch(result -> result.oracle().startsWith("the leader changes 100 times")))
+        .isTrue();
   }
 
   @Tag("slow")

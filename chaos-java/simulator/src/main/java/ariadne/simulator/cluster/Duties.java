@@ -33,6 +33,9 @@ import java.util.function.Predicate;
 final class Duties {
   private static final long STEP_MICROS = 20 * SimulationPlan.MILLI;
 
+  /** Each new leader gets the whole time again, so without a limit a livelock would never end. */
+  private static final int MOST_LEADER_CHANGES = 100;
+
   /** The longest pause between two turns of a node. */
   private static final long TURN_MICROS =
       (1 + Node.HEARTBEAT_TICKS) * Node.TICK_MILLIS * SimulationPlan.MILLI;
@@ -234,6 +237,7 @@ final class Duties {
     }
     long since = cluster.eventQueue().nowMicros();
     Ballot leader = leadingBallot();
+    int leaderChanges = 0;
     while (true) {
       List<SimulatedMachine> now = members();
       noteSnapshots();
@@ -244,6 +248,12 @@ final class Duties {
       if (!leadingBallot().equals(leader)) {
         leader = leadingBallot();
         since = cluster.eventQueue().nowMicros();
+        Violation.check(
+            ++leaderChanges < MOST_LEADER_CHANGES,
+            "the leader changes %d times while node %d has yet to %s",
+            leaderChanges,
+            open.getFirst().machine.host.id,
+            open.getFirst().duty.what);
       }
       for (OpenDuty each : open) {
         check(
