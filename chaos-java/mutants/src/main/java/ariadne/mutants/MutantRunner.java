@@ -110,6 +110,7 @@ final class MutantRunner {
         "%-22s %-12s %8s %8s %5s  %-20s %s%n",
         "mutant", "simulator", "seconds", "differs", "seen", "parent", "message of the oracle");
     boolean passed = true;
+    List<SimulationSchedule> caughtBy = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       List<Future<MutantResult>> results = new ArrayList<>();
       List<Future<MutantReach>> reaches = new ArrayList<>();
@@ -117,11 +118,12 @@ final class MutantRunner {
         results.add(threads.submit(() -> findSeed(mutant, seeds)));
         reaches.add(threads.submit(() -> reach(mutant, SAMPLE_SEEDS)));
       }
-      long longest = 1;
       for (int i = 0; i < mutants.size(); i++) {
         MutantResult found = results.get(i).get();
         passed &= found.caught();
-        longest = Math.max(longest, found.seed());
+        if (found.caught()) {
+          caughtBy.add(mutants.get(i).schedule(found.seed()));
+        }
         row(
             out,
             mutants.get(i).label,
@@ -130,23 +132,31 @@ final class MutantRunner {
             reaches.get(i).get(),
             mutants.get(i).publishedBug);
       }
-      if (unmodifiedNode) {
-        int same = (int) longest;
-        MutantResult alarm =
-            threads
-                .submit(() -> findSeed(new NodeFactory(), SimulationSchedule::draw, 1, same))
-                .get();
-        passed &= !alarm.caught();
-        row(
-            out,
-            "(unmodified node)",
-            alarm.caught() ? "ALARM " + alarm.seed() : "1 to " + same,
-            alarm,
-            new MutantReach(0, 0),
-            "");
-      }
+    }
+    if (unmodifiedNode) {
+      MutantResult alarm = control(caughtBy);
+      passed &= !alarm.caught();
+      row(
+          out,
+          "(unmodified node)",
+          alarm.caught() ? "ALARM " + alarm.seed() : "passes",
+          alarm,
+          new MutantReach(0, 0),
+          "");
     }
     return passed;
+  }
+
+  /** A schedule catches a mutant only if the unmodified node passes it. */
+  private static MutantResult control(List<SimulationSchedule> schedules) {
+    long start = System.nanoTime();
+    for (SimulationSchedule schedule : schedules) {
+      RunOutcome outcome = Simulation.run(schedule, id -> new NodeFactory(), null);
+      if (!outcome.passed()) {
+        return new MutantResult(schedule.seed(), seconds(start), oracleMessage(outcome));
+      }
+    }
+    return new MutantResult(0, seconds(start), "");
   }
 
   private static void row(
