@@ -114,6 +114,9 @@ final class CrashExplorer {
     for (int tier = 0; tier < tiers.size(); tier++) {
       addSweeps(run, tiers.get(tier), tier);
     }
+    if (run.purpose() == RunPurpose.MAIN && !run.nodes().isEmpty()) {
+      lanes.add(JobLane.ELECTIONS, 0, new ElectionSweep(run, plan, examiner));
+    }
     if (isRecovery) {
       addFaultsOfRecovery(run);
     } else {

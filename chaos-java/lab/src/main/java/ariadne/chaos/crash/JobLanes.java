@@ -18,6 +18,8 @@ final class JobLanes {
 
   /** A kind of job, and its share of the time. */
   enum JobLane {
+    /** Of a cluster. They are few, and are what replication adds to the crashes of one node. */
+    ELECTIONS(150),
     /** Kills, and power losses that drop all unsynced data. */
     CRASHES(16),
     /** Power losses that keep some of it; there are many for each moment. */

@@ -150,6 +150,18 @@ final class StateExaminer {
     return passed;
   }
 
+  /** Whether the program recovers from a state. A failure is left to {@link #examine}. */
+  boolean screens(RecordedRun run, int moment, DiskImage image, WriteLedger ledger)
+      throws IOException, InterruptedException {
+    JudgedState key = new JudgedState(image.fingerprint(), ledger);
+    if (!judged.containsKey(key) && passes(image, ledger, Scrutiny.SCREEN)) {
+      coverage.add(CoverageCount.STATES, 1);
+      timelines.judged(run, moment, true);
+      judged.put(key, true);
+    }
+    return judged.getOrDefault(key, false);
+  }
+
   /** Whether the program recovers from a state, in a new process. */
   boolean passes(DiskImage image, WriteLedger ledger) throws IOException, InterruptedException {
     return passes(image, ledger, Scrutiny.CONFIRM);
