@@ -22,6 +22,12 @@
     <module>databases</module>
     <module>mutants</module>
     <module>fuzz</module>
-    <module>examples/java</module>
   </modules>
+  <profiles>
+    <profile>
+      <!-- Its tests start clusters, so they are not among the quick ones. -->
+      <id>example</id>
+      <modules><module>examples/java</module></modules>
+    </profile>
+  </profiles>
 </project>

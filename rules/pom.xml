@@ -30,8 +30,17 @@
             --add-exports jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
             --add-exports jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
             --add-exports jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
+          <!-- It takes as long as a compiler, so .ci/lint runs it. -->
+          <excludes><exclude>FormatTest</exclude></excludes>
         </configuration>
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>format</id>
+      <activation><property><name>format</name></property></activation>
+      <properties><test>FormatTest</test></properties>
+    </profile>
+  </profiles>
 </project>

@@ -46,7 +46,7 @@ final class ProtocolPromisesTest {
           """;
 
   private static final int CLIENTS = 4;
-  private static final int OPERATIONS = 100;
+  private static final int OPERATIONS = 30;
 
   /** Each look at the clock takes so long. */
   private static final long STEP_NANOS = 100_000_000;

@@ -17,7 +17,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -213,18 +216,16 @@ class SourceRulesTest {
     Pattern sleeps = Pattern.compile("[A-Z]\\w*\\.sleep\\(|\\.parkNanos\\(");
     List<Path> tests =
         sources.java().stream().filter(f -> sources.name(f).contains("src/test/")).toList();
-    Set<Path> sleepy =
-        new TreeSet<>(
-            tests.stream()
-                .filter(f -> sleeps.matcher(String.join("\n", lines(f))).find())
-                .toList());
-    assertThat(sleepy).isNotEmpty();
-    for (int known = 0; known < sleepy.size(); ) {
-      known = sleepy.size();
-      Set<Path> before = Set.copyOf(sleepy);
-      tests.stream()
-          .filter(f -> before.stream().anyMatch(helper -> mentions(f, helper)))
-          .forEach(sleepy::add);
+    Map<Path, String> texts = new HashMap<>();
+    tests.forEach(file -> texts.put(file, String.join("\n", lines(file))));
+    Set<Path> sleepy = new TreeSet<>();
+    Deque<Path> found = new ArrayDeque<>();
+    tests.stream().filter(file -> sleeps.matcher(texts.get(file)).find()).forEach(found::add);
+    while (!found.isEmpty()) {
+      Path helper = found.remove();
+      if (sleepy.add(helper)) {
+        found.addAll(usersOf(helper, texts));
+      }
     }
     assertThat(sleepy)
         .filteredOn(f -> f.toString().endsWith("Test.java"))
@@ -232,37 +233,30 @@ class SourceRulesTest {
         .allSatisfy(f -> assertThat(lines(f)).as(sources.name(f)).contains("@Tag(\"slow\")"));
   }
 
-  /** Whether a test names a class of its own module. */
-  private static boolean mentions(Path file, Path helper) {
-    String module = sources.name(helper).replaceFirst("src/test/.*", "");
+  /** The files among the tests of its module that name a class. */
+  private static List<Path> usersOf(Path helper, Map<Path, String> texts) {
+    String tests = helper.toString().replaceFirst("src/test/.*", "src/test/");
     String type = helper.getFileName().toString().replace(".java", "");
-    return sources.name(file).startsWith(module + "src/test/")
-        && !file.equals(helper)
-        && Pattern.compile("\\b" + type + "\\b").matcher(String.join("\n", lines(file))).find();
+    Pattern word = Pattern.compile("\\b" + type + "\\b");
+    return texts.keySet().stream()
+        .filter(file -> file.toString().startsWith(tests) && texts.get(file).contains(type))
+        .filter(file -> word.matcher(texts.get(file)).find())
+        .toList();
   }
 
+  /** A package that spans several modules is described in one of them. */
   @Test
   void everyPackageIsDescribed() {
-    Set<String> silent = new TreeSet<>();
-    for (Path file : sources.java()) {
-      Path directory = file.getParent();
-      String ofMain = sources.name(directory).replace("src/test/java", "src/main/java");
-      // A package that stands in several modules is described in one of them.
-      boolean described =
-          sources.files().stream()
-              .anyMatch(
-                  f ->
-                      f.endsWith("package-info.java")
-                          && packageOf(sources.name(f.getParent())).equals(packageOf(ofMain)));
-      if (!described) {
-        silent.add(sources.name(directory));
-      }
-    }
-    assertThat(silent).isEmpty();
+    Set<String> described = new TreeSet<>();
+    sources.files().stream()
+        .filter(file -> file.endsWith("package-info.java"))
+        .forEach(file -> described.add(packageOf(file)));
+    assertThat(sources.java().stream().map(SourceRulesTest::packageOf).distinct())
+        .isSubsetOf(described);
   }
 
-  private static String packageOf(String directory) {
-    return directory.replaceFirst(".*src/(main|test)/java/?", "");
+  private static String packageOf(Path file) {
+    return sources.name(file.getParent()).replaceFirst(".*src/(main|test)/java/?", "");
   }
 
   @Test

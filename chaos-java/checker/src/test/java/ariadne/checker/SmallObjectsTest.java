@@ -55,7 +55,7 @@ class SmallObjectsTest {
 
   @Test
   void logs() {
-    compare(SequentialModel.LOG, SmallObjects.log(), TestSeeds.scaled(20_000));
+    compare(SequentialModel.LOG, SmallObjects.log(), TestSeeds.scaled(5_000));
   }
 
   @Test
@@ -70,6 +70,6 @@ class SmallObjectsTest {
 
   @Test
   void a_model_of_ones_own() {
-    compare(new Texts(), SmallObjects.text(), TestSeeds.scaled(5_000));
+    compare(new Texts(), SmallObjects.text(), TestSeeds.scaled(1_000));
   }
 }

@@ -1,11 +1,7 @@
 package ariadne.faults;
 
-import java.util.Comparator;
-
 /** What one node sends to another. */
 public record DirectedLink(String from, String to) implements Comparable<DirectedLink> {
-  private static final Comparator<DirectedLink> ORDER =
-      Comparator.comparing(DirectedLink::from).thenComparing(DirectedLink::to);
 
   public DirectedLink {
     if (from.equals(to)) {
@@ -19,6 +15,7 @@ public record DirectedLink(String from, String to) implements Comparable<Directe
 
   @Override
   public int compareTo(DirectedLink other) {
-    return ORDER.compare(this, other);
+    int bySender = from.compareTo(other.from);
+    return bySender != 0 ? bySender : to.compareTo(other.to);
   }
 }

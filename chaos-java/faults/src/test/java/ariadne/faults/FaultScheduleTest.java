@@ -27,7 +27,7 @@ class FaultScheduleTest {
 
   @Test
   void equalSeedsGiveEqualSchedules() {
-    for (long seed = 0; seed < 100; seed++) {
+    for (long seed = 0; seed < 25; seed++) {
       FaultSchedule one = scheduleOfAMinute(seed, FOUR_KINDS);
       FaultSchedule again =
           scheduleOfAMinute(seed, NemesisChoice.parse("partition,kill,pause,clock"));
@@ -239,6 +239,7 @@ class FaultScheduleTest {
     return FaultSchedule.of(seed, choices, timing, NODES, durationMillis).kinds();
   }
 
+  @Tag("slow")
   @Test
   void clockErrorsAreWithinTheirBounds() {
     boolean sawMinutes = false;

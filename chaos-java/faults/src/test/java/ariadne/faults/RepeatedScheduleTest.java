@@ -8,12 +8,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A seed draws the same faults in every version, since a failed test is repeated by its seed. These
  * hashes are of version 0.2.0.
  */
+@Tag("slow")
 final class RepeatedScheduleTest {
   private static final int SEEDS = 25;
 

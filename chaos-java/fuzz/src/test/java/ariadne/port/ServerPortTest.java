@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends bad bytes to the port of a running node. It must go on serving all others. */
+@Tag("slow")
 class ServerPortTest {
   private static final int MIB = 1 << 20;
 
@@ -135,7 +136,6 @@ class ServerPortTest {
   }
 
   @Test
-  @Tag("slow")
   void endlessPingsWhosePongsAreNotRead() throws Exception {
     try (RawConnection connection = new RawConnection(port)) {
       for (int i = 0; i < 64; i++) {
@@ -147,7 +147,6 @@ class ServerPortTest {
   }
 
   @Test
-  @Tag("slow")
   void moreConnectionsThanTheLimit() throws Exception {
     for (int i = 0; i < NodeLimits.STANDARD.connections() + 200; i++) {
       connections.add(new RawConnection(port));
@@ -159,7 +158,6 @@ class ServerPortTest {
   }
 
   @Test
-  @Tag("slow")
   void responsesThatAreNotRead() throws Exception {
     byte[] request =
         NodeProcesses.CODEC.encode(
@@ -275,7 +273,6 @@ class ServerPortTest {
   }
 
   @Test
-  @Tag("slow")
   void moreWritesThanTheDiskTakes() throws Exception {
     byte[] value = new byte[WireLimits.STANDARD.valueBytes()];
     new Random(1).nextBytes(value);

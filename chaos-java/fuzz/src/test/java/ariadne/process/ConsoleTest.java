@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends bad requests to the console of a node. The node and the console must go on serving. */
+@Tag("slow")
 class ConsoleTest {
   @TempDir private static Path dir;
   private static NodeProcesses nodes;
@@ -110,7 +111,6 @@ class ConsoleTest {
   }
 
   @Test
-  @Tag("slow")
   void endlessHeadersCloseTheConnection() throws Exception {
     try (RawConnection connection = new RawConnection(port)) {
       connection.send(ascii("GET /status HTTP/1.1\r\n"));

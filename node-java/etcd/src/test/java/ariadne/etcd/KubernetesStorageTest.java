@@ -35,6 +35,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -223,6 +224,7 @@ class KubernetesStorageTest {
   }
 
   /** The API server gives the events of a minute one lease, up to a thousand. */
+  @Tag("slow")
   @Test
   void manyEventsEndWithOneLease() {
     LeaseGrpc.LeaseBlockingStub leases = node.client(LeaseGrpc.LeaseBlockingStub.class);

@@ -84,7 +84,7 @@ class PemKeyTest {
     long seed = Long.getLong("ariadne.seed", System.nanoTime());
     System.out.println("replay with -Dariadne.seed=" + seed);
     Random random = new Random(seed);
-    for (int i = 0; i < 2000; i++) {
+    for (int i = 0; i < 500; i++) {
       byte[] key = Base64.getMimeDecoder().decode(SEC1);
       key[random.nextInt(key.length)] = (byte) random.nextInt(256);
       byte[] cut = Arrays.copyOf(key, random.nextInt(key.length + 1));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PlayTest {
@@ -12,6 +13,7 @@ final class PlayTest {
   private static final int ACTIONS = 120;
 
   /** {@code -Dseed=N} repeats one. */
+  @Tag("slow")
   @Test
   void whateverAUserDoesTheNodesAgreeAndGoOnOnceAllWorks() {
     long only = Long.getLong("seed", 0);

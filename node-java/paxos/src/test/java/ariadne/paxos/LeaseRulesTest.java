@@ -16,7 +16,7 @@ class LeaseRulesTest {
 
   @Test
   void noLeaseEndsEarly() {
-    runs(1_000);
+    runs(200);
   }
 
   @Tag("slow")

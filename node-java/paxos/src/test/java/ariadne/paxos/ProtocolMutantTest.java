@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The explorer finds a violation for each broken rule, within bounds that the unmodified code
  * passes in {@link ExplorerTest}.
  */
+@Tag("slow")
 class ProtocolMutantTest {
   static Stream<ProtocolMutant> mutants() {
     return Stream.of(

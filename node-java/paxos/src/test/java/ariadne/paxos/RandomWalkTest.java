@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Long random walks with all faults at once. {@code -Dseed=N} repeats one, {@code -Dseeds=N} sets
  * how many there are.
  */
+@Tag("slow")
 class RandomWalkTest {
   @ParameterizedTest
   @CsvSource({"3, 100000", "3, 1", "5, 100000", "5, 1"})
@@ -58,7 +59,6 @@ class RandomWalkTest {
   }
 
   /** Short walks in which nodes campaign unheard, and lose the tails of their logs. */
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"3, 100000", "3, 1", "5, 100000"})
   void nodesRecoverAfterUnheardCampaigns(int size, long messageBytes) {

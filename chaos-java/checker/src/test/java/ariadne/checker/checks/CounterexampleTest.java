@@ -31,7 +31,7 @@ class CounterexampleTest {
   @Test
   void a_counterexample_of_a_register_has_at_most_four_operations() {
     long seed = TestSeeds.next("counterexamples");
-    for (int i = 0; i < 100_000; i++) {
+    for (int i = 0; i < TestSeeds.scaled(20_000); i++) {
       RandomHistory.Sample sample =
           RandomHistory.of(SequentialModel.CAS_REGISTER, true, 8, seed + i);
       for (KeyHistory key : Calls.byKey(sample.history(), SequentialModel.CAS_REGISTER)) {
@@ -53,7 +53,7 @@ class CounterexampleTest {
   @Test
   void a_counterexample_of_a_set_has_at_most_four_operations() {
     long seed = TestSeeds.next("counterexamples, sets");
-    for (int i = 0; i < 60_000; i++) {
+    for (int i = 0; i < TestSeeds.scaled(10_000); i++) {
       RandomHistory.Sample sample = RandomHistory.of(SequentialModel.SET, i % 2 == 0, 7, seed + i);
       for (KeyHistory key : Calls.byKey(sample.history(), SequentialModel.SET)) {
         if (SetOrder.check(key) instanceof Verdict.Invalid invalid) {

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -301,6 +302,7 @@ class HistoryReaderTest {
     }
   }
 
+  @Tag("slow")
   @Test
   @Timeout(60)
   void reads_a_long_history_line_by_line() {

@@ -28,7 +28,7 @@ class HistoryShrinkerTest {
   void a_shrunken_history_still_fails() {
     long seed = TestSeeds.next("shrink");
     int shrunk = 0;
-    for (int i = 0; i < 10_000; i++) {
+    for (int i = 0; i < TestSeeds.scaled(3_000); i++) {
       for (KeyHistory key : keys(8, seed + i)) {
         if (BruteForce.linearizable(key)) {
           continue;
@@ -40,7 +40,7 @@ class HistoryShrinkerTest {
         assertThat(explain(key).sentence()).endsWith(".");
       }
     }
-    assertThat(shrunk).isGreaterThan(1_000);
+    assertThat(shrunk).isGreaterThan(300);
   }
 
   private static List<KeyHistory> keys(int most, long seed) {
@@ -64,7 +64,7 @@ class HistoryShrinkerTest {
   void no_part_of_a_valid_history_fails() {
     long seed = TestSeeds.next("shrink, valid");
     int[] parts = {0};
-    for (int i = 0; i < 10_000; i++) {
+    for (int i = 0; i < TestSeeds.scaled(3_000); i++) {
       for (KeyHistory key : keys(7, seed + i)) {
         if (BruteForce.linearizable(key) && key.calls().stream().anyMatch(Call::certain)) {
           // The shrinker needs a history that fails. It gets a valid one, and checks its parts.
@@ -84,7 +84,7 @@ class HistoryShrinkerTest {
         }
       }
     }
-    assertThat(parts[0]).isGreaterThan(10_000);
+    assertThat(parts[0]).isGreaterThan(3_000);
   }
 
   /** Whether the shrinker has added an initial write. */

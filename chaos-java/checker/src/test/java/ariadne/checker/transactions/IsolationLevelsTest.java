@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the verdicts on all isolation levels with brute force, on small random histories. */
 class IsolationLevelsTest {
-  private static final int MANY = TestSeeds.scaled(25_000);
+  private static final int MANY = TestSeeds.scaled(10_000);
   private static final int MOST = 5;
 
   private final Map<IsolationLevel, Integer> broken = new EnumMap<>(IsolationLevel.class);

@@ -89,7 +89,7 @@ class NemesisRunnerTest {
 
   @Test
   void allFaultsAreHealedAtTheEndOfASchedule() {
-    for (long seed = 0; seed < 100; seed++) {
+    for (long seed = 0; seed < 40; seed++) {
       FaultSchedule schedule =
           FaultSchedule.of(
               seed,

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,6 +131,7 @@ final class ReportPageTest {
     assertThat(ReportPage.of(run).getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(400_000);
   }
 
+  @Tag("slow")
   @Test
   void aMillionOperationsMakeASmallPage() throws Exception {
     List<OperationSpan> million = new ArrayList<>();

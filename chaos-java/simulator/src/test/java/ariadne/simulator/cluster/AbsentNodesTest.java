@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class AbsentNodesTest {
   /** The mutant {@code snapshot-blind} fails here with the first seed. */
   @Test

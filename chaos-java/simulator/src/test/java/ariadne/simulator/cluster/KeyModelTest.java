@@ -19,6 +19,7 @@ import ariadne.kv.TxnOperation.RangeRead;
 import ariadne.simulator.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state machine answers random transactions as the model does, and repeats its answers. */
@@ -150,6 +151,7 @@ class KeyModelTest {
    * Reads of the past count keys by the changes since, if these are few. So there are many keys,
    * few changes between the reads, compactions, and states that come from a snapshot.
    */
+  @Tag("slow")
   @Test
   void aStoreOfManyKeysAnswersAsTheModel() {
     System.out.println("KeyModelTest: replay with -Dseed=" + seed);

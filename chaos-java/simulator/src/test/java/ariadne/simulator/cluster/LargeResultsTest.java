@@ -9,9 +9,11 @@ import ariadne.wire.WireLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A session keeps results with large values when a snapshot is written. Then all nodes restart. */
+@Tag("slow")
 class LargeResultsTest {
   private static final long SECOND = SimulationPlan.SECOND;
   private static final int MOST = WireLimits.STANDARD.valueBytes();

@@ -7,6 +7,7 @@ import ariadne.simulator.RunOutcome;
 import ariadne.simulator.cluster.SimulationSchedule.ScheduledAction;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The members change while clients write. Each run ends with the liveness phase. */
@@ -43,6 +44,7 @@ class MembershipTest {
     return outcome.faults().get(SimulatedFault.MEMBER_REMOVED.label());
   }
 
+  @Tag("slow")
   @Test
   void allFirstMembersCanBeReplaced() {
     for (int node = 1; node <= 3; node++) {

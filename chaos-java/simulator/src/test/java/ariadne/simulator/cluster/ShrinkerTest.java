@@ -17,6 +17,7 @@ import ariadne.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -39,6 +40,7 @@ class ShrinkerTest {
     return !Simulation.run(schedule, id -> nodeFactory, null).passed();
   }
 
+  @Tag("slow")
   @Test
   void anInjectedBugShrinksToAtMostADozenSteps() {
     NodeFactory nodeFactory = STALE_READS;
