@@ -12,6 +12,7 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Visits every state within the bounds: no two blocks decided at one height, no stale read, no
@@ -58,32 +59,48 @@ class ExplorerTest {
   @ParameterizedTest
   @EnumSource(Larger.class)
   void noStateIsUnsafeWithinLargerBounds(Larger bounds) {
+    exploreInHeap(bounds.toString(), bounds.plan, bounds.heapMegabytes);
+  }
+
+  /** All nodes in one plan would exceed the limit on states. Node 2 is in {@link MutantPlans}. */
+  @Tag("slow")
+  @Tag("exhaustive")
+  @ResourceLock(Resources.GLOBAL)
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void noStateIsUnsafeWithAProposalAndALostTail(int node) {
+    ExplorationPlan plan = ExplorationPlan.ballots(1, 2).proposals(1);
+    exploreInHeap("a proposal, tail of " + node + " lost", plan.damagedNode(node), 3000);
+  }
+
+  @Tag("slow")
+  @Tag("exhaustive")
+  @ResourceLock(Resources.GLOBAL)
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void noStateIsUnsafeWithAReplacedNodeAndALostTail(int node) {
+    ExplorationPlan plan = MutantPlans.A_NODE_REPLACED.plan;
+    exploreInHeap("a node replaced, tail of " + node + " lost", plan.damagedNode(node), 3000);
+  }
+
+  private static void exploreInHeap(String name, ExplorationPlan plan, long megabytes) {
     assumeTrue(
-        Runtime.getRuntime().maxMemory() >= bounds.heapMegabytes << 20,
-        () -> bounds + " wants mvn -Dtest.heap=" + bounds.heapMegabytes + "m");
-    explore(bounds.toString(), bounds.plan, new ReplicaRules());
+        Runtime.getRuntime().maxMemory() >= megabytes << 20,
+        () -> name + " wants mvn -Dtest.heap=" + megabytes + "m");
+    explore(name, plan, new ReplicaRules());
   }
 
   /** Bounds that take long. */
   enum Larger {
     THREE_BALLOTS_ONE_CRASH(ExplorationPlan.ballots(1, 2, 3).crashes(1), 700),
     A_TAIL_LOST_ONE_CRASH(ExplorationPlan.ballots(1, 2).damages(1).crashes(1), 1500),
-    // Together they exceed the limit on states. The tail of node 2 is lost in MutantPlans.
-    THE_FIRST_LEADERS_TAIL_LOST_ONE_PROPOSAL(
-        ExplorationPlan.ballots(1, 2).proposals(1).damagedNode(1), 3000),
-    THE_LAST_FOLLOWERS_TAIL_LOST_ONE_PROPOSAL(
-        ExplorationPlan.ballots(1, 2).proposals(1).damagedNode(3), 3000),
+
     FETCHES_OF_THREE_BALLOTS(ExplorationPlan.ballots(1, 2, 3).fetches(), 1500),
     // With fetches it exceeds the limit on states. They are in MutantPlans.A_NODE_ADDED.
     A_NODE_ADDED_BY_EITHER_LEADER(
         ExplorationPlan.after(Collections.nCopies(4, ModelDisk.EMPTY), 1, 2).change(1, 2, 3, 4),
         3000),
-    A_NODE_REPLACED_AND_A_TAIL_LOST(
-        ExplorationPlan.after(Collections.nCopies(4, ModelDisk.EMPTY), 1)
-            .change(1, 2, 4)
-            .fetches()
-            .damages(1),
-        3000),
+
     THREE_BALLOTS_TWO_READS(ExplorationPlan.ballots(1, 2, 1).reads(2), 3000),
     TWO_BALLOTS_ONE_PROPOSAL_ONE_CRASH(ExplorationPlan.ballots(1, 2).proposals(1).crashes(1), 3000),
     ONE_NODE_TWICE_ONE_PROPOSAL_ONE_CRASH(
