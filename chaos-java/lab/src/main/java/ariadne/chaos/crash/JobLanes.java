@@ -58,11 +58,21 @@ final class JobLanes {
         .add(new QueuedJob(tier, turns++, job));
   }
 
+  private boolean hasJobs(JobLane lane) {
+    return queues.containsKey(lane) && !queues.get(lane).isEmpty();
+  }
+
+  /** In a cluster, one failed call costs as much as ten states of an election. */
+  private boolean waitsForElections(JobLane lane) {
+    return (lane == JobLane.FAILED_CALLS || lane == JobLane.FAILED_CALLS_IN_RECOVERIES)
+        && hasJobs(JobLane.ELECTIONS);
+  }
+
   /** Takes one step of the job whose turn it is. Returns false if all jobs are done. */
   boolean step() throws IOException, InterruptedException {
     Optional<JobLane> next =
         queues.keySet().stream()
-            .filter(lane -> !queues.get(lane).isEmpty())
+            .filter(lane -> hasJobs(lane) && !waitsForElections(lane))
             .min(Comparator.comparingDouble(lane -> spent.getOrDefault(lane, 0.0)));
     if (next.isEmpty()) {
       return false;

@@ -1,0 +1,27 @@
+package ariadne.chaos.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.crash.JobLanes.JobLane;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class JobLanesTest {
+  @Test
+  void failedCallsWaitForElectionsButOtherCrashesDoNot() throws Exception {
+    List<JobLane> steps = new ArrayList<>();
+    JobLanes lanes = new JobLanes(steps::size);
+    for (JobLane lane : List.of(JobLane.FAILED_CALLS, JobLane.CRASHES, JobLane.ELECTIONS)) {
+      lanes.add(lane, 0, () -> steps.add(lane) && Collections.frequency(steps, lane) < 20);
+    }
+    for (int i = 0; i < 60; i++) {
+      assertThat(lanes.step()).isTrue();
+    }
+    assertThat(lanes.step()).isFalse();
+    assertThat(steps.subList(0, steps.lastIndexOf(JobLane.ELECTIONS)))
+        .contains(JobLane.CRASHES)
+        .doesNotContain(JobLane.FAILED_CALLS);
+  }
+}
