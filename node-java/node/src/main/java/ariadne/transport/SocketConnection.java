@@ -30,6 +30,13 @@ final class SocketConnection extends QueuedConnection {
   private SelectionKey key;
   private boolean kernelBytesLimited;
 
+  /**
+   * A client's socket is full, and the selector will report when it has room. Until then, a write
+   * would only copy the queued responses in vain. Writes to peers are always attempted, because any
+   * progress is a sign of life, and the selector reports only a lot of room.
+   */
+  private boolean awaitsRoom;
+
   /** Without a channel it can only be closed. */
   SocketConnection(
       TcpTransport network,
@@ -97,6 +104,7 @@ final class SocketConnection extends QueuedConnection {
         }
       }
       if (isOpen() && key.isWritable()) {
+        awaitsRoom = false;
         markDirty();
       }
     } catch (IOException e) {
@@ -107,7 +115,7 @@ final class SocketConnection extends QueuedConnection {
   /** Writes as much as the kernel accepts. */
   @Override
   protected void write() throws IOException {
-    boolean taken = true;
+    boolean taken = !awaitsRoom;
     while (taken && queuedBytes() > 0) {
       taken = writeOnce(network.writeBuffer().clear());
     }
@@ -120,9 +128,11 @@ final class SocketConnection extends QueuedConnection {
       return;
     }
     boolean awaitsPeer = tls != null && tls.awaitsPeer();
+    boolean full = !allLeft && !awaitsPeer;
+    awaitsRoom = full && !isExempt();
     setInterest(
         (mustWait() && !awaitsPeer ? 0 : SelectionKey.OP_READ)
-            | (allLeft || awaitsPeer ? 0 : SelectionKey.OP_WRITE));
+            | (full ? SelectionKey.OP_WRITE : 0));
     if (!mustWait() && (unhandled != null || tls != null && tls.hasUnread())) {
       network.turns().add(this);
     }

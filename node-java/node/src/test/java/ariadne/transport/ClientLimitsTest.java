@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,50 @@ class ClientLimitsTest {
   /** The first bytes of a frame that never ends. */
   private static byte[] frameStart(int bytes) {
     return ByteBuffer.allocate(4 + bytes).putInt(MIB).array();
+  }
+
+  /** Each attempt would copy up to 256 KiB, while all other clients wait. */
+  @Test
+  void nothingIsWrittenToAFullSocketUntilTheClientReads() throws IOException {
+    int[] attempts = {0};
+    Function<TransportLimits, FrameQueue> counting =
+        limits ->
+            new FrameQueue(limits) {
+              @Override
+              void offer(ByteBuffer to) {
+                attempts[0]++;
+                super.offer(to);
+              }
+            };
+    TransportLimits limits = new TransportLimits(MIB, 8 * MIB, 16, 64 * MIB);
+    PendingConnections pending = new PendingConnections(limits, System::nanoTime, counting);
+    try (TcpTransport node = new TcpTransport(pending, null);
+        SocketChannel client = SocketChannel.open(node.listen(LoopbackTransports.ANY, server))) {
+      node.poll(10_000);
+      Connection connection = server.accepted.getFirst();
+      long unread = 0;
+      while (connection.isOpen() && connection.queuedBytes() < MIB) {
+        connection.send(new byte[100_000]);
+        unread += 100_004;
+        node.poll(0);
+      }
+
+      attempts[0] = 0;
+      for (int i = 0; i < 100; i++) {
+        connection.send(new byte[1]);
+        unread += 5;
+        node.flush();
+      }
+      assertThat(attempts[0]).isZero();
+
+      client.configureBlocking(false);
+      ByteBuffer buffer = ByteBuffer.allocate(MIB);
+      for (int polls = 0; unread > 0 && polls < 10_000; polls++) {
+        node.poll(1);
+        unread -= client.read(buffer.clear());
+      }
+      assertThat(unread).isZero();
+    }
   }
 
   @Test
