@@ -46,7 +46,7 @@ final class ProtocolPromisesTest {
           """;
 
   private static final int CLIENTS = 4;
-  private static final int OPERATIONS = 30;
+  private static final int OPERATIONS = 100;
 
   /** Each look at the clock takes so long. */
   private static final long STEP_NANOS = 100_000_000;
@@ -74,7 +74,9 @@ final class ProtocolPromisesTest {
           Op next = workload.next(i % CLIENTS, random, clock.getAsLong());
           workload.execute(next, client, clock);
         }
-        workload.execute(workload.finalReads(0, clock.getAsLong()).getFirst(), client, clock);
+        // Final reads poll until a deadline, and sleep in real time.
+        LongSupplier fast = () -> time.addAndGet(20 * STEP_NANOS);
+        workload.execute(workload.finalReads(0, clock.getAsLong()).getFirst(), client, fast);
       }
     }
     Set<String> shapes = new HashSet<>();

@@ -40,11 +40,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
 /** Each client reaches a server that speaks its protocol, at one port. */
+@Tag("slow")
 class FirstBytesTest {
   private static final int RECORD_AND_MESSAGE_HEADER_BYTES = 5 + 4;
 

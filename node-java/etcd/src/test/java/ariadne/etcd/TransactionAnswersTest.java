@@ -26,10 +26,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What etcd answers, and what it refuses before anything is changed. */
+@Tag("slow")
 class TransactionAnswersTest {
   /** Together they are longer than a frame between nodes. */
   private static final int LONG_VALUES = 9;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the table with sorted maps, while copies of both are made and changed. */
@@ -85,6 +86,7 @@ class KeyTableTest {
   }
 
   /** Phases with more puts and with more removals alternate, so that tables fill and empty. */
+  @Tag("slow")
   @Test
   void copiesAreIndependent() {
     Random random = random();

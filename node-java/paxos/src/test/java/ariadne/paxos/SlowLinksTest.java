@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * soon. Links carry 10 MB/s or more, a round trip takes up to 300 ms, and in half of the runs one
  * message in a hundred is lost.
  */
+@Tag("slow")
 class SlowLinksTest {
   private static final int BLOCKS = 16;
   private static final int BLOCK_BYTES = 1 << 20;
@@ -50,7 +51,6 @@ class SlowLinksTest {
     elections(300, Links.USUAL);
   }
 
-  @Tag("slow")
   @Test
   void aLeaderIsElectedSoonInTenThousandElections() {
     elections(10_000, Links.USUAL);

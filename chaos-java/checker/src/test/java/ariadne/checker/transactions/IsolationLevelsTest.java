@@ -19,9 +19,11 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the verdicts on all isolation levels with brute force, on small random histories. */
+@Tag("slow")
 class IsolationLevelsTest {
   private static final int MANY = TestSeeds.scaled(10_000);
   private static final int MOST = 5;
