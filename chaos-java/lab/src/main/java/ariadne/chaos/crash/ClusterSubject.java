@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,12 +19,16 @@ import java.util.concurrent.TimeUnit;
  * and have every acknowledged write.
  *
  * <p>A node that has kept a write would hide that the others lost it. So if a majority is known to
- * serve alone, a recovery starts one node late, and first reads from the others.
+ * serve alone, a recovery starts one node late, and first reads from the others. It also writes to
+ * them: if they have forgotten that they voted for the late node, it may overrule that write.
  */
 final class ClusterSubject implements CrashSubject {
   private static final long LEAST_PATIENCE_MILLIS = 8000;
   private static final int PATIENCE_IN_STARTS = 3;
   private static final long RETRY_MILLIS = 50;
+
+  /** Written while one node is late. No recorded run writes it. */
+  private static final String MAJORITY_KEY = "majority";
 
   /** For so long a replica may be behind when the cluster accepts writes. */
   private static final long SCREEN_LAG_MILLIS = 2000;
@@ -209,13 +214,26 @@ final class ClusterSubject implements CrashSubject {
     verified(writer, ledger, Scrutiny.SCREEN);
   }
 
-  /** Reads until the node has caught up. Stale reads are for {@code test} to find. */
   private Map<String, String> verified(DatabaseNode node, WriteLedger ledger, Scrutiny scrutiny)
       throws SubjectFailure, InterruptedException {
+    return verified(node, ledger, Set.of(), scrutiny);
+  }
+
+  /**
+   * Reads until the node has caught up. Stale reads are for {@code test} to find.
+   *
+   * @param newKeys were written after the crash
+   */
+  private Map<String, String> verified(
+      DatabaseNode node, WriteLedger ledger, Set<String> newKeys, Scrutiny scrutiny)
+      throws SubjectFailure, InterruptedException {
+    WorkloadRequests requests = new WorkloadRequests(workload, node);
     long lag = scrutiny == Scrutiny.SCREEN ? SCREEN_LAG_MILLIS : CONFIRM_LAG_MILLIS;
     for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(lag); ; ) {
       try {
-        return new WorkloadRequests(workload, node).verified(ledger, patience(scrutiny));
+        Map<String, String> values = requests.verified(ledger, patience(scrutiny));
+        requests.requirePresent(newKeys, patience(scrutiny));
+        return values;
       } catch (SubjectFailure e) {
         SymptomKind kind = e.symptom().kind();
         boolean mayLag = kind == SymptomKind.LOST_WRITES || kind == SymptomKind.PARTIAL_TRANSACTION;
@@ -281,14 +299,19 @@ final class ClusterSubject implements CrashSubject {
     lab.clearLogs();
     try {
       Workspace.FileListing before = Workspace.FileListing.of(directory);
+      Set<String> newKeys = Set.of();
       if (majorityServes && servesWithout(late)) {
         verified(writer, ledger, scrutiny);
+        if (writer.ask(it -> it.put(MAJORITY_KEY, "1")).status() == Database.ReplyStatus.OK) {
+          newKeys = Set.of(MAJORITY_KEY);
+        }
       }
       startAndFindWriter(nodes, patience(scrutiny));
-      Map<String, Integer> found = CrashWorkload.writes(verified(writer, ledger, scrutiny));
+      Map<String, Integer> found =
+          CrashWorkload.writes(verified(writer, ledger, newKeys, scrutiny));
       for (DatabaseNode node : allNodesRead ? without(writer) : List.<DatabaseNode>of()) {
         node.awaitAvailable(patience(scrutiny));
-        verified(node, ledger, scrutiny);
+        verified(node, ledger, newKeys, scrutiny);
       }
       for (DatabaseNode node : nodes) {
         node.requireRunning();

@@ -76,6 +76,15 @@ record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
     return values;
   }
 
+  void requirePresent(Set<String> keys, long retryMillis)
+      throws SubjectFailure, InterruptedException {
+    Set<String> present = read(keys, retryMillis).keySet();
+    List<String> lost = keys.stream().filter(key -> !present.contains(key)).toList();
+    if (!lost.isEmpty()) {
+      throw new SubjectFailure(SymptomKind.LOST_WRITES, lost.getFirst(), lost.size());
+    }
+  }
+
   Map<String, String> read(Set<String> keys, long retryMillis)
       throws SubjectFailure, InterruptedException {
     Map<String, String> values = new TreeMap<>();

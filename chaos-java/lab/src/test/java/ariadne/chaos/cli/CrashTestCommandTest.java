@@ -34,6 +34,8 @@ final class CrashTestCommandTest {
   private static final String OLD_OR_NEW = "grep -qx -e old -e new f";
   private static final String DURABLE = "test $(cat f) -ge $LAB_ACKNOWLEDGED";
   private static final String REPLACE = "echo $LAB_STARTED >t && sync t && mv t f";
+  private static final String QUORUM_STORE =
+      "--start=src/test/resources/ariadne/chaos/cli/quorum_store.py";
 
   @TempDir private Path store;
 
@@ -233,7 +235,7 @@ final class CrashTestCommandTest {
   /** With all three nodes up, the one that has synced a write would hide the loss. */
   @Test
   void replicasThatAnswerBeforeTheirFsyncAreFound() throws Exception {
-    String start = "--start=src/test/resources/ariadne/chaos/cli/quorum_store.py";
+    String start = QUORUM_STORE;
     CommandOutput correct = crashTestUntil(6, start, "--nodes=3", "--writes=3");
     assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
     String bug = "--env=REPLICA_FSYNC=no";
@@ -244,6 +246,21 @@ final class CrashTestCommandTest {
     String replay = "--replay=" + store.resolve("latest/finding-1");
     assertThat(crashTest(start, bug, "--nodes=3", replay).exitCode()).isEqualTo(Main.NOT_DONE);
     assertThat(text(crashTest(start, bug, replay))).contains("needs --nodes 3");
+  }
+
+  @Test
+  void aLateNodeMustNotUndoAWriteOfTheOthers() throws IOException {
+    Path kept = Files.createDirectories(store.resolve("kept/state")).getParent();
+    Files.writeString(
+        kept.resolve("replay.edn"),
+        """
+        {:format 1, :workload {:large-values false, :transactions false},
+         :ledger {:sent 0, :uncertain []}, :owners [], :nodes 3}
+        """);
+    String replay = "--replay=" + kept;
+    assertThat(crashTest(QUORUM_STORE, "--nodes=3", replay).exitCode()).isEqualTo(Main.DONE);
+    assertThat(crashTest(QUORUM_STORE, "--env=JOIN=overrule", "--nodes=3", replay).exitCode())
+        .isEqualTo(Main.NOT_DONE);
   }
 
   @Test

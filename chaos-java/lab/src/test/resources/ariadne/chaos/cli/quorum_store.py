@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """A store whose writes reach a majority, and whose reads take the newest value of a majority.
 
-REPLICA_FSYNC=no: only the node that got the request syncs a write. That is the bug.
+Two bugs can be switched on:
+REPLICA_FSYNC=no: only the node that got the request syncs a write.
+JOIN=overrule: a node that starts makes the others forget the keys written since their start.
 """
 import json
 import os
@@ -23,6 +25,7 @@ with open(log, "rb", closefd=False) as lines:
             values[key] = entry
         except ValueError:
             pass  # A write that a crash has torn.
+recovered = set(values)
 
 
 def save(key, entry, sync):
@@ -72,7 +75,10 @@ class Node(BaseHTTPRequestHandler):
 
     def do_POST(self):
         entry = json.loads(self.body())
-        if entry:
+        if self.path == "/join":
+            for key in set(values) - recovered:
+                del values[key]
+        elif entry:
             save(self.path, entry, os.environ.get("REPLICA_FSYNC") != "no")
         self.answer(200, json.dumps(values.get(self.path, [0, ""])))
 
@@ -80,5 +86,7 @@ class Node(BaseHTTPRequestHandler):
         pass
 
 
+if os.environ.get("JOIN") == "overrule":
+    ask_others("/join", None)
 host, port = own.rsplit(":", 1)
 ThreadingHTTPServer((host, int(port)), Node).serve_forever()
