@@ -66,6 +66,7 @@ final class DiskCommands {
       case "space" -> disk.space().leave(Long.parseLong(words.getFirst()));
       case "export" -> new DiskExport(Path.of(words.getFirst())).write(disk.tree());
       case "record" -> record(disk, words);
+      case "head-start" -> disk.recorder.offerHeadStart();
       case "heal" -> disk.recorder.heal();
       case "position" -> {
         return List.of(disk.recorder.flush(), disk.recorder.hasFailed());

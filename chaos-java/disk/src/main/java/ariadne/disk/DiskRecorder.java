@@ -27,6 +27,9 @@ final class DiskRecorder {
   /** A write that failed. It fails again, or the C library would hide a short write by a retry. */
   private TracedCall badWrite;
 
+  /** The top directory whose slow fsyncs take half as long; null until one has synced. */
+  private String headStart;
+
   DiskRecorder(NodeDisk disk, Path file, CallFault fault) throws IOException {
     this.disk = disk;
     this.names = new CallNames(disk.tree());
@@ -102,6 +105,20 @@ final class DiskRecorder {
 
   boolean hasFailed() {
     return hasFailed;
+  }
+
+  /** The next top directory that syncs gets the head start. */
+  void offerHeadStart() {
+    headStart = null;
+  }
+
+  /** To be called when a slow fsync begins. */
+  boolean hasHeadStart(long inode) {
+    String directory = names.describe(new SyncInode(inode, false)).path().split("/", 2)[0];
+    if (headStart == null) {
+      headStart = directory;
+    }
+    return headStart.equals(directory);
   }
 
   /** Ends the fault. */

@@ -86,6 +86,15 @@ public final class DiskRecording implements AutoCloseable {
     control.ask("heal", name);
   }
 
+  /**
+   * Makes each fsync take this long, but only half as long in the top directory that syncs first
+   * from now on. An fsync is recorded when it ends.
+   */
+  public void delayFsyncs(long millis) throws IOException {
+    control.ask("head-start", name);
+    control.slow(name, millis);
+  }
+
   /** See {@link DiskControl#syncSettings}. */
   public void syncSettings() throws IOException {
     control.syncSettings(name);

@@ -14,9 +14,16 @@ final class SlowForces {
    * A force with the answer to its call.
    *
    * @param startNanos since when it waits
+   * @param halved whether it waits only half of the disk's delay
    */
   private record SlowForce(
-      MountedDisk disk, long node, boolean dataOnly, long unique, byte[] answer, long startNanos) {}
+      MountedDisk disk,
+      long node,
+      boolean dataOnly,
+      long unique,
+      byte[] answer,
+      long startNanos,
+      boolean halved) {}
 
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -31,10 +38,13 @@ final class SlowForces {
   /** Forces the inode of the request later, and sends the answer that stands in the channel. */
   void add(MountedDisk disk, KernelChannel channel, boolean dataOnly) {
     KernelRequest request = channel.request;
+    DiskRecorder recorder = disk.disk.recorder;
+    boolean halved = recorder != null && recorder.hasHeadStart(disk.inode(request.node()).number);
     waiting.add(request, disk);
     byte[] answer = channel.answer.content();
     SlowForce force =
-        new SlowForce(disk, request.node(), dataOnly, request.unique(), answer, System.nanoTime());
+        new SlowForce(
+            disk, request.node(), dataOnly, request.unique(), answer, System.nanoTime(), halved);
     timer.execute(() -> await(force));
   }
 
@@ -49,7 +59,7 @@ final class SlowForces {
     long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - force.startNanos);
     long left;
     synchronized (force.disk.disk) {
-      left = force.disk.disk.faults().slowMillis - waited;
+      left = force.disk.disk.faults().slowMillis / (force.halved ? 2 : 1) - waited;
     }
     if (left > 0) {
       timer.schedule(() -> await(force), Math.min(left, STEP_MILLIS), TimeUnit.MILLISECONDS);

@@ -45,8 +45,9 @@ final class ElectionSweep implements ExplorerJob {
     this.plan = plan;
     this.examiner = examiner;
     List<CrashMoment> all = moments(run.marks(), run.trace().calls(), run.nodes());
+    // Each worker has recorded other failovers, and one moment of each may be the decisive one.
     IntStream.range(0, all.size())
-        .filter(i -> plan.share().has("election " + i))
+        .filter(i -> all.get(i).stage() == RunStage.FAILOVER || plan.share().has("election " + i))
         .mapToObj(all::get)
         .filter(at -> MomentSweep.isTested(run, at, LOSS, mayLose(at)))
         .forEach(moments::add);
@@ -54,7 +55,8 @@ final class ElectionSweep implements ExplorerJob {
 
   /**
    * The moments before an fsync for which another node has written since the previous one. Each
-   * step ends soon after its election, so the steps take turns, each from its end.
+   * step ends soon after its election, so the steps take turns, each from its end. Failovers come
+   * first, since their fsyncs were delayed for this purpose.
    */
   static List<CrashMoment> moments(
       List<RunMark> marks, List<TracedCall> calls, List<String> nodes) {
@@ -84,6 +86,7 @@ final class ElectionSweep implements ExplorerJob {
       byStep.removeIf(own -> own.size() <= index);
       byStep.forEach(own -> all.add(own.get(index)));
     }
+    all.sort(Comparator.comparing(at -> at.stage() != RunStage.FAILOVER));
     return all;
   }
 

@@ -22,6 +22,14 @@ final class RunRecorder implements AutoCloseable {
   /** A server has room for 1,000 disks. */
   private static final int DISKS_PER_SERVER = 900;
 
+  /**
+   * An fsync during a failover takes longer than the usual interval of heartbeats, 100 ms, so that
+   * heartbeats fall between the steps of the election. A candidate syncs its own vote first, and
+   * gets the head start. So it acts on the votes of the others before they have synced anything
+   * newer. On a fast disk, that happens only by chance.
+   */
+  private static final long FAILOVER_FSYNC_MILLIS = 200;
+
   private static final Set<RunStep> LEADERS_MAY_CHANGE =
       EnumSet.of(RunStep.START, RunStep.KILL_NODE, RunStep.START_NODE);
 
@@ -133,11 +141,20 @@ final class RunRecorder implements AutoCloseable {
         }
         case STOP -> subject.stop();
         case KILL -> subject.kill();
-        case KILL_NODE -> subject.killNode();
+        case KILL_NODE -> failOver();
         case START_NODE -> subject.startNode();
         case NONE -> {}
       }
       return true;
+    }
+
+    private void failOver() throws SubjectFailure, IOException, InterruptedException {
+      disk.delayFsyncs(purpose == RunPurpose.MAIN ? FAILOVER_FSYNC_MILLIS : 0);
+      try {
+        subject.killNode();
+      } finally {
+        disk.delayFsyncs(0);
+      }
     }
 
     /** Takes the last steps out of the run, as if it had ended before them. */

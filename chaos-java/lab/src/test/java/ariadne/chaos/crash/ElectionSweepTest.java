@@ -50,9 +50,16 @@ final class ElectionSweepTest {
 
   @Test
   void electionsTakeTurnsFromTheirEndsAndOrdinaryWritesAreLeftOut() {
-    step(RunStage.FAILOVER, "n1 APPEND", "n2 FSYNC", "n3 FSYNC");
+    step(RunStage.RESTART, "n1 APPEND", "n2 FSYNC", "n3 FSYNC");
     step(RunStage.WRITING, "n1 APPEND", "n2 FSYNC");
     step(RunStage.CATCH_UP, "n2 APPEND", "n1 FSYNC_DIRECTORY");
     assertThat(moments()).containsExactly("n3 at 2", "n1 at 6", "n2 at 1");
+  }
+
+  @Test
+  void failoversComeFirst() {
+    step(RunStage.RESTART, "n1 APPEND", "n2 FSYNC");
+    step(RunStage.FAILOVER, "n1 APPEND", "n2 FSYNC", "n3 FSYNC");
+    assertThat(moments()).containsExactly("n3 at 4", "n2 at 3", "n2 at 1");
   }
 }
