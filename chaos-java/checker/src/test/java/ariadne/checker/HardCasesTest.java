@@ -12,6 +12,7 @@ import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ class HardCasesTest {
     return HistoryGenerator.withoutPositions(generator.ops());
   }
 
+  @Tag("slow")
   @Test
   void one_stale_read_among_a_hundred_thousand_operations_on_ten_keys() {
     List<Op> ops = ops(new HistoryGenerator(1, 10, 20, 100_000, 0, 10));

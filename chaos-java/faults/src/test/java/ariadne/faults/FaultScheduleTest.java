@@ -95,6 +95,7 @@ class FaultScheduleTest {
   }
 
   /** The nemesis leaves out what comes before the nodes serve again. */
+  @Tag("slow")
   @Test
   void thePowerFailsAsOftenAsADatabaseComesBack() {
     List<String> one = Nodes.named(1);

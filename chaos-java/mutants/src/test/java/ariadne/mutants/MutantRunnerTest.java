@@ -15,6 +15,7 @@ class MutantRunnerTest {
   /** A search of more takes minutes, in each build. */
   private static final long QUICK_SEEDS = 300;
 
+  @Tag("slow")
   @Test
   void staleReadsAreCaught() {
     isCaught(Mutant.STALE_READS);

@@ -59,6 +59,7 @@ class ElectionTest {
     assertThat(unsettled).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void manyGraphsNeverSettleWhenPeersLeadersAreIgnored() {
     int unsettled = 0;
