@@ -2,7 +2,6 @@ package ariadne.faults;
 
 /** What one node sends to another. */
 public record DirectedLink(String from, String to) implements Comparable<DirectedLink> {
-
   public DirectedLink {
     if (from.equals(to)) {
       throw new IllegalArgumentException("no link from " + from + " to itself");
