@@ -25,14 +25,19 @@ def count(etcd, last, lease):
     number = 0
     while number < last:
         try:
-            with etcd.lock("count", ttl=5):
-                number = int(etcd.get("number")[0])
-                if number < last:
-                    etcd.transaction(
-                        compare=[etcd.transactions.value("number") == str(number)],
-                        success=[etcd.transactions.put("number", str(number + 1), lease)],
-                        failure=[],
-                    )
+            # The library's own waiting fails with Debian's version of tenacity.
+            lock = etcd.lock("count", ttl=5)
+            if not lock.acquire(timeout=0):
+                time.sleep(0.1)
+                continue
+            number = int(etcd.get("number")[0])
+            if number < last:
+                etcd.transaction(
+                    compare=[etcd.transactions.value("number") == str(number)],
+                    success=[etcd.transactions.put("number", str(number + 1), lease)],
+                    failure=[],
+                )
+            lock.release()
         except FAILURES:
             time.sleep(0.1)  # The next attempt may reach another node.
 
@@ -62,6 +67,7 @@ def main():
         target=watch, args=(connect(addresses), revision, last, seen), daemon=True
     )
     watcher.start()
+    etcd.lock("count", ttl=2).acquire(timeout=0)  # As if a kill had swallowed its release.
     count(etcd, last, lease)
     watcher.join(30)
     if seen != list(range(last + 1)):
