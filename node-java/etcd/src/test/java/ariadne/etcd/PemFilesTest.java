@@ -18,10 +18,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates as cfssl makes them, with a key in SEC1. This one protects nothing. */
+@Tag("slow")
 class PemFilesTest {
   private static final String KEY =
       """

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Data directories that {@code ./ariadne etcd} of releases has written, see {@code .ci/record}. On
  * them today's code gives the same answers to the same questions, and goes on.
  */
+@Tag("slow")
 class RecordedEtcdTest {
   @TempDir Path temp;
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damages forced bytes in every file of a stopped node. */
@@ -173,6 +174,7 @@ class CorruptRangeTest extends ChainTestBase {
   }
 
   /** A file before the last one is truncated. The next segment tells which blocks are lost. */
+  @Tag("slow")
   @Test
   void aTruncatedSegmentIsRepaired() throws Exception {
     fill(5);

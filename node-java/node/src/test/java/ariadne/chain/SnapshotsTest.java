@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -114,6 +115,7 @@ class SnapshotsTest extends ChainTestBase {
   }
 
   /** Damages the newest snapshot at many places. The older one and the log replace it. */
+  @Tag("slow")
   @Test
   void theOlderSnapshotReplacesADamagedOne() throws Exception {
     Snapshot older;

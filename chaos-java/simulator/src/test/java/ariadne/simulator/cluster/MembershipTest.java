@@ -85,6 +85,7 @@ class MembershipTest {
     assertThat(removed(run(plan(1, 0)))).isZero();
   }
 
+  @Tag("slow")
   @Test
   void anUnreachableNodeIsNotAdded() {
     at(2.9, new SimulatedAction.CutLink(4, 1));
