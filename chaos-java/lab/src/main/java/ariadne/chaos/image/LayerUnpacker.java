@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -66,6 +67,8 @@ final class LayerUnpacker {
         add(entry, archive);
       }
       filled.transferTo(OutputStream.nullOutputStream()); // The end counts for the digest, too.
+    } catch (InvalidPathException e) {
+      throw new IOException("a layer has an invalid file name: " + e.getReason(), e);
     }
     String found = HexFormat.of().formatHex(digest.digest());
     if (!found.equals(sha256)) {

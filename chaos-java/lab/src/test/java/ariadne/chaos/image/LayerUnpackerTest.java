@@ -179,6 +179,16 @@ class LayerUnpackerTest {
   }
 
   @Test
+  void aNulInALongNameIsRefused() {
+    String name = "c".repeat(150) + "\0c";
+    for (TarText layer : List.of(new TarText().file(name, ""), new TarText().link("b", name))) {
+      assertThatThrownBy(() -> unpack(layer))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("invalid file name");
+    }
+  }
+
+  @Test
   void anArchiveThatEndsInAFileIsRefused() {
     byte[] bytes = new TarText().file("a", "x".repeat(600)).bytes();
     assertThatThrownBy(() -> unpack(Arrays.copyOf(bytes, 1000)))
