@@ -102,6 +102,7 @@ final class DirectoryContents {
     // A process that was killed may have named files without forcing their names. All that is
     // written below relies on them: a seal says that the next segment exists.
     fileSystem.forceDirectory(directory);
+    SegmentFile.rewriteTail(fileSystem, scan.segments, scan.knownForced);
     if (scan.tornBytes > 0) {
       writer.truncateTail();
       writer.force(); // The next records then say that this part was forced.

@@ -26,6 +26,9 @@ final class LogScan {
 
   long tornBytes;
 
+  /** The position in the log up to which the last intact record says that it was forced. */
+  long knownForced;
+
   /** Bytes of all files. */
   long fileBytes;
 

@@ -64,6 +64,11 @@ public final class MemoryFile {
     }
   }
 
+  /** As Linux after a failed fsync: the page cache keeps the bytes, but never writes them. */
+  void markClean() {
+    dirty.clear();
+  }
+
   /** Sets a smaller size, and forces all. */
   public void truncate(int newSize) {
     if (newSize < size) {

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 
 /** Writes the first bytes of a segment, and the seal behind its end. */
 final class SegmentFile {
-  private static final String DRAFT = ".new";
+  static final String DRAFT = ".new";
+  private static final int REWRITE_BYTES = 256 * 1024;
 
   private SegmentFile() {}
 
@@ -20,6 +21,23 @@ final class SegmentFile {
     try (DataFile file = fileSystem.openForWriting(segments.path(number))) {
       file.write(seal.flip(), end - segments.base(number));
       file.force();
+    }
+  }
+
+  /**
+   * Writes the last segment again from this position in the log on. After a failed fsync, Linux
+   * keeps the data in the page cache but marks it clean, so a later fsync alone would not save it.
+   */
+  static void rewriteTail(FileSystem fileSystem, Segments segments, long from) throws IOException {
+    long base = segments.base(segments.last());
+    long end = segments.end() - base;
+    long offset = Math.max(from - base, LogLayout.START_BYTES);
+    ByteBuffer bytes = fileSystem.buffer(Math.clamp(end - offset, 0, REWRITE_BYTES));
+    try (DataFile file = fileSystem.openForWriting(segments.path(segments.last()))) {
+      for (; offset < end; offset += bytes.limit()) {
+        file.read(bytes.clear().limit((int) Math.min(bytes.capacity(), end - offset)), offset);
+        file.write(bytes.flip(), offset);
+      }
     }
   }
 

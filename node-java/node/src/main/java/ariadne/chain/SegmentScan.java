@@ -62,6 +62,7 @@ final class SegmentScan {
           return false;
         }
         intactEnd = after;
+        scan.knownForced = view.forced;
       } else if (last && !buffer.hasUnreadable(offset, end) && !wasForced(offset, after)) {
         scan.tornBytes = endOfData(offset) - offset;
         scan.segments.setEnd(base + offset);
