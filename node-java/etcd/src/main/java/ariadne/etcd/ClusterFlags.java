@@ -1,5 +1,6 @@
 package ariadne.etcd;
 
+import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
 import ariadne.process.ServerProcess;
 import ariadne.repair.InitialState;
@@ -189,7 +190,7 @@ final class ClusterFlags {
     MemberFile file = joins ? joining(members, tls) : founding(members, state);
     file.settings().setProperty("node", ownName());
     NodeConfig config = config(directory, file, "");
-    if (!Files.exists(config.data())) { // Else the first start was interrupted.
+    if (ChainStore.isUnformatted(config.data())) { // Else the first start was interrupted later.
       if (state == null) {
         ServerProcess.format(config);
       } else {

@@ -3,6 +3,7 @@ package ariadne.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
 import ariadne.settings.NodeConfig;
 import java.nio.file.Files;
@@ -65,6 +66,13 @@ class ClusterFlagsTest {
     NodeConfig config = start("http://127.0.0.1:1", "--name=my node");
     assertThat(config.self().name()).isEqualTo("my..20node");
     assertThat(start("http://127.0.0.1:1", "--name=other").self()).isEqualTo(config.self());
+  }
+
+  @Test
+  void aFirstStartThatCrashedDuringTheFormatCanBeRepeated() throws Exception {
+    Path data = Files.createDirectories(dir.resolve("data/ariadne"));
+    Files.writeString(data.resolve("00000001.seg.new"), "torn");
+    assertThat(ChainStore.identity(start("http://127.0.0.1:1").data()).member()).isEqualTo(1);
   }
 
   @Test

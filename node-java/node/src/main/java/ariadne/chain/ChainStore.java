@@ -91,6 +91,15 @@ public final class ChainStore implements AutoCloseable {
     format(new ReservedFileSystem(fileSystem, onDiskFull), directory, identity);
   }
 
+  /** Whether a directory is missing, is empty, or has only what an interrupted format left. */
+  public static boolean isUnformatted(Path directory) {
+    try {
+      return DataDirectory.isUnformatted(new LocalFileSystem(), directory);
+    } catch (IOException e) {
+      return false; // The start of the node reports it.
+    }
+  }
+
   /**
    * The node that a directory belongs to.
    *

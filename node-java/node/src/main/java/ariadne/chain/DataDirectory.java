@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** Formats and locks data directories. */
 final class DataDirectory {
@@ -22,7 +23,7 @@ final class DataDirectory {
                 + " is formatted already; a data directory is"
                 + " formatted once, when the cluster is made");
       }
-      if (!fileSystem.list(directory).isEmpty()) {
+      if (!isUnformatted(fileSystem, directory)) {
         throw new ChainException(
             directory
                 + " is not empty; format another one, or"
@@ -39,6 +40,27 @@ final class DataDirectory {
     } catch (IOException e) {
       throw failed("format", directory, e);
     }
+  }
+
+  /**
+   * Whether a directory is missing, is empty, or has only what an interrupted format left. No node
+   * has run in it then, and another format replaces those files.
+   */
+  static boolean isUnformatted(FileSystem fileSystem, Path directory) throws IOException {
+    if (!fileSystem.exists(directory)) {
+      return true;
+    }
+    Path segment = LogLayout.segment(directory, 1);
+    Set<String> drafts =
+        Set.of(segment.getFileName() + SegmentFile.DRAFT, IdentityFile.NAME + IdentityFile.DRAFT);
+    for (Path file : fileSystem.list(directory)) {
+      boolean hasNoRecords =
+          file.equals(segment) && fileSystem.sizeBytes(file) == LogLayout.START_BYTES;
+      if (!hasNoRecords && !drafts.contains(file.getFileName().toString())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The identity of a directory, if all formats in there are known. */

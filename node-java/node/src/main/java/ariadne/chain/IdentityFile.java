@@ -24,6 +24,7 @@ import java.util.zip.CRC32C;
 final class IdentityFile {
   static final String NAME = "identity.properties";
   static final String COPY = "identity.properties.copy";
+  static final String DRAFT = ".new";
   private static final String COMMENT =
       "# Written by ./ariadne format. Not to be edited: the checksum covers it.\n";
   private static final int MAX_BYTES = 1024 * 1024;
@@ -42,7 +43,7 @@ final class IdentityFile {
       throws IOException {
     String body = body(identity);
     String text = COMMENT + body + crcLine(body);
-    Path draft = path.resolveSibling(path.getFileName() + ".new");
+    Path draft = path.resolveSibling(path.getFileName() + DRAFT);
     try (DataFile file = fileSystem.create(draft)) {
       file.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
       file.force();
@@ -133,7 +134,8 @@ final class IdentityFile {
   private static ChainException missingFailure(FileSystem fileSystem, Path directory)
       throws ChainException {
     try {
-      if (fileSystem.exists(directory) && !LogLayout.segments(fileSystem, directory).isEmpty()) {
+      if (!DataDirectory.isUnformatted(fileSystem, directory)
+          && !LogLayout.segments(fileSystem, directory).isEmpty()) {
         return damagedFailure(directory.resolve(NAME), "it is missing, and segments are there");
       }
     } catch (IOException e) {

@@ -112,7 +112,7 @@ public final class UpCommand implements Subcommand {
             existing == null ? "play" : existing.cluster(),
             addresses(count, first),
             addresses(count, first + ADMIN_PORT_OFFSET));
-    writeNodeFiles(current);
+    writeNodeFiles(current, existing == null);
     (existing == null
             ? new ClusterFile(firstNodeConfig().cluster(), current.members(), current.admins())
             : existing.withAddressesOf(current))
@@ -209,12 +209,16 @@ public final class UpCommand implements Subcommand {
     return addresses;
   }
 
-  /** Writes each node's config with the addresses of all. Formats the directories of new nodes. */
-  private void writeNodeFiles(ClusterFile cluster) throws IOException {
+  /**
+   * Writes each node's config with the addresses of all. Formats the directories of new nodes.
+   *
+   * @param isNew no node has run yet, so a directory may be left from an interrupted format
+   */
+  private void writeNodeFiles(ClusterFile cluster, boolean isNew) throws IOException {
     Files.createDirectories(dir);
     for (String node : cluster.members().keySet()) {
       cluster.save(configFile(node), "node=" + node, "data=" + dir.resolve(node).toAbsolutePath());
-      if (!Files.exists(dir.resolve(node))) {
+      if (isNew ? ChainStore.isUnformatted(dir.resolve(node)) : !Files.exists(dir.resolve(node))) {
         ServerProcess.format(configFile(node));
       }
     }

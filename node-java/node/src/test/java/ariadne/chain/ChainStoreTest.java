@@ -346,6 +346,7 @@ class ChainStoreTest extends ChainTestBase {
         .isInstanceOf(LostVotesException.class)
         .hasMessageContaining("damaged");
     Files.delete(identity);
+    Files.writeString(directory.resolve(StartFile.NAME), ""); // So it is no interrupted format.
     assertThatThrownBy(() -> open(directory))
         .isInstanceOf(LostVotesException.class)
         .hasMessageContaining("it is missing");
