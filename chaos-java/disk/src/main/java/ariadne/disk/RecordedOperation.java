@@ -74,6 +74,11 @@ sealed interface RecordedOperation extends Serializable {
     public void applyTo(NodeDisk disk) throws IOException {
       disk.write(disk.tree().file(file), ByteBuffer.wrap(data), offset, way);
     }
+
+    /** Called when a trace is read. */
+    private Object readResolve() {
+      return new WriteBytes(file, offset, SharedBytes.of(data, SharedBytes.checksum(data)), way);
+    }
   }
 
   /** A read changes nothing, but it may fail. The caller takes the bytes afterwards. */
