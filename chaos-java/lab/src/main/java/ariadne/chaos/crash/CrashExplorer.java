@@ -15,6 +15,7 @@ import ariadne.disk.CrashKind;
 import ariadne.disk.CrashModel;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -54,18 +55,26 @@ final class CrashExplorer {
   private final BooleanSupplier isOver;
   private final JobLanes lanes;
   private final Set<String> events = new HashSet<>();
-  private final Set<String> groups = new HashSet<>();
+  private final WorkClaims groups;
   private final Set<String> triedGroups = new HashSet<>();
-  private final Set<String> faultGroups = new HashSet<>();
+  private final WorkClaims faultGroups;
   private final Set<String> faultFamilies = new HashSet<>();
-  private final Set<String> recoveries = new HashSet<>();
+  private final WorkClaims recoveries;
 
+  /**
+   * @param claims a directory that the workers share
+   */
   CrashExplorer(
       CrashPlan plan,
       RunRecorder recorder,
       StateExaminer examiner,
       CrashCoverage coverage,
-      BooleanSupplier isOver) {
+      Path claims,
+      BooleanSupplier isOver)
+      throws IOException {
+    groups = new WorkClaims(claims.resolve("groups"));
+    faultGroups = new WorkClaims(claims.resolve("faults"));
+    recoveries = new WorkClaims(claims.resolve("recoveries"));
     this.plan = plan;
     this.recorder = recorder;
     this.examiner = examiner;
@@ -85,7 +94,7 @@ final class CrashExplorer {
     boolean isRecovery = run.purpose() == RunPurpose.RECOVERY;
     // No other worker has this recovery.
     Predicate<String> isMine = isRecovery ? item -> true : plan.share()::has;
-    boolean isNewRecovery = isRecovery && recoveries.add(inPlaceChanges(run));
+    boolean isNewRecovery = isRecovery && recoveries.claim(inPlaceChanges(run));
     Map<String, List<CrashMoment>> byGroup = new LinkedHashMap<>();
     run.moments()
         .forEach(it -> byGroup.computeIfAbsent(it.group(), group -> new ArrayList<>()).add(it));
@@ -93,7 +102,7 @@ final class CrashExplorer {
         Stream.<List<CrashMoment>>generate(ArrayList::new).limit(JobLanes.REPETITION + 1).toList();
     byGroup.forEach(
         (group, moments) -> {
-          boolean isNew = isMine.test(group) && groups.add(group);
+          boolean isNew = isMine.test(group) && groups.claim(group);
           coverage.add(CoverageCount.GROUPS, isNew ? 1 : 0);
           CrashMoment first = moments.getFirst();
           boolean isNewEvent = isNew && events.add(first.event());
@@ -115,14 +124,14 @@ final class CrashExplorer {
       addSweeps(run, tiers.get(tier), tier);
     }
     if (run.purpose() == RunPurpose.MAIN && !run.nodes().isEmpty()) {
-      lanes.add(JobLane.ELECTIONS, 0, new ElectionSweep(run, plan, examiner));
+      lanes.add(JobLane.ELECTIONS, 0, true, new ElectionSweep(run, plan, examiner));
     }
     if (isRecovery) {
       addFaultsOfRecovery(run);
     } else {
       PlannedFault.of(run).stream()
           .sorted(Comparator.comparing(it -> it.fault().kind()))
-          .filter(it -> isMine.test(it.group()) && faultGroups.add(it.group()))
+          .filter(it -> isMine.test(it.group()) && faultGroups.claim(it.group()))
           .forEach(this::addFault);
     }
   }
@@ -150,10 +159,11 @@ final class CrashExplorer {
   private void addFaultsOfRecovery(RecordedRun run) {
     String shape = run.trace().base().shape();
     List<PlannedFault> faults = new ArrayList<>(PlannedFault.of(run));
-    faults.removeIf(it -> it.stage() != RunStage.RECOVERY || !faultGroups.add(shape + it.family()));
+    faults.removeIf(
+        it -> it.stage() != RunStage.RECOVERY || !faultGroups.claim(shape + it.family()));
     Collections.shuffle(faults, new SplittableRandom(shape.hashCode()));
     coverage.add(CoverageCount.FAULTS, faults.size());
-    lanes.add(JobLane.FAILED_CALLS_IN_RECOVERIES, 0, experiments(faults));
+    lanes.add(JobLane.FAILED_CALLS_IN_RECOVERIES, 0, true, experiments(faults));
   }
 
   /** One sweep for each stage, so that a short test reaches all of them. */
@@ -162,29 +172,38 @@ final class CrashExplorer {
         moments.stream()
             .sorted(Comparator.comparingInt(CrashMoment::moment))
             .collect(Collectors.groupingBy(CrashMoment::stage, TreeMap::new, Collectors.toList()));
+    boolean isFirst = tier <= 1; // The first moments of the groups are in these tiers.
     byStage.forEach(
         (stage, own) -> {
           if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
             JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
-            lanes.add(lane, tier, new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
+            lanes.add(
+                lane,
+                tier,
+                isFirst,
+                new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
             lanes.add(
                 lane,
                 tier + 2,
+                isFirst,
                 new MomentSweep(run, own, PARTIAL_LOSS, plan, examiner, this::tried));
             return;
           }
           lanes.add(
               JobLane.CRASHES,
               tier,
+              isFirst,
               new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
           lanes.add(
               JobLane.PARTIAL_CRASHES,
               tier,
+              isFirst,
               new MomentSweep(run, own, PARTIAL_LOSS, plan, examiner, this::tried));
           for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
             lanes.add(
                 JobLane.NOTES,
                 tier + 1,
+                false,
                 new MomentSweep(run, own, kinds, plan, examiner, it -> {}));
           }
         });
@@ -192,7 +211,7 @@ final class CrashExplorer {
 
   private void tried(CrashMoment moment) {
     coverage.add(CoverageCount.MOMENTS_TRIED, 1);
-    if (groups.contains(moment.group()) && triedGroups.add(moment.group())) {
+    if (groups.isOwn(moment.group()) && triedGroups.add(moment.group())) {
       coverage.add(CoverageCount.GROUPS_TRIED, 1);
     }
   }
@@ -210,6 +229,7 @@ final class CrashExplorer {
     lanes.add(
         JobLane.FAILED_CALLS,
         fault.stage() == RunStage.FIRST_START ? JobLanes.REPETITION : tier,
+        true,
         experiments(List.of(fault)));
   }
 
@@ -250,12 +270,13 @@ final class CrashExplorer {
     String kind = from.image().shape() + changes;
     List<TracedCall> last = from.run().callsBefore(from.moment(), 2);
     String lastCalls = last.stream().map(it -> it.kind() + it.role()).collect(Collectors.joining());
-    boolean isNew = recoveries.add(kind);
-    if (recoveries.add(kind + from.run().purpose() + lastCalls)) {
+    boolean isNew = recoveries.claim(kind);
+    if (recoveries.claim(kind + from.run().purpose() + lastCalls)) {
       RunOrigin origin = new RunOrigin(from.image(), from.ledger(), RunStage.RECOVERY, false);
       lanes.add(
           JobLane.RECOVERIES,
           isNew ? 0 : last.stream().anyMatch(CrashExplorer::destroysData) ? 1 : 2,
+          isNew,
           () -> recordRecovery(origin));
     }
   }

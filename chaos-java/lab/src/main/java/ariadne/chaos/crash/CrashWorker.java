@@ -73,7 +73,9 @@ public final class CrashWorker {
     StateExaminer examiner =
         new StateExaminer(subject, workload, coverage, timelines, directory, name);
     examiner.shareWith(this::settledByAll);
-    CrashExplorer explorer = new CrashExplorer(plan, recorder, examiner, coverage, this::isOver);
+    CrashExplorer explorer =
+        new CrashExplorer(
+            plan, recorder, examiner, coverage, directory.resolve("claims"), this::isOver);
     List<RecordedRun> runs = record(recorder, examiner);
     if (runs.stream().anyMatch(run -> run.trace().hasDirectWrites())) {
       subject.kill();

@@ -5,16 +5,22 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Shares the time among kinds of jobs, so that a short test has some of each. Within a lane, the
- * jobs of the lowest tier take turns.
+ * jobs of the lowest tier take turns. A long test first completes its coverage, since the other
+ * jobs could take hours.
  */
 final class JobLanes {
   /** Jobs of this tier and above only try more of what has been tried. */
   static final int REPETITION = 4;
+
+  /** After this time, only jobs that add coverage run, until none is left. */
+  static final long SAMPLING_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /** A kind of job, and its share of the time. */
   enum JobLane {
@@ -37,25 +43,30 @@ final class JobLanes {
     }
   }
 
-  private record QueuedJob(int tier, long turn, ExplorerJob job) {}
+  private record QueuedJob(int tier, long turn, boolean addsCoverage, ExplorerJob job) {}
 
-  private final Map<JobLane, PriorityQueue<QueuedJob>> queues = new EnumMap<>(JobLane.class);
+  private final Map<JobLane, TreeSet<QueuedJob>> queues = new EnumMap<>(JobLane.class);
   private final Map<JobLane, Double> spent = new EnumMap<>(JobLane.class);
   private final LongSupplier nanoClock;
+  private final long beganNanos;
   private long turns;
 
   JobLanes(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
+    beganNanos = nanoClock.getAsLong();
   }
 
-  void add(JobLane lane, int tier, ExplorerJob job) {
+  /**
+   * @param addsCoverage whether it tries a group of moments or calls for the first time
+   */
+  void add(JobLane lane, int tier, boolean addsCoverage, ExplorerJob job) {
     queues
         .computeIfAbsent(
             lane,
             it ->
-                new PriorityQueue<>(
+                new TreeSet<>(
                     Comparator.comparingInt(QueuedJob::tier).thenComparingLong(QueuedJob::turn)))
-        .add(new QueuedJob(tier, turns++, job));
+        .add(new QueuedJob(tier, turns++, addsCoverage, job));
   }
 
   private boolean hasJobs(JobLane lane) {
@@ -70,18 +81,24 @@ final class JobLanes {
 
   /** Takes one step of the job whose turn it is. Returns false if all jobs are done. */
   boolean step() throws IOException, InterruptedException {
+    boolean isLong = nanoClock.getAsLong() - beganNanos > SAMPLING_NANOS;
+    return (isLong && step(QueuedJob::addsCoverage)) || step(job -> true);
+  }
+
+  private boolean step(Predicate<QueuedJob> mayRun) throws IOException, InterruptedException {
     Optional<JobLane> next =
         queues.keySet().stream()
-            .filter(lane -> hasJobs(lane) && !waitsForElections(lane))
+            .filter(lane -> !waitsForElections(lane) && queues.get(lane).stream().anyMatch(mayRun))
             .min(Comparator.comparingDouble(lane -> spent.getOrDefault(lane, 0.0)));
     if (next.isEmpty()) {
       return false;
     }
     JobLane lane = next.get();
-    QueuedJob queued = queues.get(lane).remove();
+    QueuedJob queued = queues.get(lane).stream().filter(mayRun).findFirst().orElseThrow();
+    queues.get(lane).remove(queued);
     long began = nanoClock.getAsLong();
     if (queued.job.step()) {
-      add(lane, queued.tier, queued.job);
+      add(lane, queued.tier, queued.addsCoverage, queued.job);
     }
     double price = queued.tier >= REPETITION ? 4.0 : 1.0;
     spent.merge(lane, (nanoClock.getAsLong() - began) * price / lane.share, Double::sum);

@@ -14,7 +14,7 @@ final class JobLanesTest {
     List<JobLane> steps = new ArrayList<>();
     JobLanes lanes = new JobLanes(steps::size);
     for (JobLane lane : List.of(JobLane.FAILED_CALLS, JobLane.CRASHES, JobLane.ELECTIONS)) {
-      lanes.add(lane, 0, () -> steps.add(lane) && Collections.frequency(steps, lane) < 20);
+      lanes.add(lane, 0, true, () -> steps.add(lane) && Collections.frequency(steps, lane) < 20);
     }
     for (int i = 0; i < 60; i++) {
       assertThat(lanes.step()).isTrue();
@@ -23,5 +23,23 @@ final class JobLanesTest {
     assertThat(steps.subList(0, steps.lastIndexOf(JobLane.ELECTIONS)))
         .contains(JobLane.CRASHES)
         .doesNotContain(JobLane.FAILED_CALLS);
+  }
+
+  @Test
+  void aLongTestCompletesItsCoverageBeforeItGoesOnSampling() throws Exception {
+    List<String> steps = new ArrayList<>();
+    JobLanes lanes = new JobLanes(() -> steps.size() * JobLanes.SAMPLING_NANOS / 10);
+    lanes.add(JobLane.CRASHES, 0, false, () -> steps.add("sample"));
+    lanes.add(
+        JobLane.NOTES,
+        3,
+        true,
+        () -> steps.add("cover") && Collections.frequency(steps, "cover") < 20);
+    for (int i = 0; i < 40; i++) {
+      lanes.step();
+    }
+    assertThat(steps.subList(0, 10)).contains("sample", "cover");
+    assertThat(steps.subList(11, steps.lastIndexOf("cover"))).containsOnly("cover");
+    assertThat(steps).endsWith("sample");
   }
 }

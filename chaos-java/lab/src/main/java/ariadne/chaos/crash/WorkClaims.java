@@ -1,0 +1,48 @@
+package ariadne.chaos.crash;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Gives each named piece of work to the first worker of this machine that asks for it. Workers
+ * discover the same recoveries independently, and would each try all of them.
+ */
+final class WorkClaims {
+  private final Path directory;
+  private final Set<String> asked = new HashSet<>();
+  private final Set<String> own = new HashSet<>();
+
+  /**
+   * @param directory the same for all workers; it gets an empty file for each claim
+   */
+  WorkClaims(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
+  }
+
+  /** Returns true only once for each name, in one of the workers. */
+  boolean claim(String name) {
+    if (!asked.add(name)) {
+      return false;
+    }
+    UUID digest = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    try {
+      Files.createFile(directory.resolve(digest.toString()));
+      return own.add(name);
+    } catch (FileAlreadyExistsException e) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean isOwn(String name) {
+    return own.contains(name);
+  }
+}
