@@ -4,6 +4,7 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.plan.TestPlan;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -22,8 +23,13 @@ public final class AriadneTarget implements DefaultDatabase {
   }
 
   @Override
-  public ClusterUnderTest connect(Lab lab, int concurrency, Consumer<String> eventListener)
+  public ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
       throws IOException {
-    return new AriadneUnderTest(lab, concurrency, eventListener);
+    return new AriadneUnderTest(lab, plan.concurrency(), false, eventListener);
+  }
+
+  @Override
+  public ClusterUnderTest connectToCopies(Lab lab) throws IOException {
+    return new AriadneUnderTest(lab, 1, true, event -> {});
   }
 }

@@ -4,6 +4,7 @@ import ariadne.chain.Sha256Hasher;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.NodeCommand;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.workload.Database;
 import ariadne.checker.checks.NodeChain;
@@ -26,15 +27,20 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   private static final long SETTLE_SECONDS = 30;
 
   private final Lab lab;
+  private final boolean reopens;
   private final Consumer<String> eventListener;
   private final ClientNetwork network;
   private final WorkerConnections connections;
   private final NodeReplacer replacer;
   private NodeSampler sampler;
 
-  public AriadneUnderTest(Lab lab, int concurrency, Consumer<String> eventListener)
+  /**
+   * @param reopens whether the nodes were started {@link NodeCommand#onCopies}
+   */
+  AriadneUnderTest(Lab lab, int concurrency, boolean reopens, Consumer<String> eventListener)
       throws IOException {
     this.lab = lab;
+    this.reopens = reopens;
     this.eventListener = eventListener;
     this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
     this.connections = new WorkerConnections(lab, network, concurrency);
@@ -49,7 +55,10 @@ public final class AriadneUnderTest implements ClusterUnderTest {
 
   @Override
   public Database open(long process) {
-    return connections.open(process);
+    String node = lab.nodes().get((int) (process % lab.nodes().size()));
+    return reopens
+        ? new ReopeningClient(NodeCommand.reopenSocket(node), () -> connections.open(process))
+        : connections.open(process);
   }
 
   /** Waits for the first leader. */
@@ -58,7 +67,9 @@ public final class AriadneUnderTest implements ClusterUnderTest {
     long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
     try (NodeSampler first = new NodeSampler(lab, System::nanoTime)) {
       while (first.leaders().isEmpty()) {
-        if (System.nanoTime() - deadline > 0) {
+        if (lab.nodes().stream().noneMatch(lab::isRunning)) {
+          throw new LabException("no node is running; see " + lab.logFile(lab.nodes().getFirst()));
+        } else if (System.nanoTime() - deadline > 0) {
           throw new LabException(
               "no leader was elected within "
                   + timeoutMillis / 1000

@@ -2,9 +2,11 @@ package ariadne.mutants;
 
 import ariadne.command.BadInput;
 import ariadne.command.Subcommand;
+import ariadne.process.ReopenLoop;
 import ariadne.process.ServerProcess;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -49,14 +51,15 @@ public final class MutantCommand implements Subcommand {
   int server(
       @Option(names = "--config", required = true) Path config,
       @Option(names = "--lab-clock") Path labClock,
-      @Option(names = "--newest-copy") boolean newestCopy,
-      @Option(names = "--mutant", required = true) String name) {
+      @Option(names = "--lab-reopen") Path reopenSocket,
+      @Option(names = "--mutant", required = true) String name)
+      throws IOException, InterruptedException {
     Mutant mutant =
         Mutant.named(name).orElseThrow(() -> new BadInput("no mutant is called " + name));
     NodeConfig nodeConfig = NodeConfig.load(config);
-    if (newestCopy) {
-      ServerProcess.takeAsNewest(nodeConfig);
-    }
-    return ServerProcess.run(nodeConfig, new NodeClock(labClock), mutant.nodeFactory);
+    NodeClock clock = new NodeClock(labClock);
+    return reopenSocket == null
+        ? ServerProcess.run(nodeConfig, clock, mutant.nodeFactory)
+        : new ReopenLoop(clock, mutant.nodeFactory).run(nodeConfig, reopenSocket);
   }
 }

@@ -128,6 +128,15 @@ public final class StartCounter {
     admitCopy(directory, DirectoryOrigin.NEWEST_COPY);
   }
 
+  /**
+   * The same for a crash test. Its copies stand for the original after a crash, so the node must
+   * recover as it would there, and not as after a restore.
+   */
+  public static void takeAsOriginal(Path directory) throws ChainException {
+    DataDirectory.identity(new LocalFileSystem(), directory);
+    admitCopy(directory, DirectoryOrigin.ORIGINAL);
+  }
+
   private static void admitCopy(Path directory, DirectoryOrigin origin) throws ChainException {
     FileSystem fileSystem = new LocalFileSystem();
     try {

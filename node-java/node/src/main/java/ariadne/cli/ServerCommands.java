@@ -4,10 +4,12 @@ import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
+import ariadne.process.ReopenLoop;
 import ariadne.process.ServerProcess;
 import ariadne.server.NodeFactory;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -69,9 +71,16 @@ final class ServerCommands {
                 + " running.")
     private boolean newestCopy;
 
+    /** For crash-test: the socket of a {@link ReopenLoop}. */
+    @Option(names = "--lab-reopen", hidden = true)
+    private Path reopenSocket;
+
     @Override
-    public Integer call() {
-      return runNode(config, labClock, newestCopy);
+    public Integer call() throws IOException, InterruptedException {
+      return reopenSocket == null
+          ? runNode(config, labClock, newestCopy)
+          : new ReopenLoop(new NodeClock(labClock), new NodeFactory())
+              .run(NodeConfig.load(config), reopenSocket);
     }
   }
 

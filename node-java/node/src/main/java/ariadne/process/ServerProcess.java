@@ -301,6 +301,16 @@ public final class ServerProcess {
       return FAILED;
     } finally {
       ended.countDown();
+      removeHook(hook);
+    }
+  }
+
+  /** The hook would keep its node in memory, although the process may go on with another. */
+  private static void removeHook(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      LOG.debug("the process is already exiting");
     }
   }
 

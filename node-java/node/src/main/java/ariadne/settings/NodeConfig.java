@@ -198,12 +198,17 @@ public record NodeConfig(
 
   /** The same config with a secret. */
   public NodeConfig withSecret(ClusterSecret secret) {
-    return with(secret.clusterId(cluster), self, remedies, secret);
+    return with(secret.clusterId(cluster), self, data, remedies, secret);
   }
 
   /** The same config for another command. */
   public NodeConfig withRemedies(Remedies its) {
-    return with(cluster, self, its, secret);
+    return with(cluster, self, data, its, secret);
+  }
+
+  /** The same config with another data directory. */
+  public NodeConfig withData(Path directory) {
+    return with(cluster, self, directory, remedies, secret);
   }
 
   /** The name of the cluster without its random part. */
@@ -218,15 +223,19 @@ public record NodeConfig(
 
   /** The same config with another id for this node. */
   public NodeConfig withId(int id) {
-    return with(cluster, new Member(id, self.name(), self.address()), remedies, secret);
+    return with(cluster, new Member(id, self.name(), self.address()), data, remedies, secret);
   }
 
   private NodeConfig with(
-      String itsCluster, Member itsSelf, Remedies itsRemedies, ClusterSecret itsSecret) {
+      String itsCluster,
+      Member itsSelf,
+      Path itsData,
+      Remedies itsRemedies,
+      ClusterSecret itsSecret) {
     return new NodeConfig(
         itsCluster,
         itsSelf,
-        data,
+        itsData,
         listen,
         admin,
         fixedAdmin,

@@ -249,9 +249,9 @@ public final class CrashTestCommand implements Subcommand {
       return new CrashPlan.DatabaseProgram(
           TestedProgram.DEFAULT,
           labs.factory(own.programForCopies(mutant)),
-          lab -> own.connect(lab, 1, event -> {}),
+          own::connectToCopies,
           nodes,
-          false,
+          true,
           "");
     }
     TestedProgram patient =

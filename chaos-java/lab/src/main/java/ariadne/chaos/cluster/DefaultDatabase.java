@@ -22,14 +22,11 @@ public interface DefaultDatabase {
   NodeProgram programForCopies(String mutant) throws IOException, InterruptedException;
 
   /** As {@link ClusterUnderTest.Connector}. */
-  default ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
-      throws IOException {
-    return connect(lab, plan.concurrency(), eventListener);
-  }
-
-  /** The same for so many clients. */
-  ClusterUnderTest connect(Lab lab, int concurrency, Consumer<String> eventListener)
+  ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
       throws IOException;
+
+  /** The same for a crash test. Its clients have the operations {@code close} and {@code open}. */
+  ClusterUnderTest connectToCopies(Lab lab) throws IOException;
 
   /**
    * The one on the class path.

@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
  * <p>A node that has kept a write would hide that the others lost it. So if a majority is known to
  * serve alone, a recovery starts one node late, and first reads from the others. It also writes to
  * them: if they have forgotten that they voted for the late node, it may overrule that write.
+ *
+ * <p>If the database declares {@code reopen}, its processes are reused for runs and for screening.
  */
 final class ClusterSubject implements CrashSubject {
   private static final long LEAST_PATIENCE_MILLIS = 8000;
@@ -39,6 +41,7 @@ final class ClusterSubject implements CrashSubject {
   private final List<DatabaseNode> nodes;
   private final Workspace workspace;
   private final long startMillis;
+  private final boolean reopens;
   private CrashWorkload workload;
   private long patienceMillis;
 
@@ -49,6 +52,9 @@ final class ClusterSubject implements CrashSubject {
 
   /** The node that accepted the last write. */
   private DatabaseNode writer;
+
+  /** The attached state. It has a directory for each node. */
+  private Path data;
 
   private int killedNodes;
   private int lateNode;
@@ -63,6 +69,7 @@ final class ClusterSubject implements CrashSubject {
     writer = nodes.getFirst();
     this.workspace = workspace;
     this.startMillis = startMillis;
+    this.reopens = database.reopens();
   }
 
   @Override
@@ -118,7 +125,9 @@ final class ClusterSubject implements CrashSubject {
 
   private void startAndListen(List<DatabaseNode> started, long millis)
       throws SubjectFailure, InterruptedException {
-    started.forEach(DatabaseNode::start);
+    for (DatabaseNode node : started) {
+      node.startIn(data);
+    }
     for (DatabaseNode node : started) {
       node.awaitListening(millis);
     }
@@ -169,8 +178,9 @@ final class ClusterSubject implements CrashSubject {
   }
 
   @Override
-  public void start(Path data, boolean isFirst)
+  public void start(Path directory, boolean isFirst)
       throws SubjectFailure, IOException, InterruptedException {
+    data = directory;
     lab.attach(data, isFirst);
     lab.clearLogs();
     killedNodes = 0;
@@ -261,7 +271,11 @@ final class ClusterSubject implements CrashSubject {
 
   @Override
   public void stop() throws InterruptedException {
-    lab.terminate();
+    if (reopens) {
+      lab.release();
+    } else {
+      lab.terminate();
+    }
   }
 
   @Override
@@ -270,8 +284,8 @@ final class ClusterSubject implements CrashSubject {
   }
 
   @Override
-  public void release() {
-    lab.kill();
+  public void release() throws InterruptedException {
+    lab.release();
   }
 
   /**
@@ -293,12 +307,16 @@ final class ClusterSubject implements CrashSubject {
   private RecoveredState recover(
       StateSource state, WriteLedger ledger, Scrutiny scrutiny, DatabaseNode late)
       throws SubjectFailure, IOException, InterruptedException {
-    lab.kill();
-    Path directory = workspace.refill(state);
-    lab.attach(directory, false);
+    if (scrutiny == Scrutiny.SCREEN) {
+      lab.release();
+    } else {
+      lab.kill();
+    }
+    data = workspace.refill(state);
+    lab.attach(data, false);
     lab.clearLogs();
     try {
-      Workspace.FileListing before = Workspace.FileListing.of(directory);
+      Workspace.FileListing before = Workspace.FileListing.of(data);
       Set<String> newKeys = Set.of();
       if (majorityServes && servesWithout(late)) {
         verified(writer, ledger, scrutiny);
@@ -318,7 +336,7 @@ final class ClusterSubject implements CrashSubject {
       }
       return new RecoveredState(before.changes(), false, other -> workload.explains(found, other));
     } finally {
-      lab.kill();
+      lab.release();
     }
   }
 
@@ -335,6 +353,7 @@ final class ClusterSubject implements CrashSubject {
     }
   }
 
+  /** A cluster recovers differently each time, so a failure that does not repeat is suspicious. */
   @Override
   public boolean reusesProcess() {
     return false;

@@ -37,9 +37,9 @@ final class DatabaseLab implements AutoCloseable {
     setUp(millis);
   }
 
-  /** Kills all nodes, and gives them a state. */
+  /** Kills all nodes that are not idle, and gives a state to those that start later. */
   void attach(Path state, boolean isEmpty) throws IOException {
-    kill();
+    nodes.stream().filter(node -> !node.isIdle()).forEach(DatabaseNode::kill);
     workspace.attach(state);
     lab.nodes().forEach(node -> lab.dataExchanged(node, isEmpty));
   }
@@ -65,6 +65,13 @@ final class DatabaseLab implements AutoCloseable {
     nodes.forEach(DatabaseNode::askToStop);
     for (DatabaseNode node : nodes) {
       node.awaitStop();
+    }
+  }
+
+  /** As {@link DatabaseNode#release}. */
+  void release() throws InterruptedException {
+    for (DatabaseNode node : nodes) {
+      node.release();
     }
   }
 

@@ -33,6 +33,9 @@ final class DatabaseNode {
   /** Null while there is none. */
   private Database client;
 
+  /** Whether its process has closed the database, and waits for {@link #open}. */
+  private boolean isIdle;
+
   DatabaseNode(String name, Lab lab, ClusterUnderTest cluster, CrashPlan.DatabaseProgram database) {
     this.name = name;
     this.lab = lab;
@@ -41,7 +44,45 @@ final class DatabaseNode {
   }
 
   void start() {
+    isIdle = false;
     lab.start(name);
+  }
+
+  /** Starts on its part of the attached state of a cluster, in the idle process if there is one. */
+  void startIn(Path state) throws InterruptedException {
+    if (isIdle() && ask(opening(state.resolve(name))).status() != Database.ReplyStatus.OK) {
+      kill();
+    }
+    start();
+  }
+
+  /** Lets the idle process open a directory. */
+  void open(Path directory, long millis) throws SubjectFailure, InterruptedException {
+    insist(opening(directory), 0, SymptomKind.EXITS);
+    awaitListening(millis);
+  }
+
+  private NodeRequest opening(Path directory) {
+    isIdle = false;
+    lab.dataExchanged(name, false); // The process formats an empty directory itself.
+    return it -> it.call("open", directory.toString(), null);
+  }
+
+  /** Ends its use of the data. If the database can reopen, the process stays and is idle. */
+  void release() throws InterruptedException {
+    if (!isIdle()) {
+      isIdle =
+          database.reopens()
+              && isRunning()
+              && ask(it -> it.call("close", "", null)).status() == Database.ReplyStatus.OK;
+    }
+    if (!isIdle) {
+      kill();
+    }
+  }
+
+  boolean isIdle() {
+    return isIdle && lab.isRunning(name);
   }
 
   void awaitListening(long millis) throws SubjectFailure, InterruptedException {
@@ -114,7 +155,7 @@ final class DatabaseNode {
   }
 
   boolean isRunning() {
-    return lab.isRunning(name);
+    return !isIdle && lab.isRunning(name);
   }
 
   /** A text about this node, which names it if there are others. */
@@ -167,6 +208,7 @@ final class DatabaseNode {
 
   void kill() {
     disconnect();
+    isIdle = false;
     lab.kill(name);
   }
 

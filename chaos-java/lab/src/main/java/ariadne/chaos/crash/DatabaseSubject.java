@@ -3,7 +3,6 @@ package ariadne.chaos.crash;
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.workload.Database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -108,16 +107,16 @@ final class DatabaseSubject implements CrashSubject {
   }
 
   private void open(Path data) throws SubjectFailure, IOException, InterruptedException {
-    if (!isReused || !node.isRunning() || failedOpens > MOST_FAILED_OPENS) {
+    if (!node.isIdle() || failedOpens > MOST_FAILED_OPENS) {
       node.kill();
       startProcess(workspace.refill(empty -> {}), true, startMillis);
       isReused = true;
       failedOpens = 0;
-      node.insist(it -> it.call("close", "", null), 0, SymptomKind.EXITS);
+      node.release();
     }
     long began = System.nanoTime();
     try {
-      node.insist(it -> it.call("open", data.toString(), null), 0, SymptomKind.EXITS);
+      node.open(data, patience(Scrutiny.SCREEN));
     } catch (SubjectFailure e) {
       failedOpens += tookTooLong(began) ? MOST_FAILED_OPENS + 1 : 1;
       throw e;
@@ -181,9 +180,9 @@ final class DatabaseSubject implements CrashSubject {
 
   @Override
   public void release() throws InterruptedException {
-    if (!isReused
-        || !node.isRunning()
-        || node.ask(it -> it.call("close", "", null)).status() != Database.ReplyStatus.OK) {
+    if (isReused) {
+      node.release();
+    } else {
       node.kill();
     }
   }

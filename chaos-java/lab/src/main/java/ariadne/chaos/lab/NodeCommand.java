@@ -18,28 +18,40 @@ import java.util.TreeMap;
  */
 public record NodeCommand(List<String> program, List<String> extraServerArgs)
     implements NodeProgram {
-  private static final String NEWEST_COPY = "--newest-copy";
+  private static final String REOPEN = "--lab-reopen";
 
   public NodeCommand {
     program = List.copyOf(program);
     extraServerArgs = List.copyOf(extraServerArgs);
   }
 
-  /** The same for nodes that start on copies of their data, which may come from another lab. */
+  /**
+   * The same for a crash test. Its nodes start on copies of their data, which may come from another
+   * lab, and take requests to reopen at {@link #reopenSocket}.
+   */
   public NodeCommand onCopies() {
     List<String> arguments = new ArrayList<>(extraServerArgs);
-    arguments.add(NEWEST_COPY);
+    arguments.add(REOPEN);
     return new NodeCommand(program, arguments);
+  }
+
+  /** Each worker of a crash test has its own {@code /run}. */
+  public static Path reopenSocket(String node) {
+    return Path.of("/run", "reopen-" + node);
   }
 
   @Override
   public void prepare(NodeContext node) throws IOException {
-    if (extraServerArgs.contains(NEWEST_COPY)) {
+    if (isOnCopies()) {
       // Data belongs to the secret that it was formatted with. Only this lab reaches these nodes.
       Files.writeString(secret(node), "id=" + "1".repeat(32) + "\nkey=" + "2".repeat(64) + "\n");
       Files.setPosixFilePermissions(secret(node), PosixFilePermissions.fromString("rw-------"));
     }
     Files.writeString(config(node), configText(node));
+  }
+
+  private boolean isOnCopies() {
+    return extraServerArgs.contains(REOPEN);
   }
 
   private static Path secret(NodeContext node) {
@@ -65,6 +77,9 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
             "--lab-clock",
             node.labClock().toString());
     command.addAll(extraServerArgs);
+    if (isOnCopies()) {
+      command.add(reopenSocket(node.name()).toString());
+    }
     return command;
   }
 
