@@ -265,8 +265,15 @@ final class ClusterSubject implements CrashSubject {
       return WriteOutcome.ACKNOWLEDGED;
     }
     boolean serves = succeeds(this::findWriterAmongRunning);
-    // Without one of its nodes, only a cluster whose majority serves is expected to go on.
-    return serves || !majorityServes ? WriteOutcome.FAILED : WriteOutcome.UNANSWERED;
+    long running = nodes.stream().filter(DatabaseNode::isRunning).count();
+    return !serves && mustServe(majorityServes, running, nodes.size())
+        ? WriteOutcome.UNANSWERED
+        : WriteOutcome.FAILED;
+  }
+
+  /** A node may exit on a failed call while the lab has killed another. That is no stall. */
+  static boolean mustServe(boolean majorityServes, long running, int all) {
+    return majorityServes && running > all / 2;
   }
 
   @Override

@@ -1,0 +1,20 @@
+package ariadne.chaos.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ClusterSubjectTest {
+  @ParameterizedTest
+  @CsvSource({
+    "true, 2, 3, true",
+    "true, 1, 3, false",
+    "true, 2, 4, false",
+    "true, 3, 5, true",
+    "false, 2, 3, false"
+  })
+  void onlyARunningMajorityCanStall(boolean majorityServes, int running, int all, boolean must) {
+    assertThat(ClusterSubject.mustServe(majorityServes, running, all)).isEqualTo(must);
+  }
+}
