@@ -51,12 +51,15 @@ final class DataDirectory {
       return true;
     }
     Path segment = LogLayout.segment(directory, 1);
-    Set<String> drafts =
-        Set.of(segment.getFileName() + SegmentFile.DRAFT, IdentityFile.NAME + IdentityFile.DRAFT);
+    Set<String> leftovers =
+        Set.of(
+            LOCK,
+            segment.getFileName() + SegmentFile.DRAFT,
+            IdentityFile.NAME + IdentityFile.DRAFT);
     for (Path file : fileSystem.list(directory)) {
       boolean hasNoRecords =
           file.equals(segment) && fileSystem.sizeBytes(file) == LogLayout.START_BYTES;
-      if (!hasNoRecords && !drafts.contains(file.getFileName().toString())) {
+      if (!hasNoRecords && !leftovers.contains(file.getFileName().toString())) {
         return false;
       }
     }

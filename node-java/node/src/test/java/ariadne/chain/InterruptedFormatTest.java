@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,6 +46,15 @@ final class InterruptedFormatTest {
       }
     }
     assertThat(repeatedOverFiles).isPositive();
+  }
+
+  /** The command {@code up} asks that first, which creates the lock file. */
+  @Test
+  void askingWhetherItIsInUseLeavesItUnformatted(@TempDir Path directory) throws Exception {
+    assertThat(ChainStore.inUse(directory)).isFalse();
+    assertThat(ChainStore.isUnformatted(directory)).isTrue();
+    ChainStore.format(directory, IDENTITY);
+    assertThat(ChainStore.isUnformatted(directory)).isFalse();
   }
 
   @Test
