@@ -205,8 +205,10 @@ public final class ServerProcess {
           repairLoop.run();
         }
       }
-      // The console comes last, so that it takes no port which somebody asked for.
+      // The console comes last, so that it takes no port which somebody asked for. A snapshot or
+      // compaction must end before the directory is unlocked: the next node may be at its path.
       try (Node node = new Node(config, environment, chain, new Sha256Hasher(), factory);
+          Closeable background = environment::stopBackground;
           Closeable runningFrontEnd = frontEnd.start(node);
           ConsoleServer admin = new ConsoleServer(node)) {
         admin.start();
@@ -227,6 +229,9 @@ public final class ServerProcess {
               ChainStore.SEGMENT_BYTES,
               config.reserveBytes(),
               e -> {
+                if (Thread.currentThread().isInterrupted()) {
+                  throw e; // A background task of a node that stops.
+                }
                 LOG.error(
                     "the disk is full and its reserve is used up; waiting for space: {}",
                     e.getMessage());

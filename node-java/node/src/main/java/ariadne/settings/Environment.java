@@ -9,6 +9,8 @@ import ariadne.transport.TransportLimits;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -52,10 +54,19 @@ public record Environment(
         clock,
         new TcpTransport(
             new PendingConnections(transportLimits(limits), clock::nanoTime, queues), tls),
-        task -> Thread.ofPlatform().daemon().name("background").start(task),
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("background").factory()),
         () -> LockSupport.parkNanos(REST_NANOS),
         new SecureRandom(),
         processId);
+  }
+
+  /** Interrupts the background tasks of {@link #ofThisMachine}, and waits until they have ended. */
+  public void stopBackground() {
+    if (background instanceof ExecutorService tasks) {
+      tasks.shutdownNow();
+      tasks.close();
+    }
   }
 
   /** The limits for the connections of a node. */

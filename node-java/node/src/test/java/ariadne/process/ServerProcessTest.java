@@ -1,0 +1,51 @@
+package ariadne.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import ariadne.chain.ChainStore;
+import ariadne.server.NodeFactory;
+import ariadne.settings.NodeClock;
+import ariadne.settings.NodeConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+final class ServerProcessTest {
+  @Test
+  void aBackgroundTaskEndsBeforeTheDirectoryIsUnlocked(@TempDir Path dir) throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 1, new Random())) {
+      NodeConfig config = NodeConfig.load(cluster.config(0));
+      CompletableFuture<Throwable> secondOpen = new CompletableFuture<>();
+      Runnable task =
+          () -> {
+            assertThat(sleep(Duration.ofMinutes(1))).isInstanceOf(InterruptedException.class);
+            sleep(Duration.ofMillis(200));
+            secondOpen.complete(
+                catchThrowable(() -> ChainStore.open(config.data(), config.cluster(), 1).close()));
+          };
+      int exitCode =
+          ServerProcess.run(
+              config,
+              new NodeClock(),
+              new NodeFactory(),
+              node -> {
+                node.environment.background().execute(task);
+                node.stop();
+                return () -> {};
+              });
+      assertThat(exitCode).isZero();
+      assertThat(secondOpen).isCompleted();
+      assertThat(secondOpen.get()).hasMessageContaining("in use");
+    }
+  }
+
+  private static Throwable sleep(Duration time) {
+    return catchThrowable(() -> Thread.sleep(time));
+  }
+}
