@@ -6,11 +6,6 @@
     path: /var/lib/ariadne/formatted
   register: format_mark
 
-- name: Look for data
-  ansible.builtin.stat:
-    path: /var/lib/ariadne/data
-  register: format_data
-
 - name: List the nodes that were formatted before
   ansible.builtin.set_fact:
     format_others: >-
@@ -39,11 +34,12 @@
 - name: Format the data directory
   ansible.builtin.command:
     cmd: /opt/ariadne/current/bin/ariadne-node format --config /etc/ariadne/node.properties
-    creates: /var/lib/ariadne/data
+    # An interrupted format leaves a directory without this file, and can be repeated.
+    creates: /var/lib/ariadne/data/identity.properties
   become: true
   become_user: ariadne
   # A node that rejoins formats its directory itself, with the id that the other nodes give it.
-  when: not format_mark.stat.exists and not format_data.stat.exists and format_others | length == 0
+  when: not format_mark.stat.exists and format_others | length == 0
 
 - name: Write the marker of a formatted node
   ansible.builtin.file:
