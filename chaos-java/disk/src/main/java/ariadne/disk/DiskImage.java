@@ -154,10 +154,16 @@ public final class DiskImage {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 
-  /** The roles of its files, and whether there are several of each. */
-  public String shape() {
+  /**
+   * The roles of its files, and whether there are several of each.
+   *
+   * @param directory to which this is limited; empty for all files
+   */
+  public String shape(String directory) {
     Map<String, Integer> roles = new TreeMap<>();
-    entries.keySet().forEach(path -> roles.merge(TracedCall.roleOf(path), 1, (one, more) -> 2));
+    entries.keySet().stream()
+        .filter(path -> directory.isEmpty() || path.startsWith(directory + "/"))
+        .forEach(path -> roles.merge(TracedCall.roleOf(path), 1, (one, more) -> 2));
     return roles.toString();
   }
 

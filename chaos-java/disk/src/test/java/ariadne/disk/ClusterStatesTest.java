@@ -40,6 +40,14 @@ class ClusterStatesTest {
   }
 
   @Test
+  void theShapeOfANodeHasOnlyItsOwnFiles() throws IOException {
+    DiskImage image = states().visible();
+    assertThat(image.shape("n1")).isEqualTo("{n#/log=1, n#/vote=1}");
+    assertThat(image.shape("n2")).isEqualTo("{n#/log=1}");
+    assertThat(image.shape("")).contains("n#/log=2", "n#/vote=1");
+  }
+
+  @Test
   void aNodeWithPowerKeepsAllThatItWrote() throws IOException {
     assertThat(afterPowerLoss(List.of("n1"))).isEqualTo("n1/log=1a n2/log=1a1b1c");
     assertThat(afterPowerLoss(List.of("n2"))).isEqualTo("n1/log=1a1b n1/vote= n2/log=1a1b");

@@ -1,6 +1,7 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
+import ariadne.chaos.crash.Workspace.FileListing;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.workload.Database;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -178,21 +180,21 @@ final class ClusterSubject implements CrashSubject {
   }
 
   @Override
-  public void start(Path directory, boolean isFirst)
+  public void start(Path directory, boolean isFirst, Scrutiny scrutiny)
       throws SubjectFailure, IOException, InterruptedException {
     data = directory;
     lab.attach(data, isFirst);
     lab.clearLogs();
     killedNodes = 0;
     try {
-      startAndListen(nodes, startMillis);
+      startAndListen(nodes, patience(scrutiny));
       if (isFirst) {
         lab.setUp(startMillis);
       }
     } catch (LabException e) {
       throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);
     }
-    findWriter(nodes, startMillis);
+    findWriter(nodes, patience(scrutiny));
   }
 
   @Override
@@ -205,9 +207,9 @@ final class ClusterSubject implements CrashSubject {
   }
 
   @Override
-  public void startNode() throws SubjectFailure, InterruptedException {
+  public void startNode(Scrutiny scrutiny) throws SubjectFailure, InterruptedException {
     DatabaseNode node = nodes.get((killedNodes - 1) % nodes.size());
-    startAndListen(List.of(node), startMillis);
+    startAndListen(List.of(node), patience(scrutiny));
     if (allNodesRead) {
       node.awaitAvailable(patienceMillis);
     }
@@ -323,7 +325,10 @@ final class ClusterSubject implements CrashSubject {
     lab.attach(data, false);
     lab.clearLogs();
     try {
-      Workspace.FileListing before = Workspace.FileListing.of(data);
+      Map<String, FileListing> before = new TreeMap<>();
+      for (DatabaseNode node : nodes) {
+        before.put(node.name(), FileListing.of(data.resolve(node.name())));
+      }
       Set<String> newKeys = Set.of();
       if (majorityServes && servesWithout(late)) {
         verified(writer, ledger, scrutiny);
@@ -338,10 +343,12 @@ final class ClusterSubject implements CrashSubject {
         node.awaitAvailable(patience(scrutiny));
         verified(node, ledger, newKeys, scrutiny);
       }
+      Map<String, String> changes = new TreeMap<>();
       for (DatabaseNode node : nodes) {
         node.requireRunning();
+        changes.put(node.name(), before.get(node.name()).changes());
       }
-      return new RecoveredState(before.changes(), false, other -> workload.explains(found, other));
+      return new RecoveredState(changes, false, other -> workload.explains(found, other));
     } finally {
       lab.release();
     }

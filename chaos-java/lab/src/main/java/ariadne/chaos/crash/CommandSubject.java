@@ -113,7 +113,7 @@ final class CommandSubject implements CrashSubject {
   public void assume(CrashWorkload workload) {}
 
   @Override
-  public void start(Path data, boolean isFirst)
+  public void start(Path data, boolean isFirst, Scrutiny scrutiny)
       throws SubjectFailure, IOException, InterruptedException {
     workspace.attach(data);
     if (isFirst && run(commands.setup(), WriteLedger.EMPTY, limitMillis) != 0) {

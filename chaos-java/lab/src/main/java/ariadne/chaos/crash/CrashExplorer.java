@@ -13,6 +13,7 @@ import ariadne.disk.CallFault;
 import ariadne.disk.CallKind;
 import ariadne.disk.CrashKind;
 import ariadne.disk.CrashModel;
+import ariadne.disk.DiskImage;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ final class CrashExplorer {
   private final WorkClaims groups;
   private final Set<String> triedGroups = new HashSet<>();
   private final WorkClaims faultGroups;
+  private final WorkClaims begunFaults;
   private final Set<String> faultFamilies = new HashSet<>();
   private final WorkClaims recoveries;
 
@@ -74,6 +76,7 @@ final class CrashExplorer {
       throws IOException {
     groups = new WorkClaims(claims.resolve("groups"));
     faultGroups = new WorkClaims(claims.resolve("faults"));
+    begunFaults = new WorkClaims(claims.resolve("begun-faults"));
     recoveries = new WorkClaims(claims.resolve("recoveries"));
     this.plan = plan;
     this.recorder = recorder;
@@ -129,11 +132,24 @@ final class CrashExplorer {
     if (isRecovery) {
       addFaultsOfRecovery(run);
     } else {
-      PlannedFault.of(run).stream()
-          .sorted(Comparator.comparing(it -> it.fault().kind()))
-          .filter(it -> isMine.test(it.group()) && faultGroups.claim(it.group()))
-          .forEach(this::addFault);
+      addFaults(run);
     }
+  }
+
+  /** Shares differ in cost, so a worker that is done with its own calls helps the others. */
+  private void addFaults(RecordedRun run) {
+    List<PlannedFault> faults = new ArrayList<>(PlannedFault.of(run));
+    faults.sort(Comparator.comparing(it -> it.fault().kind()));
+    faults.stream()
+        .filter(it -> plan.share().has(it.group()) && faultGroups.claim(it.group()))
+        .forEach(this::addFault);
+    lanes.add(
+        JobLane.FAILED_CALLS, JobLanes.REPETITION + 1, true, experiments(faults, this::begins));
+  }
+
+  /** True once, in one of the workers, for each call that one of them has planned. */
+  private boolean begins(PlannedFault fault) {
+    return faultGroups.isTaken(fault.group()) && begunFaults.claim(fault.group());
   }
 
   /** After such a call, the next recovery no longer finds what this one found. */
@@ -157,13 +173,15 @@ final class CrashExplorer {
 
   /** The same call may do other harm among other files, as when a second log is there. */
   private void addFaultsOfRecovery(RecordedRun run) {
-    String shape = run.trace().base().shape();
+    DiskImage base = run.trace().base();
     List<PlannedFault> faults = new ArrayList<>(PlannedFault.of(run));
     faults.removeIf(
-        it -> it.stage() != RunStage.RECOVERY || !faultGroups.claim(shape + it.family()));
-    Collections.shuffle(faults, new SplittableRandom(shape.hashCode()));
+        it ->
+            it.stage() != RunStage.RECOVERY
+                || !faultGroups.claim(base.shape(it.fault().directory()) + it.family()));
+    Collections.shuffle(faults, new SplittableRandom(base.shape("").hashCode()));
     coverage.add(CoverageCount.FAULTS, faults.size());
-    lanes.add(JobLane.FAILED_CALLS_IN_RECOVERIES, 0, true, experiments(faults));
+    lanes.add(JobLane.FAILED_CALLS_IN_RECOVERIES, 0, true, experiments(faults, it -> true));
   }
 
   /** One sweep for each stage, so that a short test reaches all of them. */
@@ -230,7 +248,7 @@ final class CrashExplorer {
         JobLane.FAILED_CALLS,
         fault.stage() == RunStage.FIRST_START ? JobLanes.REPETITION : tier,
         true,
-        experiments(List.of(fault)));
+        experiments(List.of(fault), this::begins));
   }
 
   /** The errors that programs meet most often, and handle worst. */
@@ -243,11 +261,12 @@ final class CrashExplorer {
     };
   }
 
-  private ExplorerJob experiments(List<PlannedFault> faults) {
+  private ExplorerJob experiments(List<PlannedFault> faults, Predicate<PlannedFault> begins) {
     Iterator<PlannedFault> left = faults.iterator();
     return () -> {
-      if (left.hasNext()) {
-        boolean wasHit = new FaultExperiment(left.next(), recorder, examiner, plan).run(isOver);
+      PlannedFault fault = left.hasNext() ? left.next() : null;
+      if (fault != null && begins.test(fault)) {
+        boolean wasHit = new FaultExperiment(fault, recorder, examiner, plan).run(isOver);
         if (wasHit || !isOver.getAsBoolean()) {
           coverage.add(CoverageCount.FAULTS_TRIED, 1);
           coverage.add(CoverageCount.FAULTS_NOT_HIT, wasHit ? 0 : 1);
@@ -257,21 +276,30 @@ final class CrashExplorer {
     };
   }
 
-  /** Recoveries are told apart by what they did to the files, and by the calls before the crash. */
-  private void planRecovery(CrashCase from, String changes) {
+  /**
+   * Recoveries are told apart by what they did to the files, and by the calls before the crash. In
+   * a cluster each node counts by itself, since their combinations are too many.
+   */
+  private void planRecovery(CrashCase from, Map<String, String> changes) {
     boolean isOrdinary =
         from.crash().model().compareTo(CrashModel.EXT4) <= 0 && from.fault().isEmpty();
-    if (changes.isEmpty()
-        || !isOrdinary
+    if (!isOrdinary
         || from.stage() == RunStage.FIRST_START
         || from.run().purpose() == RunPurpose.RECOVERY) {
       return;
     }
-    String kind = from.image().shape() + changes;
     List<TracedCall> last = from.run().callsBefore(from.moment(), 2);
     String lastCalls = last.stream().map(it -> it.kind() + it.role()).collect(Collectors.joining());
-    boolean isNew = recoveries.claim(kind);
-    if (recoveries.claim(kind + from.run().purpose() + lastCalls)) {
+    boolean isNew = false;
+    boolean isNewHere = false;
+    for (Map.Entry<String, String> node : changes.entrySet()) {
+      if (!node.getValue().isEmpty()) {
+        String kind = from.image().shape(node.getKey()) + node.getValue();
+        isNew |= recoveries.claim(kind);
+        isNewHere |= recoveries.claim(kind + from.run().purpose() + lastCalls);
+      }
+    }
+    if (isNewHere) {
       RunOrigin origin = new RunOrigin(from.image(), from.ledger(), RunStage.RECOVERY, false);
       lanes.add(
           JobLane.RECOVERIES,

@@ -3,6 +3,7 @@ package ariadne.chaos.crash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** The program of a crash test: a database, or commands that write files. For one thread. */
@@ -20,12 +21,18 @@ interface CrashSubject extends AutoCloseable {
   /**
    * A recovery that succeeded.
    *
-   * @param changes a digest of what it did to the files; empty if nothing
+   * @param changes a digest of what it did to the files, for each node of a cluster or else for the
+   *     empty name; empty if nothing
    * @param repaired whether it needed the repair program
    * @param satisfies whether its data is also right for other writes, so that an equal state needs
    *     no second recovery
    */
-  record RecoveredState(String changes, boolean repaired, Predicate<WriteLedger> satisfies) {}
+  record RecoveredState(
+      Map<String, String> changes, boolean repaired, Predicate<WriteLedger> satisfies) {
+    RecoveredState(String changes, boolean repaired, Predicate<WriteLedger> satisfies) {
+      this(Map.of("", changes), repaired, satisfies);
+    }
+  }
 
   /** How a write ended. */
   enum WriteOutcome {
@@ -48,8 +55,10 @@ interface CrashSubject extends AutoCloseable {
    * Starts the program on a directory, and waits until it is available.
    *
    * @param isFirst the directory is empty, so the program has to be set up
+   * @param scrutiny says how long to wait
    */
-  void start(Path data, boolean isFirst) throws SubjectFailure, IOException, InterruptedException;
+  void start(Path data, boolean isFirst, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException;
 
   /** Reads everything, and compares it with what was written. */
   void verify(WriteLedger ledger) throws SubjectFailure, IOException, InterruptedException;
@@ -61,7 +70,7 @@ interface CrashSubject extends AutoCloseable {
   default void killNode() throws SubjectFailure, InterruptedException {}
 
   /** Of a cluster: starts that node again, and waits until it is available. */
-  default void startNode() throws SubjectFailure, InterruptedException {}
+  default void startNode(Scrutiny scrutiny) throws SubjectFailure, InterruptedException {}
 
   /** Of a cluster: the nodes that lead, as far as the database tells. */
   default List<String> leaders() throws InterruptedException {

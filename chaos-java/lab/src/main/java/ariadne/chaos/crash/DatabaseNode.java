@@ -43,6 +43,10 @@ final class DatabaseNode {
     this.database = database;
   }
 
+  String name() {
+    return name;
+  }
+
   void start() {
     isIdle = false;
     lab.start(name);

@@ -86,13 +86,13 @@ final class DatabaseSubject implements CrashSubject {
   }
 
   @Override
-  public void start(Path data, boolean isFirst)
+  public void start(Path data, boolean isFirst, Scrutiny scrutiny)
       throws SubjectFailure, IOException, InterruptedException {
     lab.clearLogs();
     if (reopens) {
       open(data);
     } else {
-      startProcess(data, isFirst, patience(Scrutiny.CONFIRM));
+      startProcess(data, isFirst, patience(scrutiny));
     }
     if (isFirst) {
       try {

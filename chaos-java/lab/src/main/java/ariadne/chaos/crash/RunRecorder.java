@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.crash.RecordedRun.RunMark;
 import ariadne.chaos.crash.RecordedRun.RunPurpose;
 import ariadne.chaos.crash.RecordedRun.RunStep;
@@ -71,14 +72,17 @@ final class RunRecorder implements AutoCloseable {
       server.close();
       startServer();
     }
+    // A program may wait for space until the disk is healed, which follows the step.
+    Scrutiny scrutiny = fault.isPresent() ? Scrutiny.SCREEN : Scrutiny.CONFIRM;
     return new OpenRun(
-        purpose, origin, new DiskRecording(server, "run" + disks, origin.image(), fault));
+        purpose, origin, scrutiny, new DiskRecording(server, "run" + disks, origin.image(), fault));
   }
 
   /** A run that is being recorded. */
   final class OpenRun implements AutoCloseable {
     private final RunPurpose purpose;
     private final RunOrigin origin;
+    private final Scrutiny scrutiny;
     private final DiskRecording disk;
     private final List<RunMark> marks = new ArrayList<>();
     private WriteLedger ledger;
@@ -87,7 +91,8 @@ final class RunRecorder implements AutoCloseable {
     private CrashSubject.WriteOutcome lastWrite;
     private Optional<CrashSymptom> failure = Optional.empty();
 
-    private OpenRun(RunPurpose purpose, RunOrigin origin, DiskRecording disk) {
+    private OpenRun(RunPurpose purpose, RunOrigin origin, Scrutiny scrutiny, DiskRecording disk) {
+      this.scrutiny = scrutiny;
       this.purpose = purpose;
       this.origin = origin;
       this.disk = disk;
@@ -128,7 +133,7 @@ final class RunRecorder implements AutoCloseable {
       switch (step) {
         case START -> {
           boolean isFirst = origin.isFirst() && marks.size() == 1;
-          subject.start(disk.directory(), isFirst);
+          subject.start(disk.directory(), isFirst, scrutiny);
           if (isFirst) {
             disk.syncSettings();
           }
@@ -142,7 +147,7 @@ final class RunRecorder implements AutoCloseable {
         case STOP -> subject.stop();
         case KILL -> subject.kill();
         case KILL_NODE -> failOver();
-        case START_NODE -> subject.startNode();
+        case START_NODE -> subject.startNode(scrutiny);
         case NONE -> {}
       }
       return true;

@@ -65,7 +65,7 @@ final class StateExaminer {
 
   /** Hears of each state that the program recovered from, with the digest of what it changed. */
   interface RecoveryListener {
-    void recovered(CrashCase from, String changes);
+    void recovered(CrashCase from, Map<String, String> changes);
   }
 
   /** An example, and what its screening showed, which is what later failures are compared with. */

@@ -31,9 +31,8 @@ final class WorkClaims {
     if (!asked.add(name)) {
       return false;
     }
-    UUID digest = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     try {
-      Files.createFile(directory.resolve(digest.toString()));
+      Files.createFile(file(name));
       return own.add(name);
     } catch (FileAlreadyExistsException e) {
       return false;
@@ -44,5 +43,15 @@ final class WorkClaims {
 
   boolean isOwn(String name) {
     return own.contains(name);
+  }
+
+  /** Whether any worker has claimed it. */
+  boolean isTaken(String name) {
+    return Files.exists(file(name));
+  }
+
+  private Path file(String name) {
+    return directory.resolve(
+        UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
   }
 }

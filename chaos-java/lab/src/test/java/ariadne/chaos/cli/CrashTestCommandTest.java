@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,6 +145,19 @@ final class CrashTestCommandTest {
   void anIgnoredErrorIsFound(String run, String finding) {
     CommandOutput output = commands("echo 0 >f", run, DURABLE);
     assertThat(text(output)).contains("proved After " + finding, "1 cause proved");
+  }
+
+  @Test
+  void workersThatHelpEachOtherTryEachFailingCallOnce() {
+    List<String> counts = new ArrayList<>();
+    for (String workers : List.of("--workers=1", "--workers=3")) {
+      String text = text(commands("echo 0 >f", REPLACE + " && sync .", DURABLE, workers));
+      Matcher count = Pattern.compile("and ([1-9]\\d*) failed calls").matcher(text);
+      assertThat(count.find()).as(text).isTrue();
+      assertThat(text).doesNotContain("for lack of time");
+      counts.add(count.group(1));
+    }
+    assertThat(counts.getLast()).isEqualTo(counts.getFirst());
   }
 
   /** The check puts a backup in place, and deletes it before the copy is complete. */

@@ -13,7 +13,9 @@ final class WorkClaimsTest {
     WorkClaims first = new WorkClaims(directory);
     WorkClaims second = new WorkClaims(directory);
     String name = "../rename n#/" + "long".repeat(100);
+    assertThat(second.isTaken(name)).isFalse();
     assertThat(first.claim(name)).isTrue();
+    assertThat(second.isTaken(name)).isTrue();
     assertThat(first.claim(name)).isFalse();
     assertThat(second.claim(name)).isFalse();
     assertThat(second.claim("other")).isTrue();
