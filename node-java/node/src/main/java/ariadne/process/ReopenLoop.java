@@ -32,6 +32,9 @@ public final class ReopenLoop {
   /** Longer than a transfer of leadership. A node that repairs its log does not stop at all. */
   private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** Enough for the small writes of a crash test. The lab writes it anew with each state. */
+  private static final long RESERVE_BYTES = 2 << 20;
+
   private static final Logger LOG = LogManager.getLogger(ReopenLoop.class);
 
   private final NodeClock clock;
@@ -66,7 +69,7 @@ public final class ReopenLoop {
         takeAsOriginal(current.data());
         int exitCode =
             ServerProcess.run(
-                current,
+                current.withReserve(RESERVE_BYTES),
                 clock,
                 factory,
                 created -> {

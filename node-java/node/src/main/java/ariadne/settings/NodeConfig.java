@@ -198,17 +198,22 @@ public record NodeConfig(
 
   /** The same config with a secret. */
   public NodeConfig withSecret(ClusterSecret secret) {
-    return with(secret.clusterId(cluster), self, data, remedies, secret);
+    return with(secret.clusterId(cluster), self, data, reserveBytes, remedies, secret);
   }
 
   /** The same config for another command. */
   public NodeConfig withRemedies(Remedies its) {
-    return with(cluster, self, data, its, secret);
+    return with(cluster, self, data, reserveBytes, its, secret);
   }
 
   /** The same config with another data directory. */
   public NodeConfig withData(Path directory) {
-    return with(cluster, self, directory, remedies, secret);
+    return with(cluster, self, directory, reserveBytes, remedies, secret);
+  }
+
+  /** The same config with another reserve, which may be smaller than a file may set. */
+  public NodeConfig withReserve(long bytes) {
+    return with(cluster, self, data, bytes, remedies, secret);
   }
 
   /** The name of the cluster without its random part. */
@@ -223,13 +228,15 @@ public record NodeConfig(
 
   /** The same config with another id for this node. */
   public NodeConfig withId(int id) {
-    return with(cluster, new Member(id, self.name(), self.address()), data, remedies, secret);
+    return with(
+        cluster, new Member(id, self.name(), self.address()), data, reserveBytes, remedies, secret);
   }
 
   private NodeConfig with(
       String itsCluster,
       Member itsSelf,
       Path itsData,
+      long itsReserveBytes,
       Remedies itsRemedies,
       ClusterSecret itsSecret) {
     return new NodeConfig(
@@ -244,7 +251,7 @@ public record NodeConfig(
         known,
         rejoins,
         quotaBytes,
-        reserveBytes,
+        itsReserveBytes,
         clientUrls,
         itsRemedies,
         itsSecret);
