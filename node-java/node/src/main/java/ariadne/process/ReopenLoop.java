@@ -7,6 +7,7 @@ import ariadne.server.Node;
 import ariadne.server.NodeFactory;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
+import ariadne.settings.NodeLimits;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -23,7 +24,8 @@ import org.apache.logging.log4j.Logger;
 
 /**
  * Runs a node on one data directory after another, for {@code crash-test}: the start of a JVM costs
- * far more than a recovery. If a node fails, the process exits as usual.
+ * far more than a recovery. If a node fails, the process exits as usual. The nodes have the limits
+ * {@link NodeLimits#SHORT_LOG}.
  *
  * <p>Each connection to a Unix socket carries one request, as by {@code DataOutput.writeUTF}: the
  * directory to open, or an empty string to stop the node. The response is a byte, 1 for success.
@@ -70,6 +72,7 @@ public final class ReopenLoop {
         int exitCode =
             ServerProcess.run(
                 current.withReserve(RESERVE_BYTES),
+                NodeLimits.SHORT_LOG,
                 clock,
                 factory,
                 created -> {

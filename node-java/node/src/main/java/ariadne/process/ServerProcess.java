@@ -108,14 +108,22 @@ public final class ServerProcess {
    */
   public static int run(
       NodeConfig config, NodeClock clock, NodeFactory factory, FrontEndStarter frontEnd) {
+    return run(config, NodeLimits.STANDARD, clock, factory, frontEnd);
+  }
+
+  static int run(
+      NodeConfig config,
+      NodeLimits wanted,
+      NodeClock clock,
+      NodeFactory factory,
+      FrontEndStarter frontEnd) {
     requireKnownFormats(config);
     checkPortIsFree(config.remedies().listen(), config.listen());
     if (config.fixedAdmin()) {
       checkPortIsFree("admin", config.admin());
     }
     boolean rejoins = config.rejoins() && config.members().size() > 1;
-    NodeLimits limits =
-        FileDescriptors.limitConnections(NodeLimits.STANDARD, FileDescriptors.limit());
+    NodeLimits limits = FileDescriptors.limitConnections(wanted, FileDescriptors.limit());
     DiskSpaceWait wait = new DiskSpaceWait(ServerProcess::waitForSpace);
     while (true) {
       try {
@@ -192,7 +200,7 @@ public final class ServerProcess {
       NodeFactory factory,
       FrontEndStarter frontEnd)
       throws ChainException, IOException {
-    try (ChainStore chain = open(config)) {
+    try (ChainStore chain = open(config, environment.limits())) {
       if (!chain.isComplete()) {
         // The repair has its own network, because the node opens the same port afterwards.
         try (LogRepairLoop repairLoop =
@@ -217,7 +225,7 @@ public final class ServerProcess {
     }
   }
 
-  private static ChainStore open(NodeConfig config) throws ChainException {
+  private static ChainStore open(NodeConfig config, NodeLimits limits) throws ChainException {
     try {
       StartCounter.admitCopy(config.data());
       ChainStore chain =
@@ -226,7 +234,7 @@ public final class ServerProcess {
               config.data(),
               config.cluster(),
               config.self().id(),
-              ChainStore.SEGMENT_BYTES,
+              limits.segmentBytes(),
               config.reserveBytes(),
               e -> {
                 if (Thread.currentThread().isInterrupted()) {

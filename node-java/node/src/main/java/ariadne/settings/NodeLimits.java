@@ -1,5 +1,6 @@
 package ariadne.settings;
 
+import ariadne.chain.ChainStore;
 import ariadne.kv.SessionLimits;
 import ariadne.wire.WireLimits;
 
@@ -28,6 +29,7 @@ import ariadne.wire.WireLimits;
  *     possible. Few, since each young collection copies them
  * @param smallSnapshotBytes after a larger snapshot, the next one waits until half as many bytes
  *     were applied
+ * @param segmentBytes the log rolls over to a new file when its last one has this size
  */
 public record NodeLimits(
     WireLimits wire,
@@ -45,7 +47,8 @@ public record NodeLimits(
     SessionLimits sessions,
     int keptBlocks,
     long keptBytes,
-    long smallSnapshotBytes) {
+    long smallSnapshotBytes,
+    long segmentBytes) {
   /** The limits of a real node. */
   public static final NodeLimits STANDARD =
       new NodeLimits(
@@ -64,7 +67,14 @@ public record NodeLimits(
           SessionLimits.DEFAULT,
           512,
           512 << 10,
-          1 << 20);
+          1 << 20,
+          ChainStore.SEGMENT_BYTES);
+
+  /**
+   * For crash tests. Within dozens of writes the log rolls over and is compacted, so that a node
+   * that was down has to fetch a snapshot.
+   */
+  public static final NodeLimits SHORT_LOG = STANDARD.with(STANDARD.connections, 2, 96 << 10);
 
   public int connectionsOfClient() {
     return Math.max(1, connections / sessions.clients());
@@ -86,6 +96,10 @@ public record NodeLimits(
   }
 
   public NodeLimits withConnections(int most) {
+    return with(most, catchUpBlocks, segmentBytes);
+  }
+
+  private NodeLimits with(int newConnections, int newCatchUpBlocks, long newSegmentBytes) {
     return new NodeLimits(
         wire,
         blockBytes,
@@ -93,16 +107,17 @@ public record NodeLimits(
         messageBytes,
         queuedProposals,
         pendingRequests,
-        most,
+        newConnections,
         linkQueueBytes,
         allClientsBytes,
         queuedBytes,
-        catchUpBlocks,
+        newCatchUpBlocks,
         responseTimeoutMillis,
         sessions,
         keptBlocks,
         keptBytes,
-        smallSnapshotBytes);
+        smallSnapshotBytes,
+        newSegmentBytes);
   }
 
   public NodeLimits {

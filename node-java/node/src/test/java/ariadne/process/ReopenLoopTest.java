@@ -30,7 +30,7 @@ final class ReopenLoopTest {
   @Test
   void eachDirectoryHasItsOwnDataAndARefusedOneEndsTheProcess() throws Exception {
     try (ProcessCluster cluster = new ProcessCluster(dir, 1, new Random())) {
-      cluster.start(0, List.of("sh", "-c", "exec \"$@\" --lab-reopen \"$0\"", socket().toString()));
+      start(cluster);
       try (AriadneClient client = cluster.client(0)) {
         assertThat(AriadneClient.await(client.put(KEY, KEY))).isInstanceOf(Outcome.Ok.class);
       }
@@ -48,6 +48,27 @@ final class ReopenLoopTest {
       assertThat(ProcessCluster.await(() -> cluster.runs(0), runs -> !runs)).isFalse();
       assertThat(cluster.exitCode(0)).isEqualTo(Main.BAD_INPUT);
     }
+  }
+
+  @Test
+  void aFewLargeWritesRollTheLogOverAndCompactIt() throws Exception {
+    try (ProcessCluster cluster =
+        new ProcessCluster(dir, 1, new Random(), List.of("snapshot.blocks=12"))) {
+      start(cluster);
+      try (AriadneClient client = cluster.client(0)) {
+        for (int i = 0; i < 24; i++) {
+          assertThat(AriadneClient.await(client.put(KEY, Bytes.of(new byte[28_000]))))
+              .isInstanceOf(Outcome.Ok.class);
+        }
+      }
+      Path archived = cluster.data(0).resolve("archive/00000001.seg");
+      ProcessCluster.await(() -> Files.exists(archived), exists -> exists);
+      assertThat(archived).exists();
+    }
+  }
+
+  private void start(ProcessCluster cluster) throws IOException {
+    cluster.start(0, List.of("sh", "-c", "exec \"$@\" --lab-reopen \"$0\"", socket().toString()));
   }
 
   private Path socket() {

@@ -10,8 +10,8 @@ import java.util.List;
 
 /** The lab of a database in a crash test, with its nodes. */
 final class DatabaseLab implements AutoCloseable {
-  /** For Ariadne's own node: a short run meets several snapshots. */
-  private static final int SNAPSHOT_BLOCKS = 30;
+  /** For Ariadne's own node: the others write a snapshot while one is down. */
+  private static final int SNAPSHOT_BLOCKS = 12;
 
   private final Lab lab;
   private final ClusterUnderTest cluster;

@@ -99,7 +99,7 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
     return command;
   }
 
-  private static String configText(NodeContext node) {
+  private String configText(NodeContext node) {
     Map<String, String> lines = new TreeMap<>();
     lines.put("cluster", node.settings().clusterId());
     lines.put("node", node.name());
@@ -108,7 +108,9 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
     }
     lines.put("data", node.data().toString());
     lines.put("secret", secret(node).toString());
-    lines.put("log", "keep"); // The checker needs the whole chain.
+    if (!isOnCopies()) {
+      lines.put("log", "keep"); // The checker needs the whole chain.
+    }
     lines.put("disk.reserve.bytes", "16777216"); // The minimum: all nodes share one disk.
     if (node.settings().snapshotBlocks() > 0) {
       lines.put("snapshot.blocks", Integer.toString(node.settings().snapshotBlocks()));

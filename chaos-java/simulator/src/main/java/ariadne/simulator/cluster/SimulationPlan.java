@@ -488,6 +488,7 @@ public record SimulationPlan(
         limits,
         keptBlocks,
         keptBytes,
-        snapshotBlocks % 4 < 2 ? 1 << 20 : 1 << 10); // Most runs have large snapshots.
+        snapshotBlocks % 4 < 2 ? 1 << 20 : 1 << 10, // Most runs have large snapshots.
+        segmentBytes);
   }
 }
