@@ -53,6 +53,7 @@ public final class CrashTestRun {
   private final long beganNanos = System.nanoTime();
   private Path shared;
   private long announced;
+  private boolean hasLostWorker;
 
   public CrashTestRun(CrashPlan plan, TestOutput output) {
     this.plan = plan;
@@ -151,10 +152,8 @@ public final class CrashTestRun {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       isRunning = workers.stream().anyMatch(Process::isAlive);
       for (int i = 0; i < workers.size(); i++) {
-        if (!workers.get(i).isAlive() && workers.get(i).exitValue() != 0) {
-          String reason = LogReason.of(new NodeLog(log(i)).since(0), pid -> false);
-          throw new LabException(
-              "a worker failed: " + reason.replaceFirst("^ariadne: ", "") + "; see " + log(i));
+        if (!hasLostWorker && !workers.get(i).isAlive() && workers.get(i).exitValue() != 0) {
+          endWithout(i);
         }
       }
       if ((int) seconds() > shownSecond) {
@@ -162,6 +161,19 @@ public final class CrashTestRun {
         show(outcome(), shownSecond);
       }
     }
+  }
+
+  /** Without a worker's share the test cannot pass, but a bug that is proved stays proved. */
+  private void endWithout(int worker) throws IOException {
+    String reason = LogReason.of(new NodeLog(log(worker)).since(0), pid -> false);
+    String failure = "a worker failed: " + reason.replaceFirst("^ariadne: ", "") + "; see ";
+    if (outcome().count(Standing.PROVED) == 0) {
+      throw new LabException(failure + log(worker));
+    }
+    Path kept = Files.copy(log(worker), shared.resolveSibling(log(worker).getFileName()));
+    output.print("ended early", failure + kept);
+    hasLostWorker = true;
+    askToStop();
   }
 
   private void show(CrashOutcome outcome, int second) {

@@ -160,6 +160,30 @@ final class CrashTestCommandTest {
     assertThat(counts.getLast()).isEqualTo(counts.getFirst());
   }
 
+  @ParameterizedTest
+  @CsvSource({"echo new >f, :confirmed, true", "echo new >t && mv t f, :states, false"})
+  void aWorkerThatDiesHidesNoProvedBugAndLetsNothingPass(String run, String reported, boolean isBug)
+      throws Exception {
+    List<ProcessHandle> others = ProcessHandle.current().children().toList();
+    String[] options = {"--workers=1", "--writes=50", "--time-limit=300"};
+    FutureTask<CommandOutput> test =
+        new FutureTask<>(() -> commands("echo old >f", run, "sleep 0.1; " + OLD_OR_NEW, options));
+    Thread.ofPlatform().start(test);
+    while (!test.isDone()
+        && (workerReports().isEmpty()
+            || !Files.readString(workerReports().getFirst()).contains(reported))) {
+      Thread.sleep(50);
+    }
+    ProcessHandle.current()
+        .children()
+        .filter(it -> !others.contains(it))
+        .forEach(ProcessHandle::destroyForcibly);
+    String text = text(test.get());
+    assertThat(text).contains("a worker failed").doesNotContain("Valid.");
+    assertThat(text.contains("Invalid.")).as(text).isEqualTo(isBug);
+    assertThat(test.get().exitCode() == Main.NOT_DONE).as(text).isEqualTo(isBug);
+  }
+
   /** The check puts a backup in place, and deletes it before the copy is complete. */
   @Test
   void aRecoveryIsCrashedToo() {
