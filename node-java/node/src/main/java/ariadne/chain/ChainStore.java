@@ -27,6 +27,11 @@ import java.util.function.Consumer;
 public final class ChainStore implements AutoCloseable {
   public static final long SEGMENT_BYTES = 64L * 1024 * 1024;
 
+  private static final DiskReserve.DiskFullHandler NO_WAITING =
+      e -> {
+        throw e;
+      };
+
   private final DiskReserve reserve;
   private final FileSystem fileSystem;
   private final Path directory;
@@ -50,16 +55,22 @@ public final class ChainStore implements AutoCloseable {
     this.contents = contents;
     this.lock = lock;
     this.segmentBytes = segmentBytes;
+    useScan();
   }
 
-  /** Writes to the log from now on, unless a block is lost. */
+  /** Rewrites a damaged log and writes to it from now on, unless a block is lost. */
   private void begin() throws IOException, ChainException {
+    contents.rewriteIfComplete();
+    useScan();
+    writer = contents.openWriter(segmentBytes);
+  }
+
+  private void useScan() {
     log = contents.scan.log;
     segments = contents.scan.segments;
     startReport =
         new StartReport(
             contents.scan.tornBytes, contents.corruptRanges, contents.snapshots.newest());
-    writer = contents.openWriter(segmentBytes);
   }
 
   /**
@@ -156,21 +167,21 @@ public final class ChainStore implements AutoCloseable {
       FileSystem fileSystem, Path directory, String cluster, int member, long segmentBytes)
       throws ChainException {
     return open(
-        fileSystem,
-        directory,
-        cluster,
-        member,
-        segmentBytes,
-        0,
-        e -> {
-          throw e;
-        });
+        fileSystem, directory, cluster, member, segmentBytes, 0, NO_WAITING, LossCheck.NONE);
+  }
+
+  /** As {@link #open(Path, String, int)}, unless blocks are lost and the check refuses that. */
+  public static ChainStore open(Path directory, String cluster, int member, LossCheck onLoss)
+      throws ChainException {
+    return open(
+        new LocalFileSystem(), directory, cluster, member, SEGMENT_BYTES, 0, NO_WAITING, onLoss);
   }
 
   /**
-   * As above, with reserved space for a full disk.
+   * Opens a formatted directory with reserved space for a full disk.
    *
    * @param onDiskFull called when the reserve is used up
+   * @param onLoss may refuse a log that has lost blocks
    */
   public static ChainStore open(
       FileSystem fileSystem,
@@ -179,17 +190,27 @@ public final class ChainStore implements AutoCloseable {
       int member,
       long segmentBytes,
       long reserveBytes,
-      DiskReserve.DiskFullHandler onDiskFull)
+      DiskReserve.DiskFullHandler onDiskFull,
+      LossCheck onLoss)
       throws ChainException {
     return open(
-        fileSystem, directory, cluster, member, segmentBytes, reserveBytes, onDiskFull, false);
+        fileSystem,
+        directory,
+        cluster,
+        member,
+        segmentBytes,
+        reserveBytes,
+        onDiskFull,
+        onLoss,
+        false);
   }
 
   /**
    * Opens a directory to take its state over into another cluster. It may be a copy, even an old
    * one.
    */
-  public static ChainStore openAnyCopy(Path directory, Identity identity) throws ChainException {
+  public static ChainStore openAnyCopy(Path directory, Identity identity, LossCheck onLoss)
+      throws ChainException {
     return open(
         new LocalFileSystem(),
         directory,
@@ -197,9 +218,8 @@ public final class ChainStore implements AutoCloseable {
         identity.member(),
         SEGMENT_BYTES,
         0,
-        e -> {
-          throw e;
-        },
+        NO_WAITING,
+        onLoss,
         true);
   }
 
@@ -211,6 +231,7 @@ public final class ChainStore implements AutoCloseable {
       long segmentBytes,
       long reserveBytes,
       DiskReserve.DiskFullHandler onDiskFull,
+      LossCheck onLoss,
       boolean anyCopy)
       throws ChainException {
     Identity identity = DataDirectory.identity(fileSystem, directory);
@@ -239,12 +260,15 @@ public final class ChainStore implements AutoCloseable {
       }
       DiskReserve reserve = new DiskReserve(fileSystem, directory, reserveBytes);
       DirectoryContents contents =
-          DirectoryContents.repaired(
+          DirectoryContents.of(
               reserve.logFileSystem(onDiskFull),
               directory,
               identity,
               Snapshots.of(reserve.snapshotFileSystem(), directory, identity));
       ChainStore store = new ChainStore(reserve, contents, lock, segmentBytes);
+      if (!contents.repair.isComplete() || store.recovering()) {
+        onLoss.check(store);
+      }
       store.begin();
       started = true;
       return store;
@@ -336,7 +360,6 @@ public final class ChainStore implements AutoCloseable {
       return;
     }
     try {
-      contents.rewriteIfComplete();
       begin();
     } catch (IOException e) {
       throw DataDirectory.failed("repair", directory, e);

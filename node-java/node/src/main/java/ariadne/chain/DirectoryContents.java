@@ -34,11 +34,11 @@ final class DirectoryContents {
   }
 
   /**
-   * Reads a directory, and repairs it as far as that needs no peers.
+   * Reads a directory, and removes what interrupted work has left. The log is not rewritten yet.
    *
    * @throws LostVotesException when a promise may be lost
    */
-  static DirectoryContents repaired(
+  static DirectoryContents of(
       FileSystem fileSystem, Path directory, Identity identity, Snapshots snapshots)
       throws IOException, ChainException {
     snapshots.deleteDrafts();
@@ -52,7 +52,6 @@ final class DirectoryContents {
     if (!contents.scan.log.hasAllVotes()) {
       throw new LostVotesException(contents.corruptRanges);
     }
-    contents.rewriteIfComplete();
     return contents;
   }
 

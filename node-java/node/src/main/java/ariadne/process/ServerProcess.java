@@ -19,6 +19,7 @@ import ariadne.repair.DiskSpaceWait;
 import ariadne.repair.LogRepairLoop;
 import ariadne.repair.LogReplay;
 import ariadne.repair.Rejoin;
+import ariadne.repair.RepairPeers;
 import ariadne.server.Node;
 import ariadne.server.NodeFactory;
 import ariadne.settings.Environment;
@@ -244,7 +245,8 @@ public final class ServerProcess {
                     "the disk is full and its reserve is used up; waiting for space: {}",
                     e.getMessage());
                 waitForSpace();
-              });
+              },
+              RepairPeers::requireOtherMember);
       if (!chain.identity().members().equals(config.firstMembers())) {
         chain.close();
         throw new BadInput(
@@ -255,14 +257,6 @@ public final class ServerProcess {
                 + config.firstMembers().values());
       }
       chain.startReport().corruptRanges().forEach(damage -> LOG.warn("damaged: {}", damage));
-      if (!chain.isComplete() && config.members().size() == 1) {
-        CorruptRange first = chain.startReport().corruptRanges().getFirst();
-        chain.close();
-        throw new BadInput(
-            "damaged: "
-                + first
-                + "; there is no other member to fetch it from: restore the file from a backup");
-      }
       if (chain.recovering()) {
         LOG.warn(
             "accepted blocks may be missing: this node is recovering and does not vote before the"

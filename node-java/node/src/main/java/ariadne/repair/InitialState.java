@@ -3,6 +3,7 @@ package ariadne.repair;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Identity;
+import ariadne.chain.LossCheck;
 import ariadne.chain.Sha256Hasher;
 import ariadne.chain.SnapshotWriter;
 import ariadne.command.BadInput;
@@ -79,11 +80,14 @@ public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> 
     try {
       LogReplay.requireKnownFormats(directory);
       Identity identity = ChainStore.identity(directory);
-      try (ChainStore chain = ChainStore.openAnyCopy(directory, identity)) {
-        if (!chain.isComplete()) {
-          throw new BadInput(
-              directory + " is damaged: ./ariadne verify says where; take that of another node");
-        }
+      // A log that an earlier start has cut is whole again, as far as it goes.
+      LossCheck refuseDamage =
+          lossy ->
+              BadInput.require(
+                  lossy.startReport().corruptRanges().isEmpty(),
+                  directory
+                      + " is damaged: ./ariadne verify says where; take that of another node");
+      try (ChainStore chain = ChainStore.openAnyCopy(directory, identity, refuseDamage)) {
         Store store = new Store(NodeLimits.STANDARD.sessions(), RepairPeers.firstMembers(identity));
         LogReplay replay = new LogReplay(NodeLimits.STANDARD.wire());
         replay.replay(store, chain);

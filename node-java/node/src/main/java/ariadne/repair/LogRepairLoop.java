@@ -103,9 +103,7 @@ public class LogRepairLoop implements AutoCloseable {
     directory.others().forEach(member -> members.add(member.name()));
     this.sources = directory.blockSources();
     if (members.isEmpty()) {
-      throw new ChainException(
-          "blocks are damaged, and there is no other member to fetch them from: restore the files"
-              + " from a backup");
+      throw RepairPeers.noOtherMember(chain);
     }
     this.requiredLacking = Math.min(members.size(), directory.members().size() / 2 + 1);
     this.progressLoggedNanos = environment.clock().nanoTime();

@@ -48,7 +48,8 @@ public final class Rejoin {
     NodeConfig own = config;
     try {
       own = config.withId(ChainStore.identity(config.data()).member());
-      ChainStore.open(own.data(), own.cluster(), own.self().id()).close();
+      ChainStore.open(own.data(), own.cluster(), own.self().id(), RepairPeers::requireOtherMember)
+          .close();
       return own;
     } catch (UnformattedException | LostVotesException e) {
       LOG.warn("this member can't rejoin: {}", e.getMessage());

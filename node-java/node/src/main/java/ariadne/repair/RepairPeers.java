@@ -2,6 +2,7 @@ package ariadne.repair;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.CorruptRange;
 import ariadne.chain.Identity;
 import ariadne.chain.LostBlock;
 import ariadne.chain.Snapshot;
@@ -25,6 +26,25 @@ public final class RepairPeers {
   private static final Logger LOG = LogManager.getLogger(RepairPeers.class);
 
   private RepairPeers() {}
+
+  /**
+   * Refuses a log with lost blocks if this node is the only member. It would wait forever for the
+   * blocks, or for a leader.
+   */
+  public static void requireOtherMember(ChainStore chain) throws ChainException {
+    int self = chain.identity().member();
+    if (knownMembers(chain, WireLimits.STANDARD).members().stream().allMatch(m -> m.id() == self)) {
+      throw noOtherMember(chain);
+    }
+  }
+
+  static ChainException noOtherMember(ChainStore chain) {
+    List<CorruptRange> damage = chain.startReport().corruptRanges();
+    return new ChainException(
+        "damaged: "
+            + (damage.isEmpty() ? "an earlier start cut off the end of the log" : damage.getLast())
+            + "; there is no other member to fetch it from: restore the file from a backup");
+  }
 
   /** The newest known members; without any better source the first members. */
   static ClusterConfig knownMembers(ChainStore chain, WireLimits limits) {

@@ -74,7 +74,8 @@ class PowerCutTest {
               RESERVE_BYTES,
               e -> {
                 throw new AssertionError("records that had room have none", e);
-              })) {
+              },
+              LossCheck.NONE)) {
         checkRecovered(store, round);
         compacted += writeRandomly(store);
       } catch (ChainException | IOException e) {

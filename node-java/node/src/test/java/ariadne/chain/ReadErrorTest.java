@@ -1,6 +1,7 @@
 package ariadne.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
@@ -98,6 +99,26 @@ class ReadErrorTest extends ChainTestBase {
     try (ChainStore store = ChainStore.open(fileSystem, directory, CLUSTER, 1, 1 << 20)) {
       assertThat(store.recovering()).isTrue();
       assertThat(store.tip()).isBetween(20L, 29L);
+    }
+  }
+
+  @Test
+  void afterARefusalTheLogIsWholeOnceItCanBeReadAgain() throws Exception {
+    fill();
+    LossCheck refuse =
+        chain -> {
+          throw new ChainException("refused");
+        };
+    fileSystem.file = segment(directory, 1);
+    byte[] content = Files.readAllBytes(fileSystem.file);
+    for (fileSystem.page = 2 * 4096; fileSystem.page < content.length; fileSystem.page += 4096) {
+      assertThatThrownBy(
+              () -> ChainStore.open(fileSystem, directory, CLUSTER, 1, 1 << 20, 0, e -> {}, refuse))
+          .hasMessage("refused");
+      assertThat(fileSystem.file).hasBinaryContent(content);
+    }
+    try (ChainStore store = ChainStore.open(directory, CLUSTER, 1, refuse)) {
+      assertThat(State.of(store).blocks()).isEqualTo(blocks);
     }
   }
 }

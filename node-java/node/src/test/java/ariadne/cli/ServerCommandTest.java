@@ -1,6 +1,7 @@
 package ariadne.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -406,6 +408,12 @@ class ServerCommandTest {
     assertThat(broken.out()).contains("damaged: ", "not sound: this node must not vote");
     runServer().assertBadInput("damaged: ", "there is no other member to fetch it from");
     assertThat(Files.readAllBytes(segment)).as("nothing was mended nor cut").isEqualTo(bytes);
+
+    try (ChainStore chain = ChainStore.open(data, cluster(), 1)) {
+      chain.truncateAtFirstLostBlock();
+    }
+    assertTimeoutPreemptively(Duration.ofSeconds(30), this::runServer)
+        .assertBadInput("cut off the end of the log", "there is no other member");
   }
 
   @Test

@@ -7,6 +7,7 @@ import ariadne.chain.ChainStore;
 import ariadne.chain.DiskReserve;
 import ariadne.chain.FileSystem;
 import ariadne.chain.LocalFileSystem;
+import ariadne.chain.LossCheck;
 import ariadne.chain.Snapshot;
 import ariadne.client.AriadneClient;
 import ariadne.kv.Bytes;
@@ -211,7 +212,8 @@ class SnapshotterTest {
             1,
             1 << 20,
             DiskReserve.MIN_BYTES,
-            unexpected));
+            unexpected,
+            LossCheck.NONE));
     cluster.leader();
     long height = node().snapshotter.newestHeight();
     for (int i = 0; i < 6; i++) {

@@ -6,6 +6,7 @@ import ariadne.chain.ChainVerification;
 import ariadne.chain.DirectoryOrigin;
 import ariadne.chain.DiskFullException;
 import ariadne.chain.Identity;
+import ariadne.chain.LossCheck;
 import ariadne.chain.LostBlock;
 import ariadne.chain.LostTail;
 import ariadne.chain.LostVotesException;
@@ -294,7 +295,8 @@ final class SimulatedMachine implements SimulatedHost.Program {
               cluster.plan().reserveBytes(),
               e -> {
                 throw e;
-              });
+              },
+              LossCheck.NONE);
       if (origin != null) {
         chain.startCounter().mark(origin);
         origin = null;
