@@ -46,6 +46,10 @@ public final class KeyTable {
    */
   private Item[] found = new Item[MIN_FOUND];
 
+  /** Keeps the compiler from removing the loads of {@link #prefetch}. */
+  @SuppressWarnings("unused")
+  private long prefetched;
+
   /** Versions that have ended. */
   private SortedItems old = new SortedItems();
 
@@ -148,9 +152,29 @@ public final class KeyTable {
     return slot < 0 ? present.get(key.array(), 0) : found[slot];
   }
 
+  /**
+   * Loads the items of these keys into the CPU cache. A lookup has three cache misses in a row:
+   * slot, item and key. In these short loops the CPU overlaps the misses of different keys.
+   */
+  void prefetch(long[] keyHashes, int count) {
+    Item[] items = new Item[count];
+    for (int i = 0; i < count; i++) {
+      items[i] = found[firstSlot(keyHashes[i])];
+    }
+    for (Item item : items) {
+      if (item != null) {
+        prefetched += item.key.length + item.createRevision; // An item spans two cache lines.
+      }
+    }
+  }
+
+  private int firstSlot(long keyHash) {
+    return (int) (keyHash >>> Integer.SIZE) & found.length - 1;
+  }
+
   /** Where a key is in {@link #found}; if it is not there, minus one minus where it may be put. */
   private int slot(byte[] key, long keyHash) {
-    int first = (int) (keyHash >>> Integer.SIZE) & found.length - 1;
+    int first = firstSlot(keyHash);
     int free = -1;
     for (int i = 0; i < SLOTS_PER_KEY; i++) {
       int slot = first + i & found.length - 1;

@@ -50,6 +50,18 @@ public class Store {
     hash.add(clusterConfig);
   }
 
+  /** Speeds up the puts among these transactions, which are applied next. Changes no state. */
+  public void prefetch(Transaction[] transactions) {
+    long[] keyHashes = new long[transactions.length];
+    int count = 0;
+    for (Transaction transaction : transactions) {
+      if (transaction.command() instanceof Command.Put put) {
+        keyHashes[count++] = StateHash.key(put.key());
+      }
+    }
+    entries.prefetch(keyHashes, count);
+  }
+
   /**
    * Applies one transaction.
    *

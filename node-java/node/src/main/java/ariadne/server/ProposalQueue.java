@@ -33,7 +33,7 @@ public class ProposalQueue {
     }
   }
 
-  private record UnappliedBlock(List<OperationId> ids, long growthBytes) {}
+  private record UnappliedBlock(List<byte[]> transactions, long growthBytes) {}
 
   private final Function<byte[], OperationId> idOf;
   private final int capacity;
@@ -48,7 +48,11 @@ public class ProposalQueue {
   private long queuedGrowthBytes;
   private final TreeMap<Long, UnappliedBlock> unappliedBlocks = new TreeMap<>();
   private long unappliedGrowthBytes;
+
+  /** The operations of the unapplied blocks up to {@link #indexedHeight}. */
   private final Set<OperationId> inFlight = new HashSet<>();
+
+  private long indexedHeight;
 
   protected ProposalQueue(Function<byte[], OperationId> idOf, int capacity) {
     this.idOf = idOf;
@@ -57,7 +61,18 @@ public class ProposalQueue {
 
   /** Whether this operation is queued or in a block already. Then it must not be proposed again. */
   protected boolean contains(OperationId id) {
-    return queued.contains(id) || inFlight.contains(id);
+    return queued.contains(id) || inFlightIds().contains(id);
+  }
+
+  /** Blocks are indexed on demand, because followers do not look for duplicates. */
+  private Set<OperationId> inFlightIds() {
+    if (!unappliedBlocks.isEmpty() && unappliedBlocks.lastKey() > indexedHeight) {
+      for (UnappliedBlock block : unappliedBlocks.tailMap(indexedHeight, false).values()) {
+        block.transactions().forEach(transaction -> inFlight.add(idOf.apply(transaction)));
+      }
+      indexedHeight = unappliedBlocks.lastKey();
+    }
+    return inFlight;
   }
 
   boolean isFull() {
@@ -84,7 +99,7 @@ public class ProposalQueue {
   }
 
   public int inFlight() {
-    return inFlight.size();
+    return inFlightIds().size();
   }
 
   void offer(Proposal proposal) {
@@ -163,26 +178,26 @@ public class ProposalQueue {
   }
 
   void onAppended(Block block) {
-    List<OperationId> ids = new ArrayList<>(block.transactions().size());
     long growthBytes = 0;
     for (byte[] transaction : block.transactions()) {
-      ids.add(idOf.apply(transaction));
       growthBytes += growthBytes(transaction);
     }
-    unappliedBlocks.put(block.height(), new UnappliedBlock(ids, growthBytes));
+    unappliedBlocks.put(block.height(), new UnappliedBlock(block.transactions(), growthBytes));
     unappliedGrowthBytes += growthBytes;
-    inFlight.addAll(ids);
   }
 
   void onRewound(long height) {
     List<UnappliedBlock> removed = new ArrayList<>(unappliedBlocks.tailMap(height, false).values());
     unappliedBlocks.tailMap(height, false).clear();
     removed.forEach(this::forget);
+    indexedHeight = Math.min(indexedHeight, height);
   }
 
   private void forget(UnappliedBlock unapplied) {
     unappliedGrowthBytes -= unapplied.growthBytes();
-    unapplied.ids().forEach(inFlight::remove);
+    if (!inFlight.isEmpty()) {
+      unapplied.transactions().forEach(transaction -> inFlight.remove(idOf.apply(transaction)));
+    }
   }
 
   void onApplied(long height) {

@@ -59,6 +59,9 @@ public final class ReplicatedStateMachine {
     void onProposalRefused(Proposal proposal, String reason);
   }
 
+  /** Enough to overlap the cache misses, and few enough to stay in the first-level cache. */
+  private static final int PREFETCH_TRANSACTIONS = 32;
+
   public final Replica replica;
   public final Store store;
   public final ProposalQueue proposals;
@@ -284,12 +287,8 @@ public final class ReplicatedStateMachine {
       throw new IllegalStateException(
           "block " + block + " can't be applied after height " + applied);
     }
-    int index = 0;
-    for (byte[] transaction : block.transactions()) {
-      appliedBytes += transaction.length;
-      Transaction decoded = decode(transaction);
-      ExecutedRequest executed = store.apply(new Position(block.height(), index++), decoded);
-      listener.onApplied(decoded, executed);
+    for (int first = 0; first < block.transactions().size(); first += PREFETCH_TRANSACTIONS) {
+      applyBatch(block, first);
     }
     applied = block.height();
     proposals.onApplied(applied);
@@ -297,5 +296,19 @@ public final class ReplicatedStateMachine {
       listener.onMembersChanged(store.clusterConfig());
     }
     listener.onHeightApplied(applied);
+  }
+
+  private void applyBatch(Block block, int first) {
+    int count = Math.min(PREFETCH_TRANSACTIONS, block.transactions().size() - first);
+    Transaction[] batch = new Transaction[count];
+    for (int i = 0; i < count; i++) {
+      byte[] transaction = block.transactions().get(first + i);
+      appliedBytes += transaction.length;
+      batch[i] = decode(transaction);
+    }
+    store.prefetch(batch);
+    for (int i = 0; i < count; i++) {
+      listener.onApplied(batch[i], store.apply(new Position(block.height(), first + i), batch[i]));
+    }
   }
 }

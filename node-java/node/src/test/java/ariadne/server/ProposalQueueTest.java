@@ -6,11 +6,14 @@ import ariadne.kv.Command;
 import ariadne.kv.OperationId;
 import ariadne.kv.SessionOpening;
 import ariadne.kv.Transaction;
+import ariadne.paxos.Block;
+import ariadne.paxos.Hash;
 import ariadne.server.ProposalQueue.Proposal;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ProposalQueueTest {
@@ -31,6 +34,30 @@ class ProposalQueueTest {
 
   private List<Proposal> take() {
     return proposals.takeBlock(100, 1 << 20);
+  }
+
+  @Test
+  void itKnowsTheOperationsOfUnappliedBlocksHoweverRarelyItIsAsked() {
+    Random random = new Random(1);
+    List<Long> unapplied = new ArrayList<>();
+    long applied = 0;
+    for (long sequence = 1; sequence <= 5000; sequence++) {
+      int step = random.nextInt(6);
+      if (step < 3 || unapplied.isEmpty()) {
+        unapplied.add(sequence);
+        List<byte[]> puts = List.of(StateMachineCluster.put(7, sequence));
+        proposals.onAppended(new Block(applied + unapplied.size(), Hash.ZERO, puts, Hash.ZERO));
+      } else if (step == 3) {
+        unapplied.removeFirst();
+        proposals.onApplied(++applied);
+      } else if (step == 4) {
+        unapplied.subList(random.nextInt(unapplied.size()), unapplied.size()).clear();
+        proposals.onRewound(applied + unapplied.size());
+      } else {
+        assertThat(unapplied).allMatch(it -> proposals.contains(new OperationId(7, it)));
+        assertThat(proposals.inFlight()).isEqualTo(unapplied.size());
+      }
+    }
   }
 
   @Test

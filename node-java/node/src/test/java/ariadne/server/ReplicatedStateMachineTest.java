@@ -205,6 +205,22 @@ class ReplicatedStateMachineTest {
   }
 
   @Test
+  void eachTransactionOfALargeBlockIsAppliedAtItsPosition() throws Exception {
+    TestReplica alone = new StateMachineCluster(1, random).leader();
+    int sent = 0;
+    for (int size : new int[] {31, 32, 33, 100}) {
+      for (int i = 1; i <= size; i++) {
+        alone.stateMachine.proposals.offer(proposal(SESSION, sent + i));
+      }
+      alone.stateMachine.commit();
+      for (int i = 0; i < size; i++) {
+        assertThat(alone.positions.get(id(++sent)))
+            .isEqualTo(new Position(alone.stateMachine.applied(), i));
+      }
+    }
+  }
+
+  @Test
   void aRestartAppliesDecidedBlocksOnce() throws Exception {
     StateMachineCluster cluster = new StateMachineCluster(1, random);
     TestReplica alone = cluster.leader();

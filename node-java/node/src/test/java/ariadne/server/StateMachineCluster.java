@@ -12,6 +12,7 @@ import ariadne.kv.ClusterConfig;
 import ariadne.kv.Command;
 import ariadne.kv.ExecutedRequest;
 import ariadne.kv.OperationId;
+import ariadne.kv.Position;
 import ariadne.kv.SessionLimits;
 import ariadne.kv.Store;
 import ariadne.kv.Transaction;
@@ -148,6 +149,7 @@ public final class StateMachineCluster {
     final List<String> trace = new ArrayList<>();
     final List<Proposal> refused = new ArrayList<>();
     final List<OperationId> applied = new ArrayList<>();
+    final Map<OperationId, Position> positions = new HashMap<>();
 
     /** Hash of the state at each applied height. */
     final Map<Long, Long> states = new HashMap<>();
@@ -271,6 +273,7 @@ public final class StateMachineCluster {
       assertThat(unforced).as("unforced records when %s is applied", id).isZero();
       trace.add("applied " + id);
       applied.add(id);
+      positions.put(id, result.position());
     }
 
     @Override
