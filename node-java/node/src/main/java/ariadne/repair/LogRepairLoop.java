@@ -153,7 +153,7 @@ public class LogRepairLoop implements AutoCloseable {
     if (client == null && now - pausedNanos >= PAUSE_NANOS) {
       requestFrom(sources.get(nextSource++ % sources.size()));
     }
-    environment.network().poll(waitMillis);
+    environment.network().poll(environment.clock().timeoutMillis(waitMillis));
     clients.tick();
     if (pendingResponse != null && pendingResponse.isDone()) {
       Outcome<? extends ClientResponse> outcome = pendingResponse.join();

@@ -111,7 +111,7 @@ public final class Rejoin {
     while (true) {
       CompletableFuture<Outcome<ClientResponse.MemberList>> response = client.members();
       while (!response.isDone()) {
-        environment.network().poll(WAIT_MILLIS);
+        environment.network().poll(environment.clock().timeoutMillis(WAIT_MILLIS));
         clients.tick();
       }
       if (response.join() instanceof Outcome.Ok<ClientResponse.MemberList> ok) {

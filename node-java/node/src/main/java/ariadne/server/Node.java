@@ -264,7 +264,7 @@ public final class Node implements AutoCloseable {
    */
   public void turn(long waitMillis) throws IOException, ChainException {
     stateMachine.thread.bind();
-    int events = environment.network().poll(waitMillis);
+    int events = environment.network().poll(environment.clock().timeoutMillis(waitMillis));
     copyDetector.turn();
     decidedHashes.turn();
     nodeClients.tick();

@@ -7,4 +7,9 @@ public interface Clock {
 
   /** Wall clock in milliseconds since 1970. */
   long wallMillis();
+
+  /** The timeout for a system call that should return after this time has passed on this clock. */
+  default long timeoutMillis(long millis) {
+    return millis;
+  }
 }

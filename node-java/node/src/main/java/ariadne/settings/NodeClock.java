@@ -49,26 +49,34 @@ public class NodeClock implements Clock {
 
   @Override
   public final long nanoTime() {
+    return file == null ? realNanos.getAsLong() : labNanos();
+  }
+
+  private synchronized long labNanos() {
     long real = realNanos.getAsLong();
-    if (file == null) {
-      return real;
-    }
     readLabClock(real);
     return monotonicAnchorNanos + (long) ((real - realAnchorNanos) * rate);
   }
 
   @Override
   public final long wallMillis() {
-    if (file == null) {
-      return realWallMillis.getAsLong();
-    }
+    return file == null ? realWallMillis.getAsLong() : labWallMillis();
+  }
+
+  private synchronized long labWallMillis() {
     long real = realNanos.getAsLong();
     readLabClock(real);
     double drift = wallDriftMillis + (real - realAnchorNanos) * (rate - 1) / 1e6;
     return realWallMillis.getAsLong() + offsetMillis + (long) drift;
   }
 
-  private synchronized void readLabClock(long real) {
+  /** A slow clock gets no longer timeout, because its rate may change during the wait. */
+  @Override
+  public final synchronized long timeoutMillis(long millis) {
+    return rate > 1 ? (long) Math.ceil(millis / rate) : millis;
+  }
+
+  private void readLabClock(long real) {
     if (real - polledNanos < POLL_NANOS) {
       return;
     }

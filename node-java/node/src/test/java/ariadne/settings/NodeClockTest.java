@@ -73,6 +73,20 @@ class NodeClockTest {
   }
 
   @Test
+  void onlyAFastClockChangesTimeouts() throws Exception {
+    NodeClock clock = new TestClock(dir.resolve("clock"));
+    writeClockFile("offsetMillis=0 rate=10");
+    long before = clock.nanoTime();
+    nanos += clock.timeoutMillis(100) * MILLI;
+    assertThat(clock.nanoTime()).isEqualTo(before + 100 * MILLI);
+    assertThat(clock.timeoutMillis(1)).as("no busy waiting").isEqualTo(1);
+    assertThat(clock.timeoutMillis(0)).isZero();
+    writeClockFile("offsetMillis=0 rate=0.001");
+    clock.nanoTime();
+    assertThat(clock.timeoutMillis(100)).isEqualTo(100);
+  }
+
+  @Test
   void aBadLineChangesNothing() throws Exception {
     NodeClock clock = new TestClock(dir.resolve("clock"));
     writeClockFile("offsetMillis=48000 rate=1");

@@ -251,7 +251,8 @@ public final class CrashTestCommand implements Subcommand {
           labs.factory(own.programForCopies(mutant)),
           own::connectToCopies,
           nodes,
-          true,
+          /* reopens= */ true,
+          /* allowsFastClock= */ true,
           "");
     }
     TestedProgram patient =
@@ -262,6 +263,7 @@ public final class CrashTestCommand implements Subcommand {
         lab -> new AnyCluster(lab, patient, 0, event -> {}),
         nodes,
         target.reopens(),
+        /* allowsFastClock= */ false,
         repair == null ? target.repair() : repair);
   }
 

@@ -324,6 +324,7 @@ final class ClusterSubject implements CrashSubject {
     data = workspace.refill(state);
     lab.attach(data, false);
     lab.clearLogs();
+    lab.setFastClocks(scrutiny == Scrutiny.SCREEN);
     try {
       Map<String, FileListing> before = new TreeMap<>();
       for (DatabaseNode node : nodes) {
@@ -351,6 +352,7 @@ final class ClusterSubject implements CrashSubject {
       return new RecoveredState(changes, false, other -> workload.explains(found, other));
     } finally {
       lab.release();
+      lab.setFastClocks(false);
     }
   }
 

@@ -37,6 +37,7 @@ public record CrashPlan(
    * A database.
    *
    * @param reopens whether its client has the operations {@code close} and {@code open}
+   * @param allowsFastClock whether all its timers follow the lab's clock, at any rate
    * @param repair the command that is meant to run if it refuses to start; may be empty
    */
   public record DatabaseProgram(
@@ -45,6 +46,7 @@ public record CrashPlan(
       DatabaseConnector connector,
       int nodes,
       boolean reopens,
+      boolean allowsFastClock,
       String repair)
       implements CrashProgram {}
 

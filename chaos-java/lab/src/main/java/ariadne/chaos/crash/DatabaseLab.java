@@ -3,6 +3,7 @@ package ariadne.chaos.crash;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.faults.ClockSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,10 @@ final class DatabaseLab implements AutoCloseable {
   /** For Ariadne's own node: the others write a snapshot while one is down. */
   private static final int SNAPSHOT_BLOCKS = 12;
 
+  /** At the true rate, a recovery mostly waits for election timeouts. */
+  private static final ClockSetting FAST_CLOCK = ClockSetting.drift(10);
+
+  private final boolean allowsFastClock;
   private final Lab lab;
   private final ClusterUnderTest cluster;
   private final Workspace workspace;
@@ -20,6 +25,7 @@ final class DatabaseLab implements AutoCloseable {
 
   DatabaseLab(CrashPlan.DatabaseProgram database, Workspace workspace) throws IOException {
     this.workspace = workspace;
+    allowsFastClock = database.allowsFastClock();
     List<String> names = LabSettings.nodeNames(database.nodes());
     lab = database.labs().opener().open(names, "crash-test", workspace.lab, SNAPSHOT_BLOCKS);
     cluster = database.connector().connect(lab);
@@ -52,6 +58,13 @@ final class DatabaseLab implements AutoCloseable {
   /** As far as the database tells. */
   List<String> leaders() throws InterruptedException {
     return cluster.askLeaders();
+  }
+
+  /** For screening only: recordings and confirmations need the database's real timing. */
+  void setFastClocks(boolean fast) {
+    if (allowsFastClock) {
+      lab.nodes().forEach(node -> lab.setClock(node, fast ? FAST_CLOCK : ClockSetting.TRUE));
+    }
   }
 
   void clearLogs() throws IOException {

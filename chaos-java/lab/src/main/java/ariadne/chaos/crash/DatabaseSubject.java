@@ -197,6 +197,7 @@ final class DatabaseSubject implements CrashSubject {
     lab.clearLogs();
     Deque<Path> directories = new ArrayDeque<>();
     directories.push(reuse ? workspace.fresh(state) : workspace.refill(state));
+    lab.setFastClocks(scrutiny == Scrutiny.SCREEN);
     try {
       Workspace.FileListing before = Workspace.FileListing.of(directories.peek());
       boolean repaired = startOrRepair(directories.peek(), reuse, scrutiny);
@@ -222,6 +223,7 @@ final class DatabaseSubject implements CrashSubject {
           repaired ? "" : changes, repaired, other -> workload.explains(found, other));
     } finally {
       release();
+      lab.setFastClocks(false);
       for (Path directory : reuse ? directories : List.<Path>of()) {
         discard(directory);
       }
