@@ -72,9 +72,11 @@ public record NodeLimits(
 
   /**
    * For crash tests. Within dozens of writes the log rolls over and is compacted, so that a node
-   * that was down has to fetch a snapshot.
+   * that was down has to fetch a snapshot, in several parts. Few blocks are cached, or peers would
+   * serve the compacted ones from memory.
    */
-  public static final NodeLimits SHORT_LOG = STANDARD.with(STANDARD.connections, 2, 96 << 10);
+  public static final NodeLimits SHORT_LOG =
+      STANDARD.with(STANDARD.connections, 64 << 10, 2, 2, 96 << 10);
 
   public int connectionsOfClient() {
     return Math.max(1, connections / sessions.clients());
@@ -96,15 +98,20 @@ public record NodeLimits(
   }
 
   public NodeLimits withConnections(int most) {
-    return with(most, catchUpBlocks, segmentBytes);
+    return with(most, messageBytes, catchUpBlocks, keptBlocks, segmentBytes);
   }
 
-  private NodeLimits with(int newConnections, int newCatchUpBlocks, long newSegmentBytes) {
+  private NodeLimits with(
+      int newConnections,
+      long newMessageBytes,
+      int newCatchUpBlocks,
+      int newKeptBlocks,
+      long newSegmentBytes) {
     return new NodeLimits(
         wire,
         blockBytes,
         windowBlocks,
-        messageBytes,
+        newMessageBytes,
         queuedProposals,
         pendingRequests,
         newConnections,
@@ -114,7 +121,7 @@ public record NodeLimits(
         newCatchUpBlocks,
         responseTimeoutMillis,
         sessions,
-        keptBlocks,
+        newKeptBlocks,
         keptBytes,
         smallSnapshotBytes,
         newSegmentBytes);

@@ -18,6 +18,7 @@ import java.util.Optional;
 record CrashOutcome(
     Optional<CrashWorkload> workload,
     CrashCoverage coverage,
+    List<String> files,
     List<CrashFinding> findings,
     List<WorkerReport.NamedTimeline> timelines) {
 
@@ -27,6 +28,7 @@ record CrashOutcome(
     return new CrashOutcome(
         reports.stream().flatMap(report -> report.workload().stream()).findFirst(),
         coverage,
+        reports.stream().flatMap(report -> report.files().stream()).distinct().sorted().toList(),
         CrashJudge.findings(
             reports.stream().flatMap(it -> it.evidence().stream()).toList(), contract),
         reports.stream().flatMap(report -> report.timelines().stream()).toList());

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 final class CrashSummary {
   private static final int CALLS_ON_TERMINAL = 5;
   private static final int CALLS_ON_PAGE = 12;
+  private static final int FILES_ON_PAGE = 50;
   private static final long FORMAT = 1;
 
   private final CrashPlan plan;
@@ -160,6 +161,18 @@ final class CrashSummary {
       lines.add(Map.entry("not tried", String.join("; ", gaps)));
     }
     lines.add(Map.entry("assumed", String.join("; ", assumptions())));
+    return lines;
+  }
+
+  /** The files show whether the recording reached a snapshot or a compaction. */
+  private List<Map.Entry<String, String>> coverageOnPage() {
+    List<Map.Entry<String, String>> lines = coverage();
+    List<String> files = outcome.files();
+    if (!files.isEmpty()) {
+      String shown = files.stream().limit(FILES_ON_PAGE).collect(Collectors.joining(", "));
+      String more = files.size() > FILES_ON_PAGE ? "; more in " + CrashTestRun.RESULTS : "";
+      lines.add(Map.entry("files written", shown + more));
+    }
     return lines;
   }
 
@@ -291,7 +304,7 @@ final class CrashSummary {
     CrashPage.write(
         directory.resolve("index.html"),
         new CrashPage.CrashFacts(
-            plan.name(), verdict, cards, coverage(), List.copyOf(runs.values())));
+            plan.name(), verdict, cards, coverageOnPage(), List.copyOf(runs.values())));
   }
 
   private List<CallTimeline> timelines(String folder) {
@@ -332,6 +345,7 @@ final class CrashSummary {
       counts.put(EdnRecords.keyword(count), count(count));
     }
     results.put(Keyword.of("coverage"), counts);
+    results.put(Keyword.of("files"), outcome.files());
     Files.writeString(directory.resolve(CrashTestRun.RESULTS), Edn.pretty(results) + "\n");
   }
 

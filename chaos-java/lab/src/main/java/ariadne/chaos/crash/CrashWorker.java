@@ -8,6 +8,7 @@ import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
 import ariadne.disk.DiskImage;
+import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -15,8 +16,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -35,6 +38,7 @@ public final class CrashWorker {
   private final String name;
   private final long endMillis;
   private final CrashCoverage coverage = new CrashCoverage();
+  private final Set<String> files = new HashSet<>();
   private final RunTimelines timelines = new RunTimelines();
 
   /**
@@ -88,25 +92,23 @@ public final class CrashWorker {
     long reported = System.nanoTime() - REPORT_NANOS;
     do {
       if (System.nanoTime() - reported >= REPORT_NANOS) {
-        report(
-            new WorkerReport(
-                Optional.of(workload),
-                coverage.entries(),
-                examiner.evidence(),
-                examiner.settled(),
-                List.of(),
-                ""));
+        report(progress(workload, examiner, List.of()));
         reported = System.nanoTime();
       }
     } while (!isOver() && explorer.step());
-    report(
-        new WorkerReport(
-            Optional.of(workload),
-            coverage.entries(),
-            examiner.evidence(),
-            examiner.settled(),
-            timelines.all(),
-            ""));
+    report(progress(workload, examiner, timelines.all()));
+  }
+
+  private WorkerReport progress(
+      CrashWorkload workload, StateExaminer examiner, List<WorkerReport.NamedTimeline> finished) {
+    return new WorkerReport(
+        Optional.of(workload),
+        coverage.entries(),
+        List.copyOf(files),
+        examiner.evidence(),
+        examiner.settled(),
+        finished,
+        "");
   }
 
   private List<RecordedRun> record(RunRecorder recorder, StateExaminer examiner)
@@ -126,9 +128,9 @@ public final class CrashWorker {
     coverage.add(
         CoverageCount.WRITES,
         last.sent() - last.uncertain().size() - run.marks().getFirst().ledger().sent());
-    coverage.add(
-        CoverageCount.CALLS,
-        run.callsBefore(run.marks().getLast().moment(), Integer.MAX_VALUE).size());
+    List<TracedCall> calls = run.callsBefore(run.marks().getLast().moment(), Integer.MAX_VALUE);
+    coverage.add(CoverageCount.CALLS, calls.size());
+    calls.stream().filter(call -> call.kind().isWrite()).map(TracedCall::role).forEach(files::add);
     coverage.add(CoverageCount.BYTES, MainRuns.bytesWritten(run));
     coverage.add(CoverageCount.ROLLOVERS, run.rollovers());
   }

@@ -23,6 +23,9 @@ final class MainRuns {
   private static final int FIRST_WRITES = 40;
   private static final int LATER_WRITES = 12;
 
+  /** One node misses enough writes for the others to compact their logs and send it a snapshot. */
+  private static final int LONG_OUTAGE_WRITES = 40;
+
   /** The long run ends after so many rollovers, or at one of the limits below. */
   private static final int ROLLOVERS = 3;
 
@@ -100,7 +103,7 @@ final class MainRuns {
   private void failOver(OpenRun run) throws IOException, InterruptedException {
     for (int i = 0; i < plan.clusterNodes().size() && !isOver.getAsBoolean(); i++) {
       if (run.take(RunStep.KILL_NODE)) {
-        write(run, LATER_WRITES, 0);
+        write(run, i == 0 ? LONG_OUTAGE_WRITES : LATER_WRITES, 0);
       }
       if (!run.take(RunStep.START_NODE)) {
         return;

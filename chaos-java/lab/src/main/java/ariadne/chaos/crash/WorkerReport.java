@@ -16,6 +16,7 @@ import java.util.Optional;
  * that is deleted when the test ends.
  *
  * @param workload empty until the program is calibrated
+ * @param files the roles of the files that its runs without faults wrote to
  * @param settled the confirmed failures as they were screened, for the other workers
  * @param timelines empty until the worker ends
  * @param refusal why the program can't be tested; else empty
@@ -23,6 +24,7 @@ import java.util.Optional;
 public record WorkerReport(
     Optional<CrashWorkload> workload,
     List<CrashCoverage.CoverageEntry> coverage,
+    List<String> files,
     List<CrashEvidence> evidence,
     List<CrashEvidence> settled,
     List<NamedTimeline> timelines,
@@ -33,7 +35,8 @@ public record WorkerReport(
   public record NamedTimeline(String folder, CallTimeline timeline) {}
 
   static WorkerReport refusing(String reason) {
-    return new WorkerReport(Optional.empty(), List.of(), List.of(), List.of(), List.of(), reason);
+    return new WorkerReport(
+        Optional.empty(), List.of(), List.of(), List.of(), List.of(), List.of(), reason);
   }
 
   void write(Path file) throws IOException {

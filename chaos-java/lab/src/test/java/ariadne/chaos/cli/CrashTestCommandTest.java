@@ -127,6 +127,8 @@ final class CrashTestCommandTest {
     CommandOutput kept = commands("echo 0 >f", REPLACE + " && sync .", DURABLE, "--writes=3");
     assertThat(kept.exitCode()).as(text(kept)).isEqualTo(Main.DONE);
     assertThat(text(kept)).doesNotContain("allowed", "suspected", "for lack of time");
+    assertThat(store.resolve("latest/crash-test.edn")).content().contains(":files [\"t\"]");
+    assertThat(store.resolve("latest/index.html")).content().contains("written</dt><dd>t</dd>");
   }
 
   @Test
