@@ -3,7 +3,6 @@ package ariadne.chaos.crash;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
-import ariadne.faults.ClockSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ final class DatabaseLab implements AutoCloseable {
   private static final int SNAPSHOT_BLOCKS = 12;
 
   /** At the true rate, a recovery mostly waits for election timeouts. */
-  private static final ClockSetting FAST_CLOCK = ClockSetting.drift(10);
+  private static final double FAST_CLOCK_RATE = 10;
 
   private final boolean allowsFastClock;
   private final Lab lab;
@@ -63,7 +62,7 @@ final class DatabaseLab implements AutoCloseable {
   /** For screening only: recordings and confirmations need the database's real timing. */
   void setFastClocks(boolean fast) {
     if (allowsFastClock) {
-      lab.nodes().forEach(node -> lab.setClock(node, fast ? FAST_CLOCK : ClockSetting.TRUE));
+      lab.setClockRate(fast ? FAST_CLOCK_RATE : 1);
     }
   }
 

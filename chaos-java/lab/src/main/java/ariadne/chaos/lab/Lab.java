@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.command.BadInput;
 import ariadne.disk.AffectedCalls;
 import ariadne.disk.UnforcedFile;
+import ariadne.faults.ClockSetting;
 import ariadne.faults.CorruptionKind;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.DiskTrouble;
@@ -267,5 +268,10 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** Asks a node to stop, and returns at once. A lab that can't do that kills it. */
   default void terminate(String node) {
     kill(node);
+  }
+
+  /** Runs the clocks of all nodes at a multiple of the true rate. */
+  default void setClockRate(double rate) {
+    nodes().forEach(node -> setClock(node, ClockSetting.drift(rate)));
   }
 }
