@@ -109,9 +109,12 @@ record PlannedFault(
     };
   }
 
-  private static List<PlannedFault> reads(
+  static List<PlannedFault> reads(
       RunOrigin origin, List<RunStep> steps, String node, String role, List<Long> blocks) {
-    String family = origin.stage() + " READ " + role;
+    // No read of the first start itself is failed. Later ones, as of a fetched snapshot, can lose
+    // acknowledged writes.
+    RunStage stage = origin.stage() == RunStage.FIRST_START ? RunStage.WRITING : origin.stage();
+    String family = stage + " READ " + role;
     List<PlannedFault> faults = new ArrayList<>();
     for (double place : blocks.isEmpty() ? new double[0] : READ_PLACES) {
       CallFault fault =
@@ -124,7 +127,7 @@ record PlannedFault(
                     / 4; // A long file is read differently.
         faults.add(
             new PlannedFault(
-                origin, steps, fault, origin.stage(), family + size, family + size + place + node));
+                origin, steps, fault, stage, family + size, family + size + place + node));
       }
     }
     return faults;
