@@ -100,7 +100,8 @@ class StartValueTest {
       undecided += unique && zones instanceof Verdict.Unknown ? 1 : 0;
     }
     assertThat(valid).isBetween(count / 5, count / 5 * 4);
-    assertThat(undecided).as("left to the search").isLessThan(count / 10);
+    // The rate is 9.5 %. For 10,000 histories, this limit is five standard deviations above it.
+    assertThat(undecided).as("left to the search").isLessThan(count / 9);
   }
 
   @Test
