@@ -2,6 +2,8 @@ package ariadne.mutants;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.paxos.Block;
+import ariadne.paxos.BlockArchive;
 import ariadne.paxos.LogRecord;
 import ariadne.server.ChainDisk;
 import java.util.ArrayList;
@@ -19,6 +21,33 @@ final class AnswerBeforeForceDisk extends ChainDisk {
 
   AnswerBeforeForceDisk(ChainStore chain) {
     super(chain);
+  }
+
+  /** Serves the held blocks too. Otherwise the node would crash when a peer catches up. */
+  @Override
+  public BlockArchive archive() {
+    BlockArchive stored = super.archive();
+    return new BlockArchive() {
+      @Override
+      public Block block(long height) {
+        for (LogRecord record : held.reversed()) {
+          if (record instanceof LogRecord.BlockAppended(Block block) && block.height() == height) {
+            return block;
+          }
+        }
+        return stored.block(height);
+      }
+
+      @Override
+      public long firstHeight() {
+        for (LogRecord record : held.reversed()) {
+          if (record instanceof LogRecord.SnapshotInstalled snapshot) {
+            return snapshot.height() + 1;
+          }
+        }
+        return stored.firstHeight();
+      }
+    };
   }
 
   @Override
