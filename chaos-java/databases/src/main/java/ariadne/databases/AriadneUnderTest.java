@@ -57,7 +57,8 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   public Database open(long process) {
     String node = lab.nodes().get((int) (process % lab.nodes().size()));
     return reopens
-        ? new ReopeningClient(NodeCommand.reopenSocket(node), () -> connections.open(process))
+        ? new ReopeningClient(
+            NodeCommand.reopenSocket(node), () -> connections.openForCrashTest(process))
         : connections.open(process);
   }
 

@@ -33,6 +33,9 @@ final class WorkerConnections {
    */
   private static final long ATTEMPT_TIMEOUT_MILLIS = 250;
 
+  /** The usual back-off outlasts an election on the fast clocks of a crash test several times. */
+  private static final long CRASH_TEST_RETRY_MILLIS = 1;
+
   private final Lab lab;
   private final ClientNetwork network;
   private final boolean shared;
@@ -63,14 +66,36 @@ final class WorkerConnections {
     return new AriadneDatabase(own, first, own::close);
   }
 
+  /** Creates a client that notices a new leader at once. */
+  Database openForCrashTest(long process) {
+    ClientSettings usual = settings(process);
+    AriadneClient own =
+        network.client(
+            new ClientSettings(
+                usual.cluster(),
+                usual.name(),
+                usual.endpoints(),
+                usual.operationTimeoutMillis(),
+                usual.attemptTimeoutMillis(),
+                CRASH_TEST_RETRY_MILLIS,
+                usual.readsPinned(),
+                usual.retries(),
+                usual.maxOutstandingOperations(),
+                usual.maxOutstandingWrites()));
+    return new AriadneDatabase(own, usual.endpoints().getFirst().name(), own::close);
+  }
+
   private AriadneClient client(long process) {
+    return network.client(settings(process));
+  }
+
+  private ClientSettings settings(long process) {
     List<Endpoint> endpoints = endpoints(lab);
     Collections.rotate(endpoints, -(int) (process % endpoints.size()));
-    return network.client(
-        ClientSettings.standard(lab.clusterId(), endpoints)
-            .withName((shared ? "processes-" : "process-") + process)
-            .withTimeouts(OPERATION_TIMEOUT_MILLIS, ATTEMPT_TIMEOUT_MILLIS)
-            .withReadsPinned());
+    return ClientSettings.standard(lab.clusterId(), endpoints)
+        .withName((shared ? "processes-" : "process-") + process)
+        .withTimeouts(OPERATION_TIMEOUT_MILLIS, ATTEMPT_TIMEOUT_MILLIS)
+        .withReadsPinned();
   }
 
   /** The client addresses of all nodes, in the order of the nodes. */

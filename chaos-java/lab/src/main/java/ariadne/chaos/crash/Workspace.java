@@ -98,13 +98,12 @@ final class Workspace implements AutoCloseable {
 
   /** Puts a state into the directory that every new process gets, which saves a mount. */
   Path refill(StateSource state) throws IOException {
-    if (mounts.size() > 1) {
-      detach(); // The directories of the nodes are about to be replaced.
-    }
-    Path directory = Files.createDirectories(states.resolve("current"));
-    try (Stream<Path> entries = Files.list(directory)) {
-      for (Path entry : entries.toList()) {
-        delete(entry);
+    Path directory = states.resolve("current");
+    for (String part : mounts.values()) {
+      try (Stream<Path> entries = Files.list(Files.createDirectories(directory.resolve(part)))) {
+        for (Path entry : entries.toList()) {
+          delete(entry);
+        }
       }
     }
     state.writeTo(directory);
