@@ -12,6 +12,12 @@ final class DiskRecorder {
   /** The stream keeps what it has written until it is reset. */
   private static final int STEPS_BETWEEN_RESETS = 256;
 
+  /**
+   * A full disk gets space again this long after its first ENOSPC, so that a program that waits for
+   * space is tested beyond the wait. A retry after one second still fails.
+   */
+  private static final long FULL_NANOS = 1_500_000_000L;
+
   private final NodeDisk disk;
   private final CallNames names;
   private final ObjectOutputStream out;
@@ -22,6 +28,7 @@ final class DiskRecorder {
 
   private long matches;
   private boolean hasFailed;
+  private long firstFailureNanos;
   private boolean isFull;
 
   /** A write that failed. It fails again, or the C library would hide a short write by a retry. */
@@ -38,6 +45,9 @@ final class DiskRecorder {
   }
 
   void apply(RecordedOperation operation) throws IOException {
+    if (isFull && hasFailed && System.nanoTime() - firstFailureNanos > FULL_NANOS) {
+      heal();
+    }
     TracedCall call = names.describe(operation);
     if (fault != null && isTarget(call)) {
       if (fault.diskFull() && (call.kind().isWrite() || call.kind() == CallKind.ALLOCATE)) {
@@ -53,6 +63,7 @@ final class DiskRecorder {
       operation.applyTo(disk);
     } catch (LinuxError e) {
       if (e == LinuxError.ENOSPC) {
+        firstFailureNanos = hasFailed ? firstFailureNanos : System.nanoTime();
         hasFailed = true;
         add(call.asFailed(), new NoChange());
       }

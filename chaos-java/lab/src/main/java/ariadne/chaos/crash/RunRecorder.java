@@ -72,7 +72,7 @@ final class RunRecorder implements AutoCloseable {
       server.close();
       startServer();
     }
-    // A program may wait for space until the disk is healed, which follows the step.
+    // A program may hang after a failed call, so such a run gets the short timeouts.
     Scrutiny scrutiny = fault.isPresent() ? Scrutiny.SCREEN : Scrutiny.CONFIRM;
     return new OpenRun(
         purpose, origin, scrutiny, new DiskRecording(server, "run" + disks, origin.image(), fault));

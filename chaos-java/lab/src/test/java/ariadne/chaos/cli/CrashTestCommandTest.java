@@ -150,6 +150,15 @@ final class CrashTestCommandTest {
   }
 
   @Test
+  void aProgramThatWaitsForSpaceIsTestedAfterTheWait() {
+    String run =
+        "while LC_ALL=C /bin/echo $LAB_STARTED 2>&1 >t | grep -q space; do waited=1; sleep 0.1;"
+            + " done; [ $waited ] || { [ -s t ] && sync t && mv t f && sync .; }";
+    assertThat(text(commands("echo 0 >f; touch t", run, DURABLE, "--start-seconds=10")))
+        .contains("proved After a failed append to t (ENOSPC)", "1 cause proved");
+  }
+
+  @Test
   void workersThatHelpEachOtherTryEachFailingCallOnce() {
     List<String> counts = new ArrayList<>();
     for (String workers : List.of("--workers=1", "--workers=3")) {
