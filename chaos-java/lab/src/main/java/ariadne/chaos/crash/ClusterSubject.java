@@ -138,6 +138,7 @@ final class ClusterSubject implements CrashSubject {
   private void startAndFindWriter(List<DatabaseNode> started, long millis)
       throws SubjectFailure, InterruptedException {
     startAndListen(started, millis);
+    started.forEach(node -> node.watch(started));
     findWriter(started, millis);
   }
 
@@ -337,7 +338,10 @@ final class ClusterSubject implements CrashSubject {
           newKeys = Set.of(MAJORITY_KEY);
         }
       }
-      startAndFindWriter(nodes, patience(scrutiny));
+      // Starting the others again would hide that one has crashed.
+      startAndListen(majorityServes ? List.of(late) : nodes, patience(scrutiny));
+      nodes.forEach(node -> node.watch(nodes));
+      findWriter(nodes, patience(scrutiny));
       Map<String, Integer> found =
           CrashWorkload.writes(verified(writer, ledger, newKeys, scrutiny));
       for (DatabaseNode node : allNodesRead ? without(writer) : List.<DatabaseNode>of()) {

@@ -36,6 +36,8 @@ final class DatabaseNode {
   /** Whether its process has closed the database, and waits for {@link #open}. */
   private boolean isIdle;
 
+  private List<DatabaseNode> watchedPeers = List.of();
+
   DatabaseNode(String name, Lab lab, ClusterUnderTest cluster, CrashPlan.DatabaseProgram database) {
     this.name = name;
     this.lab = lab;
@@ -60,6 +62,11 @@ final class DatabaseNode {
     start();
   }
 
+  /** Until this node stops, {@link #insist} reports an exit of these nodes instead of a timeout. */
+  void watch(List<DatabaseNode> started) {
+    watchedPeers = started.stream().filter(node -> node != this).toList();
+  }
+
   /** Lets the idle process open a directory. */
   void open(Path directory, long millis) throws SubjectFailure, InterruptedException {
     insist(opening(directory), 0, SymptomKind.EXITS);
@@ -74,6 +81,7 @@ final class DatabaseNode {
 
   /** Ends its use of the data. If the database can reopen, the process stays and is idle. */
   void release() throws InterruptedException {
+    watchedPeers = List.of();
     if (!isIdle()) {
       isIdle =
           database.reopens()
@@ -133,7 +141,8 @@ final class DatabaseNode {
    * Repeats a request until it succeeds.
    *
    * @return the value of the reply
-   * @throws SubjectFailure of this kind after the time, or at once if the node has exited
+   * @throws SubjectFailure of this kind after the time, or at once if the node or a watched peer
+   *     has exited
    */
   String insist(NodeRequest request, long millis, SymptomKind kind)
       throws SubjectFailure, InterruptedException {
@@ -142,6 +151,9 @@ final class DatabaseNode {
       Database.Reply reply = ask(request);
       if (reply.status() == Database.ReplyStatus.OK) {
         return reply.value();
+      }
+      for (DatabaseNode peer : watchedPeers) {
+        peer.requireRunning();
       }
       boolean isRequest = kind == SymptomKind.READ_FAILS || kind == SymptomKind.WRITE_FAILS;
       if (refusal.isEmpty() || !isRequest) {
@@ -211,6 +223,7 @@ final class DatabaseNode {
   }
 
   void kill() {
+    watchedPeers = List.of();
     disconnect();
     isIdle = false;
     lab.kill(name);

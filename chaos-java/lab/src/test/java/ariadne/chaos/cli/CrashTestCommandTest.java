@@ -312,6 +312,15 @@ final class CrashTestCommandTest {
         .isEqualTo(Main.NOT_DONE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"read", "write"})
+  void aPeerThatCrashesInARecoveryIsNeitherRestartedNorReportedAsATimeout(String request)
+      throws Exception {
+    CommandOutput output =
+        crashTestUntil(1, QUORUM_STORE, "--env=CRASH=" + request, "--nodes=3", "--writes=2");
+    assertThat(text(output)).containsPattern("does not start or exits: \"n\\d: replica crashed");
+  }
+
   @Test
   void aRefusedStartIsNoBugIfTheRepairProgramFixesIt() throws Exception {
     String start =

@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 """A store whose writes reach a majority, and whose reads take the newest value of a majority.
 
-Two bugs can be switched on:
+These bugs can be switched on:
 REPLICA_FSYNC=no: only the node that got the request syncs a write.
 JOIN=overrule: a node that starts makes the others forget the keys written since their start.
+CRASH=read: a node exits when a peer reads the key "majority" from it.
+CRASH=write: it exits when a peer writes that key.
 """
 import json
 import os
@@ -75,7 +77,10 @@ class Node(BaseHTTPRequestHandler):
 
     def do_POST(self):
         entry = json.loads(self.body())
-        if self.path == "/join":
+        if self.path == "/majority" and os.environ.get("CRASH") == ("write" if entry else "read"):
+            print("error: replica crashed", flush=True)
+            os._exit(1)
+        elif self.path == "/join":
             for key in set(values) - recovered:
                 del values[key]
         elif entry:
