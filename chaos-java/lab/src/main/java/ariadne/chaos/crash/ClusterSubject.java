@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.crash.Workspace.FileListing;
+import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.workload.Database;
@@ -223,8 +224,16 @@ final class ClusterSubject implements CrashSubject {
   }
 
   @Override
-  public void verify(WriteLedger ledger) throws SubjectFailure, InterruptedException {
-    verified(writer, ledger, Scrutiny.SCREEN);
+  public void verify(WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, InterruptedException {
+    verified(writer, ledger, scrutiny);
+  }
+
+  @Override
+  public Map<String, CrashSymptom> exits() {
+    Map<String, CrashSymptom> exits = new TreeMap<>();
+    nodes.forEach(node -> node.exit().ifPresent(it -> exits.put(node.name(), it)));
+    return exits;
   }
 
   private Map<String, String> verified(DatabaseNode node, WriteLedger ledger, Scrutiny scrutiny)

@@ -122,7 +122,8 @@ final class CommandSubject implements CrashSubject {
   }
 
   @Override
-  public void verify(WriteLedger ledger) throws SubjectFailure, IOException, InterruptedException {
+  public void verify(WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException {
     check(ledger, limitMillis);
   }
 

@@ -15,6 +15,8 @@ public final class CrashCoverage {
     BYTES(true),
     /** Of logs, or checkpoints. */
     ROLLOVERS(true),
+    /** Starts, failovers, reads and writes that failed in the recorded runs. */
+    STEPS_FAILED(true),
     /** Of similar moments. */
     GROUPS(false),
     GROUPS_TRIED(false),

@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.evidence.CrashSymptom;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +62,8 @@ interface CrashSubject extends AutoCloseable {
       throws SubjectFailure, IOException, InterruptedException;
 
   /** Reads everything, and compares it with what was written. */
-  void verify(WriteLedger ledger) throws SubjectFailure, IOException, InterruptedException;
+  void verify(WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, IOException, InterruptedException;
 
   /** Sends the write after those of the ledger. */
   WriteOutcome write(WriteLedger ledger) throws IOException, InterruptedException;
@@ -75,6 +77,16 @@ interface CrashSubject extends AutoCloseable {
   /** Of a cluster: the nodes that lead, as far as the database tells. */
   default List<String> leaders() throws InterruptedException {
     return List.of();
+  }
+
+  /** The nodes that have exited by themselves. A single node has the empty name. */
+  default Map<String, CrashSymptom> exits() {
+    return Map.of();
+  }
+
+  /** Whether {@link #start} may fail on a state that a new process or the repair program opens. */
+  default boolean mayFailToStart() {
+    return false;
   }
 
   /** Stops the program cleanly. */

@@ -198,6 +198,9 @@ final class CrashSummary {
     gap.accept(
         count(CoverageCount.FAULTS_NOT_HIT),
         "%s of the planned errors hit no call when the run was repeated");
+    gap.accept(
+        count(CoverageCount.STEPS_FAILED),
+        "part of the recording, as %s of its starts, failovers or requests failed");
     if (plan.share().count() > 1) {
       gaps.add("the other " + counted(plan.share().count() - 1, "part"));
     }

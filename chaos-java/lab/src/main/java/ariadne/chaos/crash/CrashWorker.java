@@ -77,6 +77,7 @@ public final class CrashWorker {
     StateExaminer examiner =
         new StateExaminer(subject, workload, coverage, timelines, directory, name);
     examiner.shareWith(this::settledByAll);
+    recorder.onFailure(examiner::noteInRecording);
     CrashExplorer explorer =
         new CrashExplorer(
             plan, recorder, examiner, coverage, directory.resolve("claims"), this::isOver);
@@ -113,7 +114,7 @@ public final class CrashWorker {
 
   private List<RecordedRun> record(RunRecorder recorder, StateExaminer examiner)
       throws IOException, InterruptedException {
-    MainRuns runs = new MainRuns(plan, recorder, this::isOver);
+    MainRuns runs = new MainRuns(plan, recorder, coverage, this::isOver);
     if (plan.program() instanceof CrashPlan.FileCommands) {
       DiskImage base = runs.setUpCommands();
       return List.of(runs.ofCommands(base, examiner.passes(base, WriteLedger.EMPTY)));

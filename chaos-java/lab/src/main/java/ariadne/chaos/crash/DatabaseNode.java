@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LogReason;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A node of a crash test, and a client of it. */
@@ -36,6 +38,9 @@ final class DatabaseNode {
   /** Whether its process has closed the database, and waits for {@link #open}. */
   private boolean isIdle;
 
+  /** Whether the lab has started its process, and not killed it since. */
+  private boolean isStarted;
+
   private List<DatabaseNode> watchedPeers = List.of();
 
   DatabaseNode(String name, Lab lab, ClusterUnderTest cluster, CrashPlan.DatabaseProgram database) {
@@ -51,6 +56,7 @@ final class DatabaseNode {
 
   void start() {
     isIdle = false;
+    isStarted = true;
     lab.start(name);
   }
 
@@ -181,8 +187,17 @@ final class DatabaseNode {
 
   void requireRunning() throws SubjectFailure {
     if (!isRunning()) {
-      throw new SubjectFailure(SymptomKind.EXITS, lastWords(), 0);
+      throw exited();
     }
+  }
+
+  /** Present if its process has ended by itself. */
+  Optional<CrashSymptom> exit() {
+    return isStarted && !lab.isRunning(name) ? Optional.of(exited().symptom()) : Optional.empty();
+  }
+
+  private SubjectFailure exited() {
+    return new SubjectFailure(SymptomKind.EXITS, lastWords(), 0);
   }
 
   private String lastWords() {
@@ -226,6 +241,7 @@ final class DatabaseNode {
     watchedPeers = List.of();
     disconnect();
     isIdle = false;
+    isStarted = false;
     lab.kill(name);
   }
 

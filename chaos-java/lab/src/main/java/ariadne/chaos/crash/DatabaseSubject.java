@@ -1,6 +1,7 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
+import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
 import java.io.IOException;
@@ -147,8 +148,19 @@ final class DatabaseSubject implements CrashSubject {
   }
 
   @Override
-  public void verify(WriteLedger ledger) throws SubjectFailure, InterruptedException {
-    requests().verified(ledger, retryMillis(Scrutiny.SCREEN));
+  public void verify(WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, InterruptedException {
+    requests().verified(ledger, retryMillis(scrutiny));
+  }
+
+  @Override
+  public Map<String, CrashSymptom> exits() {
+    return node.exit().map(it -> Map.of("", it)).orElse(Map.of());
+  }
+
+  @Override
+  public boolean mayFailToStart() {
+    return reopens || hasRepair;
   }
 
   private WorkloadRequests requests() {

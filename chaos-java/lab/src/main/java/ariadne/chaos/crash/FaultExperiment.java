@@ -132,8 +132,7 @@ final class FaultExperiment {
 
   private CrashCase crashCase(RecordedRun run, int mark, CrashKind kind, ClusterStates states)
       throws IOException {
-    TracedCall call =
-        run.trace().calls().stream().filter(TracedCall::failed).findFirst().orElseThrow();
+    TracedCall call = run.failedCall();
     RunMark at = run.marks().get(mark);
     RunStage stage = run.marks().get(judgedMarks.first()).stage();
     if (stage == RunStage.FIRST_START && at.ledger().lastAcknowledged() > 0) {

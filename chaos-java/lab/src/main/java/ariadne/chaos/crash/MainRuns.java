@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.crash.RecordedRun.RunPurpose;
 import ariadne.chaos.crash.RecordedRun.RunStep;
 import ariadne.chaos.crash.RunRecorder.OpenRun;
@@ -39,11 +40,13 @@ final class MainRuns {
 
   private final CrashPlan plan;
   private final RunRecorder recorder;
+  private final CrashCoverage coverage;
   private final BooleanSupplier isOver;
 
-  MainRuns(CrashPlan plan, RunRecorder recorder, BooleanSupplier isOver) {
+  MainRuns(CrashPlan plan, RunRecorder recorder, CrashCoverage coverage, BooleanSupplier isOver) {
     this.plan = plan;
     this.recorder = recorder;
+    this.coverage = coverage;
     this.isOver = isOver;
   }
 
@@ -102,10 +105,10 @@ final class MainRuns {
   /** Each node of a cluster is down in turn, so one was the leader, and each has to catch up. */
   private void failOver(OpenRun run) throws IOException, InterruptedException {
     for (int i = 0; i < plan.clusterNodes().size() && !isOver.getAsBoolean(); i++) {
-      if (run.take(RunStep.KILL_NODE)) {
+      if (attempt(run, RunStep.KILL_NODE)) {
         write(run, i == 0 ? LONG_OUTAGE_WRITES : LATER_WRITES, 0);
       }
-      if (!run.take(RunStep.START_NODE)) {
+      if (!attempt(run, RunStep.START_NODE)) {
         return;
       }
     }
@@ -163,7 +166,7 @@ final class MainRuns {
   /** If the program has lost data, the run ends before: all later states would lack it too. */
   private boolean restart(OpenRun run) throws IOException, InterruptedException {
     int before = run.steps();
-    if (!isOver.getAsBoolean() && run.take(RunStep.START) && run.take(RunStep.READ)) {
+    if (!isOver.getAsBoolean() && attempt(run, RunStep.START) && attempt(run, RunStep.READ)) {
       return true;
     }
     run.forget(run.steps() - before);
@@ -178,10 +181,17 @@ final class MainRuns {
       if (isOver.getAsBoolean() || failed == MOST_FAILED_WRITES) {
         return false;
       }
-      failed = run.take(RunStep.WRITE) ? 0 : failed + 1;
+      failed = attempt(run, RunStep.WRITE) ? 0 : failed + 1;
       TimeUnit.MILLISECONDS.sleep(pauseMillis);
     }
     return true;
+  }
+
+  /** Takes a step whose failure leaves a gap in the recording. */
+  private boolean attempt(OpenRun run, RunStep step) throws IOException, InterruptedException {
+    boolean succeeded = run.take(step);
+    coverage.add(CoverageCount.STEPS_FAILED, succeeded ? 0 : 1);
+    return succeeded;
   }
 
   /** The marks right before each start of the program. */

@@ -80,6 +80,11 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
     return nodes.stream().filter(call::isIn).findFirst().orElse("");
   }
 
+  /** The first call that got the injected error. There must be one. */
+  TracedCall failedCall() {
+    return trace.calls().stream().filter(TracedCall::failed).findFirst().orElseThrow();
+  }
+
   /** The states of this run, at moment 0. */
   ClusterStates states(boolean strict) throws IOException {
     return new ClusterStates(trace, strict, nodes);

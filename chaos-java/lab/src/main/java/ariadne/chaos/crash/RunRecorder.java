@@ -4,6 +4,7 @@ import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.crash.RecordedRun.RunMark;
 import ariadne.chaos.crash.RecordedRun.RunPurpose;
 import ariadne.chaos.crash.RecordedRun.RunStep;
+import ariadne.chaos.evidence.CrashEvidence.FailedCall;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.command.BadInput;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,6 +41,13 @@ final class RunRecorder implements AutoCloseable {
   private final List<String> nodes;
   private DiskProcess server;
   private int disks;
+  private FailureListener listener = (run, fault, symptom) -> {};
+
+  /** Gets the first failure of a run that is not a node's reaction to its own I/O error. */
+  interface FailureListener {
+    void failed(RecordedRun run, Optional<FailedCall> fault, CrashSymptom symptom)
+        throws IOException;
+  }
 
   /**
    * Where a run begins.
@@ -60,6 +69,10 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
+  void onFailure(FailureListener newListener) {
+    listener = newListener;
+  }
+
   private void startServer() throws IOException {
     server = DiskProcess.start(workspace.disks.resolve("" + disks), "--no-background");
   }
@@ -72,16 +85,15 @@ final class RunRecorder implements AutoCloseable {
       server.close();
       startServer();
     }
-    // A program may hang after a failed call, so such a run gets the short timeouts.
-    Scrutiny scrutiny = fault.isPresent() ? Scrutiny.SCREEN : Scrutiny.CONFIRM;
     return new OpenRun(
-        purpose, origin, scrutiny, new DiskRecording(server, "run" + disks, origin.image(), fault));
+        purpose, origin, fault, new DiskRecording(server, "run" + disks, origin.image(), fault));
   }
 
   /** A run that is being recorded. */
   final class OpenRun implements AutoCloseable {
     private final RunPurpose purpose;
     private final RunOrigin origin;
+    private final Optional<CallFault> fault;
     private final Scrutiny scrutiny;
     private final DiskRecording disk;
     private final List<RunMark> marks = new ArrayList<>();
@@ -90,9 +102,13 @@ final class RunRecorder implements AutoCloseable {
     private List<String> leaders = List.of();
     private CrashSubject.WriteOutcome lastWrite;
     private Optional<CrashSymptom> failure = Optional.empty();
+    private boolean hasReported;
 
-    private OpenRun(RunPurpose purpose, RunOrigin origin, Scrutiny scrutiny, DiskRecording disk) {
-      this.scrutiny = scrutiny;
+    private OpenRun(
+        RunPurpose purpose, RunOrigin origin, Optional<CallFault> fault, DiskRecording disk) {
+      // A program may hang after a failed call, so such a run gets the short timeouts.
+      this.scrutiny = fault.isPresent() ? Scrutiny.SCREEN : Scrutiny.CONFIRM;
+      this.fault = fault;
       this.purpose = purpose;
       this.origin = origin;
       this.disk = disk;
@@ -111,6 +127,7 @@ final class RunRecorder implements AutoCloseable {
         stage = step == RunStep.KILL_NODE ? RunStage.FAILOVER : RunStage.CATCH_UP;
       }
       boolean succeeded;
+      failure = Optional.empty();
       try {
         succeeded = perform(step);
       } catch (SubjectFailure e) {
@@ -120,13 +137,37 @@ final class RunRecorder implements AutoCloseable {
       if (succeeded && purpose != RunPurpose.FAILED_CALL && LEADERS_MAY_CHANGE.contains(step)) {
         leaders = subject.leaders();
       }
+      // Before the disk is asked, so that a failed call that caused an exit is known.
+      Map<String, CrashSymptom> exits = subject.exits();
       marks.add(new RunMark(step, disk.position(), stage, ledger, leaders, System.nanoTime()));
+      if (!hasReported && !(step == RunStep.START && subject.mayFailToStart())) {
+        reportFailure(exits);
+      }
       if (step == RunStep.WRITE && succeeded) {
         stage = RunStage.WRITING;
       } else if (stage != RunStage.FIRST_START && (step == RunStep.STOP || step == RunStep.KILL)) {
         stage = step == RunStep.STOP ? RunStage.RESTART : RunStage.RECOVERY;
       }
       return succeeded;
+    }
+
+    /** A timeout is left out. So is wrong data in an experiment, whose states are all judged. */
+    private void reportFailure(Map<String, CrashSymptom> exits) throws IOException {
+      Optional<CallFault> hit = fault.filter(it -> hasFailedCall());
+      Optional<CrashSymptom> symptom =
+          exits.keySet().stream()
+              .filter(node -> hit.isEmpty() || !node.equals(hit.get().directory()))
+              .map(exits::get)
+              .findFirst()
+              .or(() -> failure.filter(it -> fault.isEmpty() && !it.isTimeout()));
+      if (symptom.isPresent()) {
+        hasReported = true;
+        RecordedRun run = run();
+        listener.failed(
+            run,
+            hit.map(it -> new FailedCall(run.failedCall(), it.diskFull(), false, false)),
+            symptom.get());
+      }
     }
 
     private boolean perform(RunStep step) throws SubjectFailure, IOException, InterruptedException {
@@ -138,7 +179,7 @@ final class RunRecorder implements AutoCloseable {
             disk.syncSettings();
           }
         }
-        case READ -> subject.verify(ledger);
+        case READ -> subject.verify(ledger, scrutiny);
         case WRITE -> {
           lastWrite = subject.write(ledger);
           ledger = ledger.plus(lastWrite == CrashSubject.WriteOutcome.ACKNOWLEDGED);
@@ -167,7 +208,7 @@ final class RunRecorder implements AutoCloseable {
       marks.subList(marks.size() - steps, marks.size()).clear();
     }
 
-    /** Why the last START or READ that failed did so. */
+    /** Why the last step failed; empty for a write. */
     Optional<CrashSymptom> failure() {
       return failure;
     }

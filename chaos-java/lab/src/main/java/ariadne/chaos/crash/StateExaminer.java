@@ -183,17 +183,44 @@ final class StateExaminer {
     holdsUp(state, symptom, () -> new ControlState(state.whole(), state.ledger()));
   }
 
+  /** Keeps a failure in the last step of a run. The run is still open, so this starts nothing. */
+  void noteInRecording(
+      RecordedRun run, Optional<CrashEvidence.FailedCall> fault, CrashSymptom symptom)
+      throws IOException {
+    RecordedRun.RunMark end = run.marks().getLast();
+    DiskImage image = MainRuns.visible(run, run.marks().size() - 1);
+    CrashCase state =
+        new CrashCase(
+            run,
+            end.moment(),
+            end.stage(),
+            CrashKind.KILL,
+            run.nodes(),
+            fault,
+            List.of(),
+            image,
+            image,
+            end.ledger());
+    CrashEvidence seen =
+        evidence(state, List.of(), symptom)
+            .judgedAgain(symptom, Confirmation.SEEN_IN_RECORDING, "");
+    if (!countsAsKnown(seen)) {
+      failures.add(new KnownFailure(seen, keep(state, seen, copyLog())));
+    }
+  }
+
+  private Path copyLog() throws IOException {
+    return Files.copy(
+        subject.log(), directory.resolve(worker + ".last"), StandardCopyOption.REPLACE_EXISTING);
+  }
+
   private boolean holdsUp(CrashCase state, CrashSymptom symptom, CaseControl control)
       throws IOException, InterruptedException {
     if (countsAsKnown(
         evidence(state, state.files().size() == 1 ? state.files() : List.of(), symptom))) {
       return true;
     }
-    Path log =
-        Files.copy(
-            subject.log(),
-            directory.resolve(worker + ".last"),
-            StandardCopyOption.REPLACE_EXISTING);
+    Path log = copyLog();
     CrashEvidence screened = evidence(state, culprits(state), symptom);
     if (countsAsKnown(screened)) {
       return true;
@@ -208,7 +235,8 @@ final class StateExaminer {
       }
     }
     boolean repeats = evidence.confirmation() != Confirmation.NOT_REPEATED;
-    if (repeats || !(subject.reusesProcess() || isTimeout(symptom))) {
+    // Screening has short timeouts, so one that does not repeat says nothing.
+    if (repeats || !(subject.reusesProcess() || symptom.isTimeout())) {
       failures.add(new KnownFailure(screened, keep(state, evidence, log)));
     }
     Files.deleteIfExists(log);
@@ -268,17 +296,9 @@ final class StateExaminer {
 
   private boolean isSettled(CrashEvidence known, CrashEvidence next) {
     return known.confirmation() == Confirmation.CONFIRMED
-        || known.confirmation() == Confirmation.NOT_TRIED
+        || CrashJudge.category(known) != CrashCategory.ORDINARY
         || unconfirmed.stream().filter(it -> CrashJudge.sameCause(it, next)).count()
             >= MOST_CONFIRMATIONS;
-  }
-
-  /** Screening has short timeouts, so one that does not repeat says nothing. */
-  private static boolean isTimeout(CrashSymptom symptom) {
-    return switch (symptom.kind()) {
-      case NOT_AVAILABLE, CHECK_HANGS, READ_FAILS, WRITE_FAILS -> true;
-      default -> false;
-    };
   }
 
   private CrashEvidence confirm(

@@ -45,7 +45,9 @@ public record CrashEvidence(
     CONFIRMED,
     NOT_REPEATED,
     /** A state without that crash or fault failed, too. */
-    CONTROL_FAILED
+    CONTROL_FAILED,
+    /** The program failed while a run was recorded, so no state is known to repeat it. */
+    SEEN_IN_RECORDING
   }
 
   /** The same state after another look at it. */

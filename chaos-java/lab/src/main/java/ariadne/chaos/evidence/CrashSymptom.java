@@ -25,4 +25,12 @@ public record CrashSymptom(SymptomKind kind, String quote, int number) {
     /** The running program stopped answering after a failed call. */
     STALLS
   }
+
+  /** Whether the lab gave up waiting, so that more time might have helped. */
+  public boolean isTimeout() {
+    return switch (kind) {
+      case NOT_AVAILABLE, CHECK_HANGS, READ_FAILS, WRITE_FAILS -> true;
+      default -> false;
+    };
+  }
 }

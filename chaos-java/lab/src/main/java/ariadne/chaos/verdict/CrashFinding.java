@@ -16,6 +16,8 @@ public record CrashFinding(
     ORDINARY,
     /** The program stops answering after a failed call. */
     STALL,
+    /** While a run is recorded, a node with a working disk exits, or data is wrong. */
+    RECORDING,
     /** A crash or error before anything was acknowledged. */
     FIRST_START,
     /** An fsync fails, the restarted program trusts the page cache, and then the power fails. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Sorts the failed states of a crash test into findings, one for each cause. */
 public final class CrashJudge {
@@ -41,6 +42,8 @@ public final class CrashJudge {
     for (CrashEvidence next : evidence.stream().sorted(best).toList()) {
       if (hasProvedCrash && next.confirmation() == CrashEvidence.Confirmation.CONTROL_FAILED) {
         continue; // A program that fails after a plain crash fails such controls, too.
+      } else if (evidence.stream().anyMatch(it -> reproduces(it, next))) {
+        continue;
       }
       causes.stream()
           .filter(
@@ -60,6 +63,17 @@ public final class CrashJudge {
         .toList();
   }
 
+  /** A state that fails in the same way is better evidence than a failure in a recording. */
+  private static boolean reproduces(CrashEvidence state, CrashEvidence recorded) {
+    return category(recorded) == CrashCategory.RECORDING
+        && state.confirmation() == CrashEvidence.Confirmation.CONFIRMED
+        && sameSymptom(state, recorded);
+  }
+
+  private static boolean sameSymptom(CrashEvidence one, CrashEvidence other) {
+    return kind(one) == kind(other) && reason(one).equals(reason(other));
+  }
+
   /**
    * Whether a failure counts as the cause of a known one: they have the same trigger, and the same
    * file or symptom; or the program gives the same reason for both; or both abort a start, with one
@@ -69,12 +83,14 @@ public final class CrashJudge {
   public static boolean sameCause(CrashEvidence one, CrashEvidence other) {
     if (category(one) != category(other)) {
       return false;
+    } else if (category(one) == CrashCategory.RECORDING) {
+      return sameSymptom(one, other) && faultOfPeer(one).equals(faultOfPeer(other));
     } else if (category(one) != CrashCategory.ORDINARY) {
       return true;
     } else if (isForeign(one) != isForeign(other)) {
       return false;
     }
-    boolean sameSymptom = kind(one) == kind(other) && reason(one).equals(reason(other));
+    boolean sameSymptom = sameSymptom(one, other);
     boolean sameFile = !Collections.disjoint(one.files(), other.files());
     if (isExplainedByKill(one, other, sameFile) || areIgnoredAlike(one, other)) {
       return true;
@@ -161,7 +177,9 @@ public final class CrashJudge {
 
   /** What a failure needs. */
   public static CrashCategory category(CrashEvidence evidence) {
-    if (evidence.stage() == RunStage.FIRST_START) {
+    if (evidence.confirmation() == CrashEvidence.Confirmation.SEEN_IN_RECORDING) {
+      return CrashCategory.RECORDING;
+    } else if (evidence.stage() == RunStage.FIRST_START) {
       return CrashCategory.FIRST_START;
     } else if (evidence.symptom().kind() == CrashSymptom.SymptomKind.STALLS) {
       return CrashCategory.STALL;
@@ -185,7 +203,19 @@ public final class CrashJudge {
           contract.needsRestart().kinds().contains(FaultKind.DISK)
               ? Standing.ALLOWED
               : Standing.SUSPECTED;
+      case RECORDING ->
+          faultOfPeer(evidence).filter(contract.mayExit().kinds()::contains).isPresent()
+              ? Standing.ALLOWED
+              : Standing.SUSPECTED;
       default -> Standing.ALLOWED;
     };
+  }
+
+  /** What the lab had just done to another node when one exited in a recording. */
+  private static Optional<FaultKind> faultOfPeer(CrashEvidence evidence) {
+    if (evidence.fault().isPresent()) {
+      return Optional.of(FaultKind.DISK);
+    }
+    return evidence.stage() == RunStage.FAILOVER ? Optional.of(FaultKind.KILL) : Optional.empty();
   }
 }

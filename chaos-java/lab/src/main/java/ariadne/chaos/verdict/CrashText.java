@@ -25,6 +25,15 @@ public final class CrashText {
                   + (finding.standing() == Standing.ALLOWED
                       ? ". needs-restart=disk declares that."
                       : ". If that is intended, declare it: --needs-restart disk.");
+          case RECORDING ->
+              "In a recorded run"
+                  + stage(example.stage())
+                  + example
+                      .fault()
+                      .map(it -> ", after " + failure(it) + " on another node, ")
+                      .orElse(", without a power loss or I/O error, ")
+                  + symptom(example.symptom())
+                  + (finding.standing() == Standing.ALLOWED ? ". may-exit declares that." : ".");
           case FIRST_START -> "Before anything was acknowledged: " + event + ".";
           case FSYNC_THEN_RESTART ->
               "Like most databases, it trusts the page cache: " + event + ".";
@@ -51,6 +60,8 @@ public final class CrashText {
           case CONTROL_FAILED ->
               "The control (" + control + ") failed too, so the cause may be another.";
           case NOT_TRIED -> "It was not tried again.";
+          case SEEN_IN_RECORDING ->
+              "The state has the files after the failure, and a replay of it may pass.";
         };
     String others =
         finding.evidence().stream()

@@ -287,6 +287,7 @@ final class CrashTestCommandTest {
     String start = QUORUM_STORE;
     CommandOutput correct = crashTestUntil(6, start, "--nodes=3", "--writes=3");
     assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
+    assertThat(text(correct)).doesNotContain("In a recorded run");
     String bug = "--env=REPLICA_FSYNC=no";
     CommandOutput found = crashTestUntil(100, start, bug, "--nodes=3", "--writes=3");
     assertThat(text(found))
@@ -322,6 +323,17 @@ final class CrashTestCommandTest {
   }
 
   @Test
+  void aNodeThatCrashesOnlyWhileTheRunIsRecordedIsReported() throws Exception {
+    CommandOutput output =
+        crashTestUntil(
+            1, QUORUM_STORE, "--env=CRASH=failover", "--nodes=3", "--writes=6", "--workers=1");
+    assertThat(text(output))
+        .containsPattern("suspected In a recorded run during a failover.*\"n2: lost a peer")
+        .contains("part of the recording, as");
+    assertThat(store.resolve("latest/finding-1/output.log")).content().contains("lost a peer");
+  }
+
+  @Test
   void aRefusedStartIsNoBugIfTheRepairProgramFixesIt() throws Exception {
     String start =
         "--start=cd $LAB_DATA; [ ! -e running ] || { echo error: unclean; exit 1; }; touch running;"
@@ -334,6 +346,7 @@ final class CrashTestCommandTest {
     CommandOutput repaired =
         crashTestUntil(2, start, "--repair=rm $LAB_DATA/running", "--writes=2", "--workers=1");
     assertThat(text(repaired))
-        .contains("it started only after its repair program", "No bug was proved");
+        .contains("it started only after its repair program", "No bug was proved")
+        .doesNotContain("suspected");
   }
 }

@@ -64,6 +64,39 @@ class CrashJudgeTest {
     return CrashJudge.findings(List.of(evidence), Contract.NONE);
   }
 
+  private static CrashEvidence recorded(CrashEvidence evidence) {
+    return evidence.judgedAgain(evidence.symptom(), Confirmation.SEEN_IN_RECORDING, "");
+  }
+
+  @Test
+  void aFailureInARecordingIsSuspectedUnlessAStateProvesTheSame() {
+    CrashEvidence state = crash("log", exits("bad tail"));
+    CrashEvidence other = crash(RunStage.FIRST_START, CrashKind.KILL, "log", exits("no peer"));
+    assertThat(judged(recorded(state), recorded(other)))
+        .extracting(CrashFinding::standing)
+        .containsExactly(Standing.SUSPECTED, Standing.SUSPECTED);
+    assertThat(judged(recorded(state), state, recorded(other)))
+        .extracting(CrashFinding::standing)
+        .containsExactly(Standing.PROVED, Standing.SUSPECTED);
+  }
+
+  @Test
+  void mayExitAllowsAnExitInARecordingOnlyUnderItsFault() {
+    CrashEvidence plain = recorded(crash("log", exits("bye")));
+    CrashEvidence kill = recorded(crash(RunStage.FAILOVER, CrashKind.KILL, "log", exits("bye")));
+    CrashEvidence disk = recorded(failed(CallKind.FSYNC, false, exits("bye")));
+    Map.of("kill", kill, "disk", disk)
+        .forEach(
+            (fault, allowed) ->
+                assertThat(
+                        CrashJudge.findings(
+                            List.of(plain, kill, disk), Contract.of(Map.of("may-exit", fault))))
+                    .hasSize(3)
+                    .filteredOn(it -> it.standing() == Standing.ALLOWED)
+                    .extracting(CrashFinding::example)
+                    .containsExactly(allowed));
+  }
+
   @Test
   void oneFileOrOneReasonIsOneCause() {
     assertThat(judged(crash("log", LOST), crash("log", exits("bad tail"))))

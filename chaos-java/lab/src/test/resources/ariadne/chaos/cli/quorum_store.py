@@ -6,6 +6,7 @@ REPLICA_FSYNC=no: only the node that got the request syncs a write.
 JOIN=overrule: a node that starts makes the others forget the keys written since their start.
 CRASH=read: a node exits when a peer reads the key "majority" from it.
 CRASH=write: it exits when a peer writes that key.
+CRASH=failover: n2 exits when a peer is down, if it began with an empty log and has a "hot" key.
 """
 import json
 import os
@@ -43,6 +44,13 @@ def save(key, entry, sync):
         values[key] = entry
 
 
+def crash_in_failover():
+    is_used = not recovered and any("hot" in key for key in values)
+    if os.environ.get("CRASH") == "failover" and own == nodes[1] and is_used:
+        print("error: lost a peer", flush=True)
+        os._exit(1)
+
+
 def ask_others(key, entry):
     answers = []
     for node in set(nodes) - {own}:
@@ -51,7 +59,7 @@ def ask_others(key, entry):
             connection.request("POST", key, json.dumps(entry))
             answers.append(json.load(connection.getresponse()))
         except (OSError, HTTPException, ValueError):
-            pass
+            crash_in_failover()
     return answers
 
 
