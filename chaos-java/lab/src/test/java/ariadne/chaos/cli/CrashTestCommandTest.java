@@ -52,8 +52,8 @@ final class CrashTestCommandTest {
   }
 
   /**
-   * Ends a crash test when a worker reports a confirmed failure or so many states. A time limit
-   * would leave it to the load of the machine how far the test gets.
+   * Ends a crash test when a worker reports a finding or so many states. A time limit would leave
+   * it to the load of the machine how far the test gets.
    */
   private CommandOutput crashTestUntil(int states, String... options) throws Exception {
     String[] all =
@@ -66,6 +66,7 @@ final class CrashTestCommandTest {
         try {
           String text = Files.readString(report);
           if (text.contains(":confirmed")
+              || text.contains(":seen-in-recording")
               || count
                   .matcher(text)
                   .results()
@@ -331,6 +332,14 @@ final class CrashTestCommandTest {
         .containsPattern("suspected In a recorded run during a failover.*\"n2: lost a peer")
         .contains("part of the recording, as");
     assertThat(store.resolve("latest/finding-1/output.log")).content().contains("lost a peer");
+  }
+
+  @Test
+  void aNodeThatCrashesOnAPeersDiskErrorIsReported() throws Exception {
+    CommandOutput output =
+        crashTestUntil(100, QUORUM_STORE, "--env=CRASH=error", "--nodes=3", "--writes=2");
+    assertThat(text(output))
+        .containsPattern("suspected In a recorded run.* on another node, .*a peer cannot write");
   }
 
   @Test

@@ -7,6 +7,7 @@ JOIN=overrule: a node that starts makes the others forget the keys written since
 CRASH=read: a node exits when a peer reads the key "majority" from it.
 CRASH=write: it exits when a peer writes that key.
 CRASH=failover: n2 exits when a peer is down, if it began with an empty log and has a "hot" key.
+CRASH=error: a node that cannot write tells its peers, and they exit.
 """
 import json
 import os
@@ -40,6 +41,8 @@ def save(key, entry, sync):
             if sync:
                 os.fsync(log)
         except OSError:
+            if os.environ.get("CRASH") == "error":
+                ask_others("/error", None)
             os._exit(1)
         values[key] = entry
 
@@ -87,6 +90,9 @@ class Node(BaseHTTPRequestHandler):
         entry = json.loads(self.body())
         if self.path == "/majority" and os.environ.get("CRASH") == ("write" if entry else "read"):
             print("error: replica crashed", flush=True)
+            os._exit(1)
+        elif self.path == "/error":
+            print("error: a peer cannot write", flush=True)
             os._exit(1)
         elif self.path == "/join":
             for key in set(values) - recovered:
