@@ -34,6 +34,10 @@ final class WrongClocksTest {
           echo "$time $true" >>"$times/${program##*/}"
         done &
       done
+      # The schedule begins when the node serves. A program that started late would miss a fault.
+      for program in "$PROGRAMS"/*; do
+        until [ -s "$times/${program##*/}" ]; do sleep 0.2; done
+      done
       exec python3 "$SOUND" --listen $LAB_LISTEN --data $LAB_DATA
       """;
 
