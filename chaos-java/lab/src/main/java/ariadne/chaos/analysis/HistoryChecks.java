@@ -67,7 +67,7 @@ record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis
     return relaxed;
   }
 
-  HistoryEvidence evidence(long reappeared) {
+  HistoryEvidence evidence(FinalReadPhase finalReads) {
     List<String> invariants = new ArrayList<>();
     whole
         .report()
@@ -79,8 +79,8 @@ record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis
     return new HistoryEvidence(
         check(whole),
         withoutLosable.map(HistoryChecks::check),
-        LostWrites.of(ops).evidence(),
-        reappeared,
+        LostWrites.of(ops, finalReads.startNanos()).evidence(),
+        finalReads.reappeared(),
         invariants);
   }
 

@@ -63,7 +63,7 @@ public record JudgedTest(
             recorded.runs(),
             loggedCrashes(plan.contract(), recorded.test().nodes(), directory),
             recorded.recovery(),
-            checks.evidence(recorded.reappeared()),
+            checks.evidence(recorded.finalReads()),
             recorded.unsynced(),
             new Availability(
                 exercise.tooLittle(),

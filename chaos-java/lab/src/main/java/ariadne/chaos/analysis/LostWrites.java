@@ -78,7 +78,7 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
     /**
      * Notes what a read says.
      *
-     * @param isFinal whether nothing was written after it began
+     * @param isFinal whether it is a final read, and nothing was written after it began
      */
     void read(Op read, boolean isFinal) {
       boolean isAnswered = read.type() == OpType.OK;
@@ -95,8 +95,13 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
     }
   }
 
-  /** Looks at all keys of a history. A read counts if nothing was written after it began. */
-  public static LostWrites of(List<Op> ops) {
+  /**
+   * Looks at all keys of a history.
+   *
+   * @param finalReadsNanos when the final reads began. What an earlier read saw may have been lost
+   *     since, and what it missed may have appeared
+   */
+  public static LostWrites of(List<Op> ops, long finalReadsNanos) {
     Map<Object, KeyWrites> keys = new HashMap<>();
     Map<Object, KeyWrites> readsUnderWay = new HashMap<>();
     Map<Object, Op> writesUnderWay = new HashMap<>();
@@ -122,7 +127,9 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
                   op.type() == OpType.OK ? op.timeNanos() : Long.MAX_VALUE));
         }
       } else if (READS.contains(op.f()) && op.type() == OpType.INVOKE) {
-        readsUnderWay.put(op.process(), key);
+        if (op.timeNanos() >= finalReadsNanos) {
+          readsUnderWay.put(op.process(), key);
+        }
       } else if (READS.contains(op.f())) {
         key.read(op, readsUnderWay.remove(op.process()) == key);
       }

@@ -20,7 +20,6 @@ import java.util.List;
  * @param missedEvents a sentence for each fault whose event never came
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
- * @param reappeared writes that the final reads lacked at first, and showed later
  * @param failure the first one of the lab after clients began; null if there was none
  */
 public record RecordedTest(
@@ -33,7 +32,7 @@ public record RecordedTest(
     List<InjectedFault> faults,
     List<NodeRun> runs,
     RecoveryEvidence recovery,
-    long reappeared,
+    FinalReadPhase finalReads,
     List<UnsyncedFile> unsynced,
     HostState host,
     LabException failure) {}

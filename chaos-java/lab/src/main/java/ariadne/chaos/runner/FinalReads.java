@@ -1,5 +1,6 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
@@ -35,26 +36,26 @@ record FinalReads(
    * Reads through the nodes that are readable. If there is none, the history gets one failed read.
    *
    * @param isPatient whether to wait for nodes that lag; not after Ctrl-C
-   * @return how many acknowledged writes were missing at first, and appeared later
    */
-  long run(List<String> all, Predicate<String> isReadable, boolean isPatient)
+  FinalReadPhase run(List<String> all, Predicate<String> isReadable, boolean isPatient)
       throws InterruptedException {
     List<String> nodes = all.stream().filter(isReadable).toList();
     if (nodes.isEmpty()) {
       reader(all.getFirst(), 0).failedRead("no node runs");
-      return 0;
+      return FinalReadPhase.NONE;
     } else if (isPatient && workload.isJudgedInTheEnd() && nodes.size() > 1) {
       awaitAgreement(nodes);
     }
     output.status(workload.finalWork());
+    long startNanos = clock.getAsLong();
     for (String node : nodes) {
       reader(node, 0).finalReads();
     }
-    return isPatient ? readLossesAgain(nodes) : 0;
+    return new FinalReadPhase(startNanos, isPatient ? readLossesAgain(nodes, startNanos) : 0);
   }
 
-  private long readLossesAgain(List<String> nodes) throws InterruptedException {
-    LostWrites first = LostWrites.of(recorder.ops());
+  private long readLossesAgain(List<String> nodes, long startNanos) throws InterruptedException {
+    LostWrites first = LostWrites.of(recorder.ops(), startNanos);
     LostWrites lost = first;
     for (int i = 0; i < REREAD_SECONDS.size() && !lost.keys().isEmpty(); i++) {
       output.status("acknowledged writes are missing; reading them again");
@@ -62,7 +63,7 @@ record FinalReads(
       for (String node : nodes) {
         reader(node, i + 1).readAgain(lost.keys());
       }
-      lost = LostWrites.of(recorder.ops());
+      lost = LostWrites.of(recorder.ops(), startNanos);
     }
     return Math.max(0, first.lostNanos().size() - lost.lostNanos().size());
   }

@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.ExerciseMeter;
+import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
@@ -60,7 +61,7 @@ final class TestRunner {
   private final HostMeter host = new HostMeter();
   private LabException failure;
   private RecoveryEvidence recovery = RecoveryEvidence.NONE;
-  private long reappeared;
+  private FinalReadPhase finalReads = FinalReadPhase.NONE;
 
   private volatile boolean interrupted;
 
@@ -190,7 +191,7 @@ final class TestRunner {
         nemesis.injected(),
         runs,
         recovery,
-        reappeared,
+        finalReads,
         unsynced,
         host.state(failure == null ? "" : failure.getMessage(), !sound),
         failure);
@@ -212,7 +213,7 @@ final class TestRunner {
         recovery.afterFaults().isEmpty()
             ? node -> lab.isRunning(node) && lab.listens(node)
             : node -> recovery.afterFaults().get(lab.nodes().indexOf(node)).responds();
-    reappeared =
+    finalReads =
         new FinalReads(plan, serving, round, workload, recorder, clock, output)
             .run(lab.nodes(), isReadable, !interrupted);
   }

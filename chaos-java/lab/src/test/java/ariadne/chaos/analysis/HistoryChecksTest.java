@@ -49,7 +49,7 @@ final class HistoryChecksTest {
             windows,
             model,
             IsolationLevel.STRICT_SERIALIZABLE)
-        .evidence(0);
+        .evidence(new FinalReadPhase(0, 0));
   }
 
   @Test

@@ -24,9 +24,34 @@ final class LostWritesTest {
   }
 
   private void read(long key, Object elements) {
-    Op read = Op.invoke(2, "read", key, null, 2);
+    read(key, elements, 2);
+  }
+
+  private void read(long key, Object elements, long invokeNanos) {
+    Op read = Op.invoke(2, "read", key, null, invokeNanos);
     ops.add(read);
-    ops.add(read.ok(elements, 3));
+    ops.add(read.ok(elements, invokeNanos + 1));
+  }
+
+  @Test
+  void aReadBeforeTheFaultHidesNoLoss() {
+    add(8, 5, true);
+    write(4, 10, 20, true);
+    read(7, 4L, 30);
+    read(8, Set.of(5L), 40);
+    read(7, null, 100);
+    read(8, Set.of(), 110);
+    LostWrites lost = LostWrites.of(ops, 100);
+    assertThat(lost.lostNanos()).containsExactlyInAnyOrder(1L, 20L);
+    assertThat(lost.keys()).containsExactlyInAnyOrder(7L, 8L);
+  }
+
+  @Test
+  void aStaleReadBeforeTheFinalReadsShowsNoLoss() {
+    write(4, 10, 20, true);
+    read(7, null, 30);
+    assertThat(LostWrites.of(ops, 100))
+        .isEqualTo(new LostWrites("writes", List.of(), 0, List.of()));
   }
 
   @Test
@@ -37,7 +62,7 @@ final class LostWritesTest {
     add(7, 3, false);
     read(7, Set.of(1L));
     add(8, 4, true); // Never read.
-    assertThat(LostWrites.of(ops))
+    assertThat(LostWrites.of(ops, 0))
         .isEqualTo(new LostWrites("elements", List.of(1L), 2, List.of(7L)));
   }
 
@@ -45,7 +70,7 @@ final class LostWritesTest {
   void whatACounterLacksIsNoElement() {
     add(7, 1, true);
     read(7, 0L);
-    assertThat(LostWrites.of(ops).lostNanos()).isEmpty();
+    assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty();
   }
 
   /** Nodes may differ for a while. What one of them has is not lost. */
@@ -54,7 +79,7 @@ final class LostWritesTest {
     add(7, 1, true);
     read(7, Set.of());
     read(7, Set.of(1L));
-    assertThat(LostWrites.of(ops).lostNanos()).isEmpty();
+    assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty();
   }
 
   /** Of a register, those are lost that came after the value that was found. */
@@ -65,13 +90,13 @@ final class LostWritesTest {
     write(3, 40, 50, true);
     write(4, 60, 70, false);
     read(7, 1L);
-    assertThat(LostWrites.of(ops))
+    assertThat(LostWrites.of(ops, 0))
         .isEqualTo(new LostWrites("writes", List.of(50L), 3, List.of(7L)));
     read(7, 4L); // Nobody knows when it took effect.
-    assertThat(LostWrites.of(ops).lostNanos()).isEmpty();
+    assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty();
     write(5, 80, 90, true);
     read(7, null);
-    assertThat(LostWrites.of(ops).lostNanos()).containsExactly(20L, 30L, 50L, 90L);
+    assertThat(LostWrites.of(ops, 0).lostNanos()).containsExactly(20L, 30L, 50L, 90L);
   }
 
   private void call(String f, Object value, Object answer) {
@@ -86,10 +111,11 @@ final class LostWritesTest {
     call("send", 2L, List.of(1L, 2L));
     call("send", 3L, null);
     call("poll", 0L, List.of(List.of(0L, 1L), List.of(1L, 2L)));
-    assertThat(LostWrites.of(ops).lostNanos()).isEmpty(); // Nobody read to the end.
+    assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty(); // Nobody read to the end.
     call("final-poll", 0L, List.of());
     call("final-poll", 0L, List.of(List.of(0L, 1L)));
-    assertThat(LostWrites.of(ops)).isEqualTo(new LostWrites("elements", List.of(5L), 2, List.of()));
+    assertThat(LostWrites.of(ops, 0))
+        .isEqualTo(new LostWrites("elements", List.of(5L), 2, List.of()));
   }
 
   @Test
@@ -98,12 +124,12 @@ final class LostWritesTest {
       call("enqueue", element, element);
     }
     call("dequeue", null, 2L);
-    assertThat(LostWrites.of(ops).lostNanos()).isEmpty(); // It may have more.
+    assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty(); // It may have more.
     Op last = Op.invoke(1, "dequeue", 7L, null, 6);
     ops.addAll(List.of(last, last.ok(null, 7)));
-    assertThat(LostWrites.of(ops))
+    assertThat(LostWrites.of(ops, 0))
         .isEqualTo(new LostWrites("elements", List.of(5L, 5L, 5L), 4, List.of()));
     call("dequeue", null, null); // It may have taken one.
-    assertThat(LostWrites.of(ops).lostNanos()).hasSize(2);
+    assertThat(LostWrites.of(ops, 0).lostNanos()).hasSize(2);
   }
 }

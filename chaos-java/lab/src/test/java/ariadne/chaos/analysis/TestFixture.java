@@ -301,7 +301,7 @@ public final class TestFixture {
             List.of(),
             runs,
             RecoveryEvidence.NONE,
-            0,
+            new FinalReadPhase(0, 0),
             unsynced,
             new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),
             failure);
