@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Acknowledged writes that no final read shows: elements of sets, logs and queues, and values of
@@ -135,6 +136,17 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
       }
     }
     return of(keys.values().stream().filter(key -> key.wasRead && !key.isCounter).toList());
+  }
+
+  /**
+   * The keys that lack a write in the final reads, or in all reads since their last write: the
+   * final reads begin with the newest keys only.
+   */
+  public static List<Object> keysToReread(List<Op> ops, long finalReadsNanos) {
+    return Stream.of(of(ops, finalReadsNanos), of(ops, Long.MIN_VALUE))
+        .flatMap(lost -> lost.keys().stream())
+        .distinct()
+        .toList();
   }
 
   private static Object written(Op invocation) {

@@ -11,7 +11,9 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.FinalAgreement;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -56,16 +58,17 @@ record FinalReads(
 
   private long readLossesAgain(List<String> nodes, long startNanos) throws InterruptedException {
     LostWrites first = LostWrites.of(recorder.ops(), startNanos);
-    LostWrites lost = first;
-    for (int i = 0; i < REREAD_SECONDS.size() && !lost.keys().isEmpty(); i++) {
+    List<Object> keys = LostWrites.keysToReread(recorder.ops(), startNanos);
+    for (int i = 0; i < REREAD_SECONDS.size() && !keys.isEmpty(); i++) {
       output.status("acknowledged writes are missing; reading them again");
       clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(REREAD_SECONDS.get(i)));
       for (String node : nodes) {
-        reader(node, i + 1).readAgain(lost.keys());
+        reader(node, i + 1).readAgain(keys);
       }
-      lost = LostWrites.of(recorder.ops(), startNanos);
+      keys = LostWrites.keysToReread(recorder.ops(), startNanos);
     }
-    return Math.max(0, first.lostNanos().size() - lost.lostNanos().size());
+    Set<Long> lost = new HashSet<>(LostWrites.of(recorder.ops(), startNanos).lostNanos());
+    return first.lostNanos().stream().filter(write -> !lost.contains(write)).count();
   }
 
   private void awaitAgreement(List<String> nodes) throws InterruptedException {

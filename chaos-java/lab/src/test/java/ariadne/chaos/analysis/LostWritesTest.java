@@ -43,15 +43,18 @@ final class LostWritesTest {
     read(8, Set.of(), 110);
     LostWrites lost = LostWrites.of(ops, 100);
     assertThat(lost.lostNanos()).containsExactlyInAnyOrder(1L, 20L);
-    assertThat(lost.keys()).containsExactlyInAnyOrder(7L, 8L);
+    assertThat(LostWrites.keysToReread(ops, 100)).containsExactlyInAnyOrder(7L, 8L);
   }
 
   @Test
-  void aStaleReadBeforeTheFinalReadsShowsNoLoss() {
+  void aStaleReadBeforeTheFinalReadsIsOnlyAReasonToReadAgain() {
     write(4, 10, 20, true);
     read(7, null, 30);
     assertThat(LostWrites.of(ops, 100))
         .isEqualTo(new LostWrites("writes", List.of(), 0, List.of()));
+    assertThat(LostWrites.keysToReread(ops, 100)).containsExactly(7L);
+    read(7, 4L, 100);
+    assertThat(LostWrites.keysToReread(ops, 100)).isEmpty();
   }
 
   @Test
