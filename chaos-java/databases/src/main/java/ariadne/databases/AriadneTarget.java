@@ -4,7 +4,7 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeProgram;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -23,7 +23,7 @@ public final class AriadneTarget implements DefaultDatabase {
   }
 
   @Override
-  public ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
+  public ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener)
       throws IOException {
     return new AriadneUnderTest(lab, plan.concurrency(), false, eventListener);
   }

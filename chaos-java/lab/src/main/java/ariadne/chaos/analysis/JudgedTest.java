@@ -5,7 +5,7 @@ import ariadne.chaos.evidence.Evidence.Availability;
 import ariadne.chaos.evidence.Evidence.LoggedCrash;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.logs.NodeLog;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.Silence;
@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param directory of all files
  */
 public record JudgedTest(
-    TestPlan plan,
+    TestSpec plan,
     RecordedTest recorded,
     Workload workload,
     TestAnalyzer.Analysis analysis,
@@ -43,7 +43,7 @@ public record JudgedTest(
 
   /** Checks the history, completes the evidence, and has it judged. */
   public static JudgedTest of(
-      TestPlan plan, RecordedTest recorded, Workload workload, Path directory) throws IOException {
+      TestSpec plan, RecordedTest recorded, Workload workload, Path directory) throws IOException {
     HistoryChecks checks =
         HistoryChecks.of(
             TestAnalyzer.analyze(

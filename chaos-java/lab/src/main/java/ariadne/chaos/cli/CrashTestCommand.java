@@ -12,7 +12,7 @@ import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.network.NetworkNamespaces;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.process.FreeMemory;
 import ariadne.chaos.terminal.TestOutput;
@@ -103,7 +103,7 @@ public final class CrashTestCommand implements Subcommand {
       paramLabel = "SECONDS",
       description =
           "How long a recovery or a command may take before that is a finding (default: "
-              + TestPlan.DEFAULT_START_SECONDS
+              + TestSpec.DEFAULT_START_SECONDS
               + ").")
   private Integer startSeconds;
 
@@ -273,10 +273,10 @@ public final class CrashTestCommand implements Subcommand {
     String patience =
         startSeconds != null
             ? startSeconds.toString()
-            : target.property("start-seconds", "" + TestPlan.DEFAULT_START_SECONDS);
+            : target.property("start-seconds", "" + TestSpec.DEFAULT_START_SECONDS);
     require(
         patience.matches("[1-9]\\d{0,3}")
-            && Integer.parseInt(patience) <= TestPlan.MAX_START_SECONDS,
+            && Integer.parseInt(patience) <= TestSpec.MAX_START_SECONDS,
         "--start-seconds " + patience + ": 1 to 3600");
     return new CrashPlan(
         run != null

@@ -8,7 +8,7 @@ import ariadne.chaos.hunt.HuntMerge;
 import ariadne.chaos.hunt.HuntNumbers;
 import ariadne.chaos.hunt.HuntRecord;
 import ariadne.chaos.hunt.HuntSummary;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
@@ -121,7 +121,7 @@ public final class HuntCommand implements Subcommand {
     require(clusters >= 0 && clusters <= 1000, "--clusters " + clusters + ": at most 1000");
     MachinePart share = MachinePart.parse(part);
     TestCommand test = new TestCommand();
-    TestPlan plan = plan(test);
+    TestSpec plan = plan(test);
     if (test.fetchesOnly()) {
       return test.fetch();
     }
@@ -162,7 +162,7 @@ public final class HuntCommand implements Subcommand {
   }
 
   /** The test of each round, with what a hunt does if nothing else was asked for. */
-  private TestPlan plan(TestCommand test) {
+  private TestSpec plan(TestCommand test) {
     List<String> words = new ArrayList<>(others);
     List<String> given = spec.commandLine().getParseResult().originalArgs();
     CommandLine parser = new CommandLine(test).setCaseInsensitiveEnumValuesAllowed(true);
@@ -206,16 +206,16 @@ public final class HuntCommand implements Subcommand {
   }
 
   /** Runs each test in a process of its own. */
-  private record TestLab(TestPlan plan) implements HuntLab {
+  private record TestLab(TestSpec plan) implements HuntLab {
     private static final ShrunkTest.Effort EFFORT = new ShrunkTest.Effort(10, 2, 5, 3);
 
     @Override
     public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
-      TestPlan test = plan.hunted(cluster.workload(), cluster.faults(), cluster.seed());
+      TestSpec test = plan.hunted(cluster.workload(), cluster.faults(), cluster.seed());
       String rounds = plan.program().isOfMaelstrom() ? "" : " --rounds " + cluster.rounds();
       String pace = " --pace " + cluster.pace().name().toLowerCase(Locale.ROOT);
       int startSeconds =
-          Math.min(TestPlan.MAX_START_SECONDS, plan.startSeconds() * cluster.startFactor());
+          Math.min(TestSpec.MAX_START_SECONDS, plan.startSeconds() * cluster.startFactor());
       return TestProcess.run(
               test.options(cluster.seed()) + rounds + pace + " --start-seconds " + startSeconds,
               cluster.store())

@@ -1,7 +1,7 @@
 package ariadne.chaos.cli;
 
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.command.Main;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Repeats a test with new seeds until one fails or the time is over. For builds. */
 final class RepeatedTest {
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final OneTest test;
 
   /** Runs a test. */
@@ -21,11 +21,11 @@ final class RepeatedTest {
     TestProcess.TestResult run(String options, Path store) throws IOException, InterruptedException;
   }
 
-  RepeatedTest(TestPlan plan) {
+  RepeatedTest(TestSpec plan) {
     this(plan, TestProcess::run);
   }
 
-  RepeatedTest(TestPlan plan, OneTest test) {
+  RepeatedTest(TestSpec plan, OneTest test) {
     this.plan = plan;
     this.test = test;
   }

@@ -14,7 +14,7 @@ import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.maelstrom.MaelstromProgram;
 import ariadne.chaos.network.NetworkNamespaces;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.runner.WholeTest;
 import ariadne.chaos.terminal.TestOutput;
@@ -216,7 +216,7 @@ public final class TestCommand implements Subcommand {
   @Option(
       names = "--start-seconds",
       paramLabel = "SECONDS",
-      defaultValue = "" + TestPlan.DEFAULT_START_SECONDS,
+      defaultValue = "" + TestSpec.DEFAULT_START_SECONDS,
       description =
           "Time limit for a node to start listening. If a node misses it after a fault, the test"
               + " continues without that node (default: ${DEFAULT-VALUE}).")
@@ -327,7 +327,7 @@ public final class TestCommand implements Subcommand {
     return lab.equals("ssh");
   }
 
-  private ClusterUnderTest anyCluster(Lab running, TestPlan plan, Consumer<String> events) {
+  private ClusterUnderTest anyCluster(Lab running, TestSpec plan, Consumer<String> events) {
     return new AnyCluster(running, program, plan.concurrency(), events);
   }
 
@@ -400,9 +400,9 @@ public final class TestCommand implements Subcommand {
   }
 
   /** The test that the options describe. Needs a seed. */
-  TestPlan plan() {
+  TestSpec plan() {
     boolean none = NemesisChoice.parse(String.join(",", nemeses)).isEmpty();
-    return new TestPlan(
+    return new TestSpec(
         workload,
         nodes,
         seconds,
@@ -442,7 +442,7 @@ public final class TestCommand implements Subcommand {
    * @param roundSeconds how long a round lasts
    * @param kinds of faults, if the lab has them
    */
-  TestPlan huntPlan(int roundSeconds, List<FaultKind> kinds) {
+  TestSpec huntPlan(int roundSeconds, List<FaultKind> kinds) {
     for (String option : List.of("--budget", "--schedule", "--junit-xml", "--rounds", "--pace")) {
       require(
           !isGiven(option), option + " is only for ./ariadne test; a hunt controls this itself");
@@ -633,7 +633,7 @@ public final class TestCommand implements Subcommand {
         "--nemesis: corruption and membership together would leave no quorum of intact disks");
     requireTimeLimit(seconds);
     require(
-        startSeconds >= 1 && startSeconds <= TestPlan.MAX_START_SECONDS,
+        startSeconds >= 1 && startSeconds <= TestSpec.MAX_START_SECONDS,
         "--start-seconds " + startSeconds + ": 1 to 3600");
     contract();
     require(budget == null || budget >= 1, "--budget " + budget + ": at least 1");

@@ -1,7 +1,7 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.workload.Database;
@@ -25,7 +25,7 @@ public interface ClusterUnderTest extends AutoCloseable {
     /**
      * @param eventListener gets a line for each event that users should see
      */
-    ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
+    ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener)
         throws IOException;
   }
 

@@ -2,7 +2,7 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeProgram;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.util.ServiceLoader;
@@ -22,7 +22,7 @@ public interface DefaultDatabase {
   NodeProgram programForCopies(String mutant) throws IOException, InterruptedException;
 
   /** As {@link ClusterUnderTest.Connector}. */
-  ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener)
+  ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener)
       throws IOException;
 
   /** The same for a crash test. Its clients have the operations {@code close} and {@code open}. */

@@ -6,7 +6,7 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.NodeLog;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.TrialOperation;
@@ -29,7 +29,7 @@ public final class ServingCluster {
   /** Of a program that does not start. */
   private static final int MAX_LOG_LINES = 10;
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final Lab lab;
   private final ClusterUnderTest cluster;
   private final TestOutput output;
@@ -40,7 +40,7 @@ public final class ServingCluster {
   private List<NodeObservation> probed = List.of();
   private NodeProber prober;
 
-  public ServingCluster(TestPlan plan, Lab lab, ClusterUnderTest cluster, TestOutput output) {
+  public ServingCluster(TestSpec plan, Lab lab, ClusterUnderTest cluster, TestOutput output) {
     this.plan = plan;
     this.lab = lab;
     this.cluster = cluster;

@@ -6,7 +6,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.verdict.FindingText;
@@ -34,7 +34,7 @@ public final class Supervisor {
   private static final long FIRST_PAUSE_NANOS = 20_000_000;
   private static final long MAX_PAUSE_NANOS = 500_000_000;
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final Lab lab;
   private final NodeProber prober;
   private final TestClock clock;
@@ -47,7 +47,7 @@ public final class Supervisor {
   private boolean hasFinishedFaults;
 
   public Supervisor(
-      TestPlan plan, Lab lab, NodeProber prober, TestClock clock, Consumer<String> eventListener) {
+      TestSpec plan, Lab lab, NodeProber prober, TestClock clock, Consumer<String> eventListener) {
     this.plan = plan;
     this.lab = lab;
     this.prober = prober;

@@ -3,7 +3,7 @@ package ariadne.chaos.maelstrom;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ public record MaelstromProgram(
   }
 
   /** As {@link ClusterUnderTest.Connector}. */
-  public ClusterUnderTest connect(Lab lab, TestPlan plan, Consumer<String> eventListener) {
+  public ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener) {
     return new MaelstromCluster(
         (MaelstromLab) lab, plan.program().answerMillis(), plan.concurrency(), eventListener);
   }

@@ -5,7 +5,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.page.CounterexampleOperations;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.CounterexampleDrawing;
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.LogLine;
@@ -45,7 +45,7 @@ final class ReportBuilder {
   /** Before and after each operation of a counterexample. */
   private static final long AROUND_NANOS = 2_000_000_000;
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final JudgedTest result;
   private final TestSummary summary;
 

@@ -5,7 +5,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.checker.CheckSettings;
@@ -32,10 +32,10 @@ public final class TestFiles {
   /** A line for each round of a test. */
   static final String ROUNDS = "rounds.edn";
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final StoreDirectory store;
 
-  public TestFiles(TestPlan plan, StoreDirectory store) {
+  public TestFiles(TestSpec plan, StoreDirectory store) {
     this.plan = plan;
     this.store = store;
   }

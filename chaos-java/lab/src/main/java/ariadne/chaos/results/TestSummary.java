@@ -10,7 +10,7 @@ import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.page.CounterexampleOperations;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultCauses;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.terminal.TestOutput;
@@ -54,7 +54,7 @@ public final class TestSummary {
   private static final int MAX_LOST_MESSAGES = 3;
   private static final Pattern PROCESS = Pattern.compile("\\b([Pp])rocess (\\d+)");
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final JudgedTest result;
   private final Workload workload;
   private final SequentialModel model;

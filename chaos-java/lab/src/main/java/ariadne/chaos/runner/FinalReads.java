@@ -4,7 +4,7 @@ import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /** Reads the same keys through each node after the last fault, so that lasting damage shows. */
 record FinalReads(
-    TestPlan plan,
+    TestSpec plan,
     ServingCluster serving,
     int round,
     Workload workload,

@@ -9,7 +9,7 @@ import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.NemesisListener;
 import ariadne.chaos.nemesis.NemesisRunner;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.verdict.FindingText;
@@ -81,7 +81,7 @@ final class NemesisRecorder implements NemesisListener {
    * @param eventListener gets a line for each fault that starts
    */
   NemesisRecorder(
-      TestPlan plan,
+      TestSpec plan,
       FaultSchedule planned,
       Lab lab,
       ClusterUnderTest cluster,
@@ -110,7 +110,7 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** The faults of a test, drawn or from its file. */
-  static FaultSchedule schedule(TestPlan plan, List<String> nodes) {
+  static FaultSchedule schedule(TestSpec plan, List<String> nodes) {
     long durationMillis = plan.timeLimitSeconds() * 1000L;
     return plan.schedule().isEmpty()
         ? FaultSchedule.of(

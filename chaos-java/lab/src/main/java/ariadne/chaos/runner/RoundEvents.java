@@ -2,7 +2,7 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LoggedWords;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.faults.EventDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
@@ -30,7 +30,7 @@ final class RoundEvents {
    *
    * @param leaders who leads now; empty if nobody can tell
    */
-  static FaultSchedule addTo(FaultSchedule drawn, TestPlan plan, Lab lab, List<String> leaders) {
+  static FaultSchedule addTo(FaultSchedule drawn, TestSpec plan, Lab lab, List<String> leaders) {
     List<NemesisChoice> choices =
         NemesisChoice.parse(String.join(",", plan.nemeses())).stream()
             .filter(choice -> choice.kind() != FaultKind.MEMBERSHIP)

@@ -6,7 +6,7 @@ import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.lab.Lab;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workload;
@@ -19,7 +19,7 @@ import java.io.IOException;
  * first one that is not valid is the last.
  */
 final class TestRounds {
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final Lab lab;
   private final ClusterUnderTest.Connector connector;
   private final TestOutput output;
@@ -38,9 +38,9 @@ final class TestRounds {
    * @param number from 0
    * @param plan that repeats it on a new cluster
    */
-  record RoundRecord(int number, TestPlan plan, Workload workload, RecordedTest recorded) {}
+  record RoundRecord(int number, TestSpec plan, Workload workload, RecordedTest recorded) {}
 
-  TestRounds(TestPlan plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
+  TestRounds(TestSpec plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
     this.plan = plan;
     this.lab = lab;
     this.connector = connector;
@@ -53,10 +53,10 @@ final class TestRounds {
     try (ClusterUnderTest cluster = connector.connect(lab, plan, this::event)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, output);
       serving.start(clock);
-      TestPlan next = plan;
+      TestSpec next = plan;
       RoundRuns runs = new RoundRuns(lab);
       for (int number = 0; ; number++) {
-        TestPlan now = next.withWorkload(serving.workload(next.seed()));
+        TestSpec now = next.withWorkload(serving.workload(next.seed()));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
         if (NemesisRecorder.schedule(now, lab.nodes()).kinds().contains(FaultKind.POWER)) {
           workload.expectLosses();

@@ -14,7 +14,7 @@ import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.NemesisEvent;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.HostMeter;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.report.ElectedLeader;
@@ -47,7 +47,7 @@ final class TestRunner {
   /** Longer than any operation takes, besides the wait for a client that is a program. */
   private static final long LAST_OPERATION_NANOS = 2_500_000_000L;
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final Lab lab;
   private final ServingCluster serving;
   private final ClusterUnderTest cluster;
@@ -79,7 +79,7 @@ final class TestRunner {
    * @param clock that the cluster has, too; begins anew with the first operation
    */
   TestRunner(
-      TestPlan plan,
+      TestSpec plan,
       Lab lab,
       ServingCluster serving,
       int round,

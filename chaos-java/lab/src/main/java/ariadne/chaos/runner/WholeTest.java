@@ -7,7 +7,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.StoredTests;
@@ -28,7 +28,7 @@ import java.util.Set;
 /** A whole test: it runs the cluster, checks the history, and writes everything to the store. */
 public final class WholeTest {
 
-  private final TestPlan plan;
+  private final TestSpec plan;
   private final int rounds;
   private final TestOutput output;
 
@@ -36,7 +36,7 @@ public final class WholeTest {
   private Path directory;
 
   /** A test that prints its progress and its verdict to {@code output}. */
-  public WholeTest(TestPlan plan, TestOutput output) {
+  public WholeTest(TestSpec plan, TestOutput output) {
     this(plan, 1, output);
   }
 
@@ -45,7 +45,7 @@ public final class WholeTest {
    *
    * @param rounds how often at most
    */
-  public WholeTest(TestPlan plan, int rounds, TestOutput output) {
+  public WholeTest(TestSpec plan, int rounds, TestOutput output) {
     this.plan = plan;
     this.rounds = rounds;
     this.output = output;

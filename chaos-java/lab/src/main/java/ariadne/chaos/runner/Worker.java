@@ -1,7 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.cluster.TestClock;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Workload;
@@ -55,7 +55,7 @@ final class Worker implements Runnable {
    */
   Worker(
       long number,
-      TestPlan plan,
+      TestSpec plan,
       Workload workload,
       Clients clients,
       HistoryRecorder recorder,

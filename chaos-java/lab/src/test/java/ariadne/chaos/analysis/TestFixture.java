@@ -6,7 +6,7 @@ import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /** A small invented run: three nodes, one key, two partitions and a kill. */
 public final class TestFixture {
   public static final List<String> NODES = List.of("n1", "n2", "n3");
-  public static final TestPlan PLAN = plan("register");
+  public static final TestSpec PLAN = plan("register");
   public static final long SECOND = 1_000_000_000L;
   public static final Instant START = Instant.parse("2026-11-23T12:00:00Z");
   public static final FaultRecord PARTITION =
@@ -65,16 +65,16 @@ public final class TestFixture {
           leads("n1", "0.1.1", 3),
           leads("n3", "0.3.3", 7));
 
-  public static TestPlan plan(String workload) {
+  public static TestSpec plan(String workload) {
     return plan(workload, 3);
   }
 
-  public static TestPlan plan(String workload, int nodes) {
+  public static TestSpec plan(String workload, int nodes) {
     List<String> nemeses = List.of("partition", "kill");
-    return plan(workload, nodes, 20, 100, 2, nemeses, TestPlan.DEFAULT_STORE, Contract.NONE);
+    return plan(workload, nodes, 20, 100, 2, nemeses, TestSpec.DEFAULT_STORE, Contract.NONE);
   }
 
-  public static TestPlan plan(
+  public static TestSpec plan(
       String workload,
       int nodes,
       int seconds,
@@ -83,7 +83,7 @@ public final class TestFixture {
       List<String> nemeses,
       Path store,
       Contract contract) {
-    return new TestPlan(
+    return new TestSpec(
         workload,
         nodes,
         seconds,
@@ -100,7 +100,7 @@ public final class TestFixture {
         TestedProgram.DEFAULT,
         store,
         IsolationLevel.STRICT_SERIALIZABLE,
-        TestPlan.DEFAULT_START_SECONDS,
+        TestSpec.DEFAULT_START_SECONDS,
         contract,
         FaultPace.SPACED);
   }
@@ -270,7 +270,7 @@ public final class TestFixture {
     return result(directory, PLAN);
   }
 
-  public JudgedTest result(Path directory, TestPlan plan) {
+  public JudgedTest result(Path directory, TestSpec plan) {
     List<NodeChain.ChainEntry> blocks = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       blocks.add(new NodeChain.ChainEntry(i, "hash" + i, List.of(new OpId("s", i))));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import picocli.CommandLine;
 final class RepeatedTestTest {
   @TempDir Path place;
 
-  private static TestPlan plan() {
+  private static TestSpec plan() {
     TestCommand command = new TestCommand();
     new CommandLine(command).parseArgs("--seed", "7");
     return command.plan();

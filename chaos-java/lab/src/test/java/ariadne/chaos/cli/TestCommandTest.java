@@ -2,7 +2,7 @@ package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class TestCommandTest {
         "--seed 1 --served 99.5"
       })
   void theCommandOfAPlanGivesTheSamePlan(String text) throws Exception {
-    TestPlan plan = parse(List.of(text.split(" ")));
+    TestSpec plan = parse(List.of(text.split(" ")));
     assertThat(parse(splitInShell(plan.command()))).isEqualTo(plan);
   }
 
@@ -43,7 +43,7 @@ final class TestCommandTest {
             List.of("--start", start, "--client", "redis", "--port", "7", "--env", "MODE=a b"),
             List.of("--start", start, "--read", "GET /v1/{key}", "--cas", "POST /{key} {old}"),
             List.of("--start", start, "--fault-seconds", "20-60", "--nemesis", "kill:one"))) {
-      TestPlan plan = parseAndCheck(options);
+      TestSpec plan = parseAndCheck(options);
       assertThat(plan.program().start()).isEqualTo(start);
       assertThat(parseAndCheck(splitInShell(plan.command())))
           .usingRecursiveComparison()
@@ -59,7 +59,7 @@ final class TestCommandTest {
       assertThat(Files.createFile(folder.resolve(program)).toFile().setExecutable(true)).isTrue();
     }
     Path schedule = Files.writeString(folder.resolve("faults"), "ariadne schedule 1\n1 kill n1");
-    TestPlan plan = parseAndCheck(List.of("--target", folder.toString(), "--schedule", "faults"));
+    TestSpec plan = parseAndCheck(List.of("--target", folder.toString(), "--schedule", "faults"));
     assertThat(plan.schedule()).isEqualTo(schedule.toString());
   }
 
@@ -89,7 +89,7 @@ final class TestCommandTest {
         .isEqualTo(schedule.toString());
   }
 
-  private static TestPlan parseAndCheck(List<String> text) {
+  private static TestSpec parseAndCheck(List<String> text) {
     TestCommand command = new TestCommand();
     new CommandLine(command).parseArgs(text.toArray(String[]::new));
     command.chooseSeed(() -> 1);
@@ -100,7 +100,7 @@ final class TestCommandTest {
   @Test
   void theNameOfTheStoreIsQuoted() throws Exception {
     for (String name : List.of("my store", "it's", "$HOME", "a;b", "\u00fc")) {
-      TestPlan plan = parse(List.of("--seed", "1", "--store", name));
+      TestSpec plan = parse(List.of("--seed", "1", "--store", name));
       assertThat(plan.store()).isEqualTo(Path.of(name));
       assertThat(parse(splitInShell(plan.command()))).isEqualTo(plan);
     }
@@ -109,14 +109,14 @@ final class TestCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"none", ""})
   void withoutNemesisTheCommandSaysNone(String text) throws Exception {
-    TestPlan plan = parse(List.of("--seed", "1", "--nemesis", text));
+    TestSpec plan = parse(List.of("--seed", "1", "--nemesis", text));
     assertThat(plan.nemeses()).isEmpty();
     assertThat(plan.command()).contains(" --nemesis none ");
   }
 
   @Test
   void listsMayHaveSpaces() throws Exception {
-    TestPlan plan = parseAndCheck(List.of("--nemesis", " partition , kill : one + minority "));
+    TestSpec plan = parseAndCheck(List.of("--nemesis", " partition , kill : one + minority "));
     assertThat(plan.nemeses()).containsExactly("partition", "kill:one+minority");
     assertThat(plan.command()).contains(" --nemesis partition,kill:one+minority ");
     assertThat(parseAndCheck(splitInShell(plan.command()))).isEqualTo(plan);
@@ -142,7 +142,7 @@ final class TestCommandTest {
     return String.join(" ", command.arguments());
   }
 
-  private static TestPlan parse(List<String> text) {
+  private static TestSpec parse(List<String> text) {
     TestCommand command = new TestCommand();
     new CommandLine(command).parseArgs(text.toArray(String[]::new));
     return command.plan();

@@ -8,7 +8,7 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
@@ -59,7 +59,7 @@ final class SupervisorTest {
   private final NodeProber prober =
       new NodeProber(lab, PROBES, SimulatedClient::new, clock, 60_000);
 
-  private Supervisor supervisor(TestPlan plan) {
+  private Supervisor supervisor(TestSpec plan) {
     return new Supervisor(plan, lab, prober, clock, event -> {});
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -88,8 +88,8 @@ final class ServedDemandTest {
     return Contract.NONE.with(ContractKey.SERVED, percent);
   }
 
-  private static TestPlan plan(Contract contract) {
+  private static TestSpec plan(Contract contract) {
     return TestFixture.plan(
-        "register", 3, 20, 100, 2, List.of("partition", "kill"), TestPlan.DEFAULT_STORE, contract);
+        "register", 3, 20, 100, 2, List.of("partition", "kill"), TestSpec.DEFAULT_STORE, contract);
   }
 }

@@ -8,7 +8,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.page.CounterexampleOperations;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.CounterexampleDrawing.Arrow;
 import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.runner.WholeTest;
@@ -276,7 +276,7 @@ final class StoredFilesTest {
   @Test
   void aStoreThatCannotBeWrittenIsBadInput() throws Exception {
     Path file = Files.writeString(store.resolve("file"), "mine");
-    TestPlan plan = TestFixture.plan("register", 3, 5, 100, 2, List.of(), file, Contract.NONE);
+    TestSpec plan = TestFixture.plan("register", 3, 5, 100, 2, List.of(), file, Contract.NONE);
     assertThatThrownBy(
             () ->
                 new WholeTest(plan, TestOutput.plain(System.out))

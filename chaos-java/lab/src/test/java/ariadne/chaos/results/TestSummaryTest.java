@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.analysis.TestFixture;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.disk.UnforcedFile;
@@ -39,7 +39,7 @@ final class TestSummaryTest {
 
   @Test
   void manyNodesAreCountedInDigits() {
-    TestPlan plan = TestFixture.plan("register", 25);
+    TestSpec plan = TestFixture.plan("register", 25);
     assertThat(new TestSummary(TestFixture.valid().result(DIRECTORY, plan)).sentence())
         .startsWith("5 operations, against 25 nodes that were ");
   }

@@ -8,7 +8,7 @@ import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabFactory;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
@@ -34,8 +34,8 @@ final class EachNodeIsJudgedTest {
     Path file = Files.writeString(directory.resolve("schedule"), "ariadne schedule 1\n" + schedule);
     TestedProgram program =
         TestedProgram.of("memory", ClientFactory.ofJava(nodes), 60_000, FaultTiming.ofActive(1, 1));
-    TestPlan plan =
-        new TestPlan(
+    TestSpec plan =
+        new TestSpec(
             "register",
             3,
             1,
@@ -52,7 +52,7 @@ final class EachNodeIsJudgedTest {
             program,
             directory.resolve("store"),
             IsolationLevel.STRICT_SERIALIZABLE,
-            TestPlan.DEFAULT_START_SECONDS,
+            TestSpec.DEFAULT_START_SECONDS,
             Contract.NONE,
             FaultPace.SPACED);
     TestOutput output =

@@ -10,7 +10,7 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.nemesis.RecordingLab;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Database;
@@ -75,7 +75,7 @@ final class WholeTestTest {
   }
 
   private void assertHistoryIsKept(Lab lab) throws Exception {
-    TestPlan plan = TestFixture.plan("register", 3, 0, 100, 2, List.of(), store, Contract.NONE);
+    TestSpec plan = TestFixture.plan("register", 3, 0, 100, 2, List.of(), store, Contract.NONE);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.cluster.ManualClock;
-import ariadne.chaos.plan.TestPlan;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
@@ -132,7 +132,7 @@ final class WorkerTest {
 
   @Test
   void allWorkersTogetherKeepTheRate() {
-    TestPlan plan = plan(300);
+    TestSpec plan = plan(300);
     for (int i = 0; i < 15; i++) {
       ManualClock own = new ManualClock();
       new Worker(i, plan, workload(1_000_000), Client::new, recorder, own, 20 * SECOND).run();
@@ -156,7 +156,7 @@ final class WorkerTest {
   @Test
   void slowResponsesDoNotLowerTheRate() {
     script.addAll(Collections.nCopies(3_000, "busy"));
-    TestPlan plan = plan(15);
+    TestSpec plan = plan(15);
     System.out.println("seed " + plan.seed());
     new Worker(0, plan, workload(1_000_000), Client::new, recorder, clock, 2_000 * SECOND).run();
     assertThat(recorder.okCount()).isBetween(1_900L, 2_100L);
@@ -184,8 +184,8 @@ final class WorkerTest {
   @Test
   void finalReadsStayAtTheirNode() throws Exception {
     script.addAll(List.of("throw", "throw", "ok"));
-    TestPlan plan =
-        TestFixture.plan("queue", 5, 20, 15, 12, List.of(), TestPlan.DEFAULT_STORE, Contract.NONE);
+    TestSpec plan =
+        TestFixture.plan("queue", 5, 20, 15, 12, List.of(), TestSpec.DEFAULT_STORE, Contract.NONE);
     new Worker(7, plan, workload(0), Client::new, recorder, clock, Long.MAX_VALUE).finalReads();
     assertThat(processes()).startsWith(7L, 67L, 127L);
   }
@@ -233,9 +233,9 @@ final class WorkerTest {
         number, plan(300), workload(operations), Client::new, recorder, clock, Long.MAX_VALUE);
   }
 
-  static TestPlan plan(double rate) {
+  static TestSpec plan(double rate) {
     return TestFixture.plan(
-        "register", 5, 20, rate, 15, List.of(), TestPlan.DEFAULT_STORE, Contract.NONE);
+        "register", 5, 20, rate, 15, List.of(), TestSpec.DEFAULT_STORE, Contract.NONE);
   }
 
   private List<Op> completions() {

@@ -35,7 +35,7 @@ import java.util.SplittableRandom;
  * @param contract what the database declares about itself
  * @param pace how drawn faults follow each other
  */
-public record TestPlan(
+public record TestSpec(
     String workload,
     int nodes,
     int timeLimitSeconds,
@@ -66,7 +66,7 @@ public record TestPlan(
 
   private static final int SNAPSHOT_BLOCKS = 200;
 
-  public TestPlan {
+  public TestSpec {
     nemeses = nemeses.stream().map(NemesisChoice::withoutSpaces).toList();
   }
 
@@ -84,8 +84,8 @@ public record TestPlan(
   }
 
   /** The same with the next of the seeds that start the nodes in the same way. */
-  public TestPlan next() {
-    TestPlan next = withSeed(seed + 1);
+  public TestSpec next() {
+    TestSpec next = withSeed(seed + 1);
     while (next.snapshotBlocks() != snapshotBlocks()) {
       next = next.withSeed(next.seed + 1);
     }
@@ -126,12 +126,12 @@ public record TestPlan(
     return " --workload " + ShellQuotes.quote(workload) + words;
   }
 
-  private TestPlan withSeed(long other) {
+  private TestSpec withSeed(long other) {
     return with(workload, nemeses, other, sparesMajority);
   }
 
   /** The same with another workload. Some need that most nodes have right clocks. */
-  public TestPlan withWorkload(String other) {
+  public TestSpec withWorkload(String other) {
     boolean spares =
         schedule.isEmpty()
             && Workloads.named(other, concurrency).needsMostClocks()
@@ -140,13 +140,13 @@ public record TestPlan(
   }
 
   /** The same with other faults. */
-  public TestPlan hunted(String otherWorkload, List<String> otherNemeses, long otherSeed) {
+  public TestSpec hunted(String otherWorkload, List<String> otherNemeses, long otherSeed) {
     return with(otherWorkload, otherNemeses, otherSeed, sparesMajority);
   }
 
-  private TestPlan with(
+  private TestSpec with(
       String otherWorkload, List<String> otherNemeses, long otherSeed, boolean spares) {
-    return new TestPlan(
+    return new TestSpec(
         otherWorkload,
         nodes,
         timeLimitSeconds,
