@@ -31,6 +31,8 @@ final class ClusterFlags {
   /** etcd has no such flag. */
   static final String RESTORE = "--restore";
 
+  static final String LOG_LIMITS = "--log-limits";
+
   private static final String DEFAULT_PEER_URL = "http://localhost:2380";
 
   /** No other machine reaches this one there. */
@@ -119,6 +121,15 @@ final class ClusterFlags {
       description = "Memory limit for keys and values; 0 means a third of the heap (default: 0).")
   private long quotaBytes;
 
+  @Option(
+      names = LOG_LIMITS,
+      paramLabel = "LIMITS",
+      defaultValue = "standard",
+      description =
+          "standard, or small for testing: take snapshots and compact the log so often that a"
+              + " member that was down has to fetch a snapshot (default: ${DEFAULT-VALUE}).")
+  private String logLimits;
+
   /** Whether members speak with each other over TLS. */
   boolean usesHttps() {
     return scheme().equals("https");
@@ -162,6 +173,7 @@ final class ClusterFlags {
     properties.setProperty("data", directory.resolve("ariadne").toString());
     properties.setProperty("listen", address("--listen-peer-urls", listenPeerUrls));
     properties.setProperty("client.urls", advertisedClientUrls);
+    properties.setProperty("log.limits", logLimits);
     if (quotaBytes > 0) {
       long most = Runtime.getRuntime().maxMemory() / 2; // Else the process would end, not a put.
       properties.setProperty("quota.bytes", Long.toString(Math.min(quotaBytes, most)));

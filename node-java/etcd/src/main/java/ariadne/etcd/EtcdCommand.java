@@ -50,7 +50,7 @@ public final class EtcdCommand implements Subcommand {
 
   /** etcd has none of them, so they count beside its config file. */
   private static final List<String> OWN_FLAGS =
-      List.of(LAB_CLOCK, NEWEST_COPY, ClusterFlags.RESTORE);
+      List.of(LAB_CLOCK, NEWEST_COPY, ClusterFlags.RESTORE, ClusterFlags.LOG_LIMITS);
 
   /** They stand only in a command. Images of etcd have their version in such a variable. */
   private static final Set<String> FLAGS_ALONE = Set.of("--version", "--help", "-h");

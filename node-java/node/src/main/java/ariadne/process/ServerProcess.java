@@ -109,7 +109,7 @@ public final class ServerProcess {
    */
   public static int run(
       NodeConfig config, NodeClock clock, NodeFactory factory, FrontEndStarter frontEnd) {
-    return run(config, NodeLimits.STANDARD, clock, factory, frontEnd);
+    return run(config, config.retention().limits(), clock, factory, frontEnd);
   }
 
   static int run(

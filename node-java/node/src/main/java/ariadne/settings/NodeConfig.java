@@ -68,9 +68,14 @@ public record NodeConfig(
    * When snapshots are written, and what happens to the log below them.
    *
    * @param snapshotBlocks applied between two snapshots
+   * @param limits among them the size of a segment, and how much of the log survives a snapshot
    */
-  public record Retention(long snapshotBlocks, CompactionMode compaction) {
-    public static final Retention STANDARD = new Retention(10_000, CompactionMode.ARCHIVE);
+  public record Retention(long snapshotBlocks, CompactionMode compaction, NodeLimits limits) {
+    public static final Retention STANDARD =
+        new Retention(10_000, CompactionMode.ARCHIVE, NodeLimits.STANDARD);
+
+    /** For tests: a node that was down for seconds has to fetch a snapshot. */
+    static final Retention SMALL = new Retention(100, CompactionMode.ARCHIVE, NodeLimits.SHORT_LOG);
   }
 
   private static final int ADMIN_PORT_OFFSET = 100;
@@ -93,6 +98,7 @@ public record NodeConfig(
           "admin",
           "snapshot.blocks",
           "log",
+          "log.limits",
           "id",
           "known",
           "rejoin",
@@ -345,8 +351,15 @@ public record NodeConfig(
   }
 
   private static Retention retention(Properties properties) {
+    String limits = properties.getProperty("log.limits", "standard").trim();
+    Retention defaults =
+        switch (limits) {
+          case "standard" -> Retention.STANDARD;
+          case "small" -> Retention.SMALL;
+          default -> throw new BadInput("log.limits=" + limits + " must be standard or small");
+        };
     String blocks =
-        properties.getProperty("snapshot.blocks", "" + Retention.STANDARD.snapshotBlocks()).trim();
+        properties.getProperty("snapshot.blocks", "" + defaults.snapshotBlocks()).trim();
     String log = properties.getProperty("log", "archive").trim();
     if (!blocks.matches("[1-9]\\d{0,11}")) {
       throw new BadInput("snapshot.blocks=" + blocks + " is not a number of blocks");
@@ -355,7 +368,9 @@ public record NodeConfig(
       throw new BadInput("log=" + log + " is none of keep, archive, drop");
     }
     return new Retention(
-        Long.parseLong(blocks), CompactionMode.valueOf(log.toUpperCase(Locale.ROOT)));
+        Long.parseLong(blocks),
+        CompactionMode.valueOf(log.toUpperCase(Locale.ROOT)),
+        defaults.limits());
   }
 
   private static Path path(String key, String text) {

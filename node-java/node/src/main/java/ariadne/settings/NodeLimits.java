@@ -71,9 +71,9 @@ public record NodeLimits(
           ChainStore.SEGMENT_BYTES);
 
   /**
-   * For crash tests. Within dozens of writes the log rolls over and is compacted, so that a node
-   * that was down has to fetch a snapshot, in several parts. Few blocks are cached, or peers would
-   * serve the compacted ones from memory.
+   * For tests. Within dozens of writes the log rolls over and is compacted, so that a node that was
+   * down has to fetch a snapshot, in several parts. Few blocks are cached, or peers would serve the
+   * compacted ones from memory.
    */
   public static final NodeLimits SHORT_LOG =
       STANDARD.with(STANDARD.connections, 64 << 10, 2, 2, 96 << 10);
