@@ -3,6 +3,7 @@
 # continues when the changed node has caught up, and stops if that does not happen.
 - name: Require that all nodes are healthy
   hosts: nodes
+  become: true
   any_errors_fatal: true
   gather_subset: [min]
   tasks:

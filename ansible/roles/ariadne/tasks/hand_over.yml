@@ -19,7 +19,7 @@
   register: hand_over_nominated
   # If this fails, the others elect a leader after this node has stopped.
   failed_when: false
-  when: hand_over_status.results[0].content | default("") is search("(?m)^leads +(?!0.0.0)")
+  when: hand_over_status.results[0].content | default("") is search("(?m)^leads +(?!0[.]0[.]0)[0-9]")
 
 - name: Wait until this node has stepped down
   ansible.builtin.uri:
@@ -32,4 +32,4 @@
   delay: 1
   until: hand_over_done.content | default('') is search('(?m)^leads +0.0.0')
   failed_when: false
-  when: hand_over_status.results[0].content | default("") is search("(?m)^leads +(?!0.0.0)")
+  when: hand_over_status.results[0].content | default("") is search("(?m)^leads +(?!0[.]0[.]0)[0-9]")

@@ -1,44 +1,32 @@
 ---
-# Waits until all nodes answer, this node has caught up with them, and all follow the same leader.
-- name: Ask every node for its status
-  ansible.builtin.uri:
-    url: "{{ ariadne_item_admin }}/status"
-    return_content: true
-  loop: "{{ groups['nodes'] }}"
-  delegate_to: "{{ item }}"  # Only the machine itself may use its console.
-  register: healthy_answers
+# Waits until all nodes are healthy, follow the same leader, and have caught up. The check runs on
+# the first machine of the play.
+- name: Install the health check
+  ansible.builtin.include_tasks: health_check.yml
+  when:
+    - inventory_hostname == ansible_play_hosts_all[0]
+    - ariadne_health_check is not defined
+
+- name: Wait until every node is healthy
+  ansible.builtin.command:
+    cmd: "{{ hostvars[ansible_play_hosts_all[0]].ariadne_health_check }}"
+  delegate_to: "{{ ansible_play_hosts_all[0] }}"
+  register: healthy_before
+  changed_when: false
   retries: "{{ ariadne_patience_seconds }}"
   delay: 1
-  until: healthy_answers is success
+  until: healthy_before.rc == 0
 
-- name: Wait until this node has caught up and has a leader
-  ansible.builtin.uri:
-    url: "{{ ariadne_item_admin }}/status"
-    return_content: true
-  loop: ["{{ inventory_hostname }}"]
-  delegate_to: "{{ item }}"  # Only the machine itself may use its console.
-  register: healthy_own
+- name: Wait until every node has caught up with the same leader
+  ansible.builtin.command:
+    cmd: "{{ hostvars[ansible_play_hosts_all[0]].ariadne_health_check }}"
+  delegate_to: "{{ ansible_play_hosts_all[0] }}"
+  register: healthy_now
+  changed_when: false
   retries: "{{ ariadne_patience_seconds }}"
   delay: 1
   until: >-
-    healthy_own is success
-    and healthy_own.content is search('(?m)^follows +[^ ]')
-    and healthy_own.content | regex_findall('(?m)^applied +([0-9]+)') | first | int >= healthy_height | int
-  vars:
-    healthy_height: >-
-      {{ healthy_answers.results | map(attribute='content')
-      | map('regex_findall', '(?m)^applied +([0-9]+)') | map('first') | map('int') | max }}
-
-- name: Wait until all nodes follow the same leader
-  ansible.builtin.uri:
-    url: "{{ ariadne_item_admin }}/status"
-    return_content: true
-  loop: "{{ groups['nodes'] }}"
-  delegate_to: "{{ item }}"  # Only the machine itself may use its console.
-  register: healthy_leader
-  retries: "{{ ariadne_patience_seconds }}"
-  delay: 1
-  until: >-
-    healthy_leader is success
-    and healthy_leader.content | regex_search('(?m)^follows +[^ ]+')
-    == healthy_own.results[0].content | regex_search('(?m)^follows +[^ ]+')
+    healthy_now.rc == 0
+    and (healthy_now.stdout | from_json).nodes | map(attribute='follows') | unique | length == 1
+    and (healthy_now.stdout | from_json).nodes | map(attribute='height') | min
+    >= (healthy_before.stdout | from_json).nodes | map(attribute='height') | max

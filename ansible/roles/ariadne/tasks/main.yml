@@ -1,15 +1,10 @@
 ---
 # With "serial", run_once would run for each node, and could change the release during an upgrade.
-- name: Build the archives if they are missing or stale
-  ansible.builtin.command:
-    argv: ["{{ ariadne_source }}/node-java/archive/deployable"]
-  register: ariadne_build
-  changed_when: ariadne_build.stdout == "built"
+- name: Build the default archive
+  ansible.builtin.import_tasks: build.yml
   when:
     - inventory_hostname == ansible_play_hosts_all[0]
     - ariadne_archive == ariadne_built_archive
-  delegate_to: localhost
-  become: false
 
 - name: Install the packages for the node and for fault injection
   ansible.builtin.include_tasks: packages.yml

@@ -54,7 +54,7 @@ public final class ClassArchiveCommand implements Subcommand {
       KeyOperations keys = new KeyOperations(session, new KeyOptions(), output);
       Bytes key = Bytes.of(new byte[1]);
       return Math.max(
-          keys.put(key, key), Math.max(keys.get(key), ClusterStatus.print(session, output)));
+          keys.put(key, key), Math.max(keys.get(key), new ClusterStatus(session).print(output)));
     }
   }
 

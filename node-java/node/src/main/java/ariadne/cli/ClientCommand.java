@@ -85,7 +85,7 @@ public final class ClientCommand implements Subcommand {
     String rest = line.substring(command.length()).strip();
     switch (command) {
       case "help" -> output.out().print(HELP + (options.literals() ? LITERALS_HELP : QUOTING_HELP));
-      case "status" -> ClusterStatus.print(session, output);
+      case "status" -> new ClusterStatus(session).print(output);
       case "nominate" -> session.nominate(rest, output);
       case "get" -> keys.get(words(command, rest, "KEY").getFirst());
       case "delete" -> keys.delete(words(command, rest, "KEY").getFirst());

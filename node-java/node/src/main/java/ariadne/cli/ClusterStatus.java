@@ -1,41 +1,50 @@
 package ariadne.cli;
 
 import ariadne.command.Main;
+import ariadne.server.NodeHealth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prints the status of each node, and whether a majority responds. */
+/** The status and health of each node, and whether a quorum responds. */
 final class ClusterStatus {
   private static final int HASH_CHARS = 12;
   private static final String NO_BALLOT = "0.0.0";
 
-  private ClusterStatus() {}
+  private final Map<String, String> addresses;
+  private final Map<String, Map<String, String>> states;
+
+  /** Asks all nodes, and blocks until each has responded or timed out. */
+  ClusterStatus(ClusterSession session) {
+    addresses = session.nodes();
+    states = session.nodeStates();
+  }
+
+  boolean isHealthy() {
+    return states.values().stream().map(NodeHealth::of).allMatch(NodeHealth::isHealthy);
+  }
 
   /** Returns exit code 1 when a node does not respond. */
-  static int print(ClusterSession session, ResultPrinter output) {
-    Map<String, Map<String, String>> states = session.nodeStates();
+  int print(ResultPrinter output) {
     int unreachable = (int) states.values().stream().filter(Map::isEmpty).count();
     boolean hasMajority = 2 * (states.size() - unreachable) > states.size();
     if (output.json()) {
       List<Map<String, Object>> nodes = new ArrayList<>();
-      states.forEach((name, state) -> nodes.add(fields(name, session.nodes().get(name), state)));
+      states.forEach((name, state) -> nodes.add(fields(name, addresses.get(name), state)));
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("nodes", nodes);
       fields.put("majority", hasMajority);
+      fields.put("healthy", isHealthy());
       output.printJson(fields);
     } else {
       List<List<String>> rows = new ArrayList<>();
-      rows.add(List.of("node", "address", "role", "height", "ballot", "tip", "keys"));
-      states.forEach((name, state) -> rows.add(row(name, session.nodes().get(name), state)));
+      rows.add(List.of("node", "address", "role", "height", "ballot", "tip", "keys", "healthy"));
+      states.forEach((name, state) -> rows.add(row(name, addresses.get(name), state)));
       output.printTable(rows);
       states.forEach(
-          (name, state) -> {
-            if (!state.getOrDefault("warning", "").isEmpty()) {
-              output.out().println(name + ": " + state.get("warning"));
-            }
-          });
+          (name, state) ->
+              remarks(state).forEach(line -> output.out().println(name + ": " + line)));
       if (unreachable > 0) {
         output
             .out()
@@ -52,6 +61,17 @@ final class ClusterStatus {
     return unreachable == 0 ? Main.DONE : Main.NOT_DONE;
   }
 
+  private static List<String> remarks(Map<String, String> state) {
+    if (state.isEmpty()) {
+      return List.of();
+    }
+    List<String> remarks = new ArrayList<>(NodeHealth.of(state).problems());
+    if (!state.getOrDefault("warning", "").isEmpty()) {
+      remarks.add(state.get("warning"));
+    }
+    return remarks;
+  }
+
   private static List<String> row(String name, String address, Map<String, String> state) {
     return state.isEmpty()
         ? List.of(name, address, "does not answer")
@@ -62,10 +82,15 @@ final class ClusterStatus {
             state.get("applied"),
             state.get("promised"),
             state.get("tip-hash").substring(0, HASH_CHARS),
-            state.get("keys"));
+            state.get("keys"),
+            NodeHealth.of(state).isHealthy() ? "yes" : "no");
   }
 
   private static String role(Map<String, String> state) {
+    String membership = state.getOrDefault("role", "member");
+    if (!membership.equals("member")) {
+      return membership;
+    }
     return state.get("leads").equals(NO_BALLOT) ? "follower" : "leader";
   }
 
@@ -75,6 +100,7 @@ final class ClusterStatus {
     fields.put("name", name);
     fields.put("address", address);
     fields.put("answers", !state.isEmpty());
+    NodeHealth health = NodeHealth.of(state);
     if (!state.isEmpty()) {
       fields.put("role", role(state));
       fields.put("height", Long.parseLong(state.get("applied")));
@@ -83,7 +109,12 @@ final class ClusterStatus {
       fields.put("stateHash", state.get("state-hash"));
       fields.put("keys", Long.parseLong(state.get("keys")));
       fields.put("warning", state.get("warning"));
+      fields.put("follows", health.leader());
+      fields.put("votes", health.isVoting());
+      fields.put("alarm", health.alarm());
+      fields.put("problems", health.problems());
     }
+    fields.put("healthy", health.isHealthy());
     return fields;
   }
 }

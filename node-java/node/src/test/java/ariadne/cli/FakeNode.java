@@ -29,6 +29,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -39,6 +40,8 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
 
   /** HOST:PORT. */
   final String address;
+
+  volatile Map<String, String> statusOverrides = Map.of();
 
   /** A node counts down at its first status request, and responds when this is zero. */
   private final CountDownLatch pendingStatusRequests;
@@ -131,22 +134,31 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
           pendingStatusRequests.countDown();
         }
         pendingStatusRequests.await();
-        yield new ClientResponse.StatusReport(
-            Map.of(
-                "leads",
-                "0.1.1",
-                "applied",
-                "" + height,
-                "promised",
-                "0.1.1",
-                "tip-hash",
-                "0123456789abcdef",
-                "state-hash",
-                "fedcba9876543210",
-                "keys",
-                "" + store.keys(),
-                "warning",
-                ""));
+        Map<String, String> entries =
+            new HashMap<>(
+                Map.of(
+                    "follows",
+                    "n1",
+                    "votes",
+                    "yes",
+                    "alarm",
+                    "",
+                    "leads",
+                    "0.1.1",
+                    "applied",
+                    "" + height,
+                    "promised",
+                    "0.1.1",
+                    "tip-hash",
+                    "0123456789abcdef",
+                    "state-hash",
+                    "fedcba9876543210",
+                    "keys",
+                    "" + store.keys(),
+                    "warning",
+                    ""));
+        entries.putAll(statusOverrides);
+        yield new ClientResponse.StatusReport(entries);
       }
       case ClientRequest.Members members -> {
         ClusterConfig first = ClusterConfig.first(List.of(new Member(1, "n1", address)));

@@ -1,0 +1,36 @@
+---
+# Provides `status --check` on this machine. Releases before 0.4.0 lack the option, but a newer
+# release can check their nodes. It is only unpacked here, so the running node is not affected.
+- name: Build the default archive
+  ansible.builtin.import_tasks: build.yml
+  when: ariadne_archive == ariadne_built_archive
+
+- name: Unpack the release to deploy
+  ansible.builtin.import_tasks: unpack.yml
+  vars:
+    release_archive: "{{ ariadne_archive }}"
+    release_directory: /opt/ariadne
+
+- name: Read the options of its status command
+  ansible.builtin.command:
+    cmd: /opt/ariadne/{{ release_name }}/bin/ariadne-node status --help
+  register: health_check_help
+  changed_when: false
+
+- name: Use the default archive to check a deployment of an old release
+  when: "'--check' not in health_check_help.stdout"
+  block:
+    - name: Build the default archive
+      ansible.builtin.include_tasks: build.yml
+
+    - name: Unpack the default archive
+      ansible.builtin.include_tasks: unpack.yml
+      vars:
+        release_archive: "{{ ariadne_built_archive }}"
+        release_directory: /opt/ariadne
+
+- name: Name the health check
+  ansible.builtin.set_fact:
+    ariadne_health_check: >-
+      /opt/ariadne/{{ release_name }}/bin/ariadne-node status --check --output json
+      --cluster-file /etc/ariadne/cluster.properties
