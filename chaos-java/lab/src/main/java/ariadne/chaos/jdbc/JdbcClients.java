@@ -104,7 +104,8 @@ final class JdbcClients implements ClientFactory {
                 connection.close();
                 throw e;
               }
-            });
+            },
+            setup::begin);
     sessions.removeIf(SqlSession::isClosed);
     sessions.add(session);
     return session;

@@ -21,6 +21,7 @@ import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.logging.Level;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the driver of a database: in the user's jars, on the class path, or with Maven. */
@@ -35,6 +36,10 @@ final class JdbcDriver {
           "mysql", "com.mysql:mysql-connector-j:26.10.0",
           "postgresql", "org.postgresql:postgresql:42.7.15",
           "sqlite", "org.xerial:sqlite-jdbc:3.55.0.0");
+
+  /** PostgreSQL's driver and its forks, also behind a wrapping driver. */
+  private static final Pattern POSTGRESQL_URL =
+      Pattern.compile("jdbc:([\\w-]+:)?(postgresql|yugabytedb|edb|redshift):");
 
   private static final String POM =
       """
@@ -115,7 +120,15 @@ final class JdbcDriver {
   }
 
   Connection connect(String url) throws SQLException {
-    return driver(url).connect(url, new Properties());
+    Driver driver = driver(url);
+    Properties defaults = new Properties();
+    if (POSTGRESQL_URL.matcher(url).lookingAt()) {
+      // A pool may share the session. Named statements would stay there and collide with those of
+      // other clients, and without a known version the driver sends SET after it connects.
+      defaults.setProperty("prepareThreshold", "0");
+      defaults.setProperty("assumeMinServerVersion", "9.0");
+    }
+    return driver.connect(url, defaults);
   }
 
   private synchronized Driver driver(String url) {

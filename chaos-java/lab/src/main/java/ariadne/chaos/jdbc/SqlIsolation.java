@@ -4,10 +4,12 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The isolation level of a connection, from the weakest to the strongest. */
 enum SqlIsolation {
@@ -17,6 +19,13 @@ enum SqlIsolation {
   /** JDBC has no number for it. These are those of H2 and of SQL Server. */
   SNAPSHOT(6, 4096),
   SERIALIZABLE(Connection.TRANSACTION_SERIALIZABLE);
+
+  /**
+   * Behind a pool such as PgBouncer, each transaction of these products may run in another session,
+   * which other applications share. JDBC's own call would set the level of that session.
+   */
+  private static final Pattern POOLED_SESSIONS =
+      Pattern.compile("(?i)postgres|enterprisedb|redshift");
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of
   private final List<Integer> numbers;
@@ -64,19 +73,50 @@ enum SqlIsolation {
     };
   }
 
-  /** Sets this level if the driver has it, and returns its number. Some drivers ignore the call. */
-  OptionalInt set(Connection connection) {
+  /**
+   * Sets this level if the database has it. Some drivers ignore the request.
+   *
+   * @return how to set it on other connections
+   */
+  Optional<LevelSetting> set(Connection connection) throws SQLException {
+    boolean isPerTransaction =
+        POOLED_SESSIONS.matcher(connection.getMetaData().getDatabaseProductName()).find();
     for (int number : numbers) {
+      LevelSetting setting = new LevelSetting(this, number, isPerTransaction);
+      connection.setAutoCommit(!isPerTransaction);
       try {
-        connection.setTransactionIsolation(number);
+        setting.configure(connection);
+        setting.begin(connection);
         if (connection.getTransactionIsolation() == number) {
-          return OptionalInt.of(number);
+          return Optional.of(setting);
         }
       } catch (SQLException | IllegalArgumentException e) {
         // It has no such level.
+      } finally {
+        if (isPerTransaction) {
+          connection.rollback();
+          connection.setAutoCommit(true);
+        }
       }
     }
-    return OptionalInt.empty();
+    return Optional.empty();
+  }
+
+  /** Applies a level either to a session or to each of its transactions. */
+  record LevelSetting(SqlIsolation level, int number, boolean isPerTransaction) {
+    void configure(Connection connection) throws SQLException {
+      if (!isPerTransaction) {
+        connection.setTransactionIsolation(number);
+      }
+    }
+
+    void begin(Connection connection) throws SQLException {
+      if (isPerTransaction) {
+        try (Statement statement = connection.createStatement()) {
+          statement.execute("SET TRANSACTION ISOLATION LEVEL " + level.name().replace('_', ' '));
+        }
+      }
+    }
   }
 
   /** The level that a connection has, for people. */

@@ -35,6 +35,11 @@ final class SqlSession {
     Reply run(SqlTable.Statements sql) throws SQLException;
   }
 
+  /** Runs before the statements of each transaction. */
+  interface SqlPrologue {
+    void begin(Connection connection) throws SQLException;
+  }
+
   private enum CommitState {
     NOT_SENT,
     SENT,
@@ -43,6 +48,7 @@ final class SqlSession {
   }
 
   private final Callable<Connection> connector;
+  private final SqlPrologue prologue;
   private final AtomicReference<CommitState> commit = new AtomicReference<>(CommitState.NOT_SENT);
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("jdbc").factory());
@@ -52,8 +58,9 @@ final class SqlSession {
   /**
    * @param connector opens a connection without auto-commit
    */
-  SqlSession(Callable<Connection> connector) {
+  SqlSession(Callable<Connection> connector, SqlPrologue prologue) {
     this.connector = connector;
+    this.prologue = prologue;
   }
 
   boolean isClosed() {
@@ -114,6 +121,7 @@ final class SqlSession {
   }
 
   private Reply transact(SqlWork work) throws SQLException {
+    prologue.begin(connection);
     Reply reply = work.run(statements);
     if (reply.status() == ReplyStatus.OK
         && commit.compareAndSet(CommitState.NOT_SENT, CommitState.SENT)) {

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** Creates the table of a test, and probes the dialect and the isolation levels. */
@@ -24,8 +24,8 @@ final class SqlSetup {
   /** Null until the table is there and the dialect is known. */
   private volatile SqlTable table;
 
-  /** As JDBC numbers it; empty for the driver's default. */
-  private volatile OptionalInt level = OptionalInt.empty();
+  /** Empty for the driver's default. */
+  private volatile Optional<SqlIsolation.LevelSetting> level = Optional.empty();
 
   /**
    * @param levels the first that the driver has is used
@@ -63,9 +63,16 @@ final class SqlSetup {
   /** Makes a new connection ready for the transactions of a client. */
   void configure(Connection connection) throws SQLException {
     if (level.isPresent()) {
-      connection.setTransactionIsolation(level.getAsInt());
+      level.orElseThrow().configure(connection);
     }
     connection.setAutoCommit(false);
+  }
+
+  /** Must be called first in each transaction of a client. */
+  void begin(Connection connection) throws SQLException {
+    if (level.isPresent()) {
+      level.orElseThrow().begin(connection);
+    }
   }
 
   /**
@@ -76,7 +83,8 @@ final class SqlSetup {
    */
   String complete(Connection connection) throws SQLException {
     chooseLevel(connection);
-    String isolation = SqlIsolation.of(connection);
+    String isolation =
+        level.isPresent() ? level.orElseThrow().level().label() : SqlIsolation.of(connection);
     create(connection);
     connection.setAutoCommit(false);
     SqlTable probed = probe(connection);
@@ -95,13 +103,11 @@ final class SqlSetup {
   }
 
   private void chooseLevel(Connection connection) throws SQLException {
-    connection.setAutoCommit(true);
-    level =
-        levels.stream()
-            .map(it -> it.set(connection))
-            .filter(OptionalInt::isPresent)
-            .findFirst()
-            .orElse(OptionalInt.empty());
+    Optional<SqlIsolation.LevelSetting> found = Optional.empty();
+    for (int i = 0; i < levels.size() && found.isEmpty(); i++) {
+      found = levels.get(i).set(connection);
+    }
+    level = found;
     if (level.isEmpty() && !connection.isValid(VALID_SECONDS)) {
       throw new SQLException("the connection was lost");
     }

@@ -28,7 +28,7 @@ class SqlSessionTest {
 
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final Map<String, Callable<Object>> behaviour = new HashMap<>();
-  private final SqlSession session = new SqlSession(this::connect);
+  private final SqlSession session = new SqlSession(this::connect, connection -> {});
 
   private Connection connect() {
     calls.add("connect");
