@@ -131,7 +131,7 @@ final class TargetOptions {
   static final class HiddenPasswords implements CommandLine.ITypeConverter<String> {
     @Override
     public String convert(String client) {
-      return client.startsWith(JdbcOptions.SCHEME) ? Secrets.hidePasswords(client) : client;
+      return client.matches("(?s)\\s*[\\w+.-]+:.*") ? Secrets.hidePasswords(client) : client;
     }
   }
 

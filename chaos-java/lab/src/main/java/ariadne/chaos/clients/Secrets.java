@@ -3,13 +3,15 @@ package ariadne.chaos.clients;
 import ariadne.command.BadInput;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps passwords and the values of headers out of all that the lab prints and stores. An option
@@ -20,12 +22,14 @@ public final class Secrets {
   private static final String PREFIX = "ARIADNE_SECRET_";
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{(" + PREFIX + "\\w+)}");
 
-  /** A parameter of a URL or a connection string; user:password@host; Oracle's user/password@. */
-  private static final Pattern PASSWORD =
-      Pattern.compile(
-          "(?i)(?:[?&;:] *[\\w.]*(?:password|pwd|secret|token)\\w* *="
-              + " *(\\{(?:[^}]|}})*}(?=;|$)|[^&;]+)|[(,] *password\\d?"
-              + " *=([^,)]+)|//[^/@:;?]*:([^/;?]+)@|:(?:thin|oci):[^/@]*/([^@]+)@)");
+  /** Stays readable even where a password may be: a reference, or the address of a node. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile(REFERENCE + "|\\$\\{?LAB_(ADDRESS|IPS?|LISTEN)\\b}?");
+
+  /** A driver that misreads a URL quotes the pieces between these characters. */
+  private static final Pattern DELIMITERS = Pattern.compile("[\\s&;:,/?#@=(){}'\"\\\\]+");
+
+  private static final int MIN_PIECE_CHARS = 3;
 
   /** By variable. One process runs one command, so they are never removed. */
   private static final Map<String, String> VALUES = new ConcurrentHashMap<>();
@@ -39,24 +43,29 @@ public final class Secrets {
     }
     String name = PREFIX + purpose.toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
     String variable = name;
-    for (int number = 2; !VALUES.computeIfAbsent(variable, free -> value).equals(value); number++) {
+    for (int number = 2; !assign(variable, value); number++) {
       variable = name + "_" + number;
     }
     return "${" + variable + "}";
   }
 
-  /** The JDBC URL with a reference in place of each password. */
+  /** Returns false if the variable has another value, here or in the environment. */
+  private static boolean assign(String variable, String value) {
+    return VALUES
+        .computeIfAbsent(variable, free -> System.getenv().getOrDefault(free, value))
+        .equals(value);
+  }
+
+  /** The URL with a reference in place of each password. */
   public static String hidePasswords(String url) {
+    BitSet secret = UrlPasswords.find(url);
+    PLACEHOLDER.matcher(url).results().forEach(found -> secret.clear(found.start(), found.end()));
     StringBuilder hidden = new StringBuilder();
     int done = 0;
-    for (Matcher found = PASSWORD.matcher(url); found.find(); ) {
-      int group =
-          IntStream.rangeClosed(1, found.groupCount())
-              .filter(it -> found.group(it) != null)
-              .findFirst()
-              .orElseThrow();
-      hidden.append(url, done, found.start(group)).append(hide("password", found.group(group)));
-      done = found.end(group);
+    for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(done)) {
+      hidden.append(url, done, start);
+      done = secret.nextClearBit(start);
+      hidden.append(hide("password", url.substring(start, done)));
     }
     return hidden + url.substring(done);
   }
@@ -80,20 +89,26 @@ public final class Secrets {
     return value;
   }
 
-  /** What a database or a driver said, with asterisks for each secret that it repeats. */
+  /** Replaces each secret in a message, and each piece of one, by asterisks. */
   public static String mask(String text) {
-    String masked = text;
-    for (String value : VALUES.values()) {
-      String credentials = value.substring(value.strip().lastIndexOf(' ') + 1); // After "Bearer".
-      for (String form : List.of(value, decoded(value), credentials)) {
-        if (!form.isBlank() && masked.contains(form)) {
-          masked =
-              masked.replaceAll(
-                  "(?<![\\p{L}\\d])" + Pattern.quote(form) + "(?![\\p{L}\\d])", "***");
-        }
-      }
-    }
-    return masked;
+    String lowerCase = text.toLowerCase(Locale.ROOT);
+    String quoted =
+        VALUES.values().stream()
+            .flatMap(value -> Stream.of(value, decoded(value)))
+            .flatMap(Secrets::withPieces)
+            .filter(form -> !form.isBlank() && lowerCase.contains(form.toLowerCase(Locale.ROOT)))
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .map(Pattern::quote)
+            .collect(Collectors.joining("|"));
+    return quoted.isEmpty()
+        ? text
+        : text.replaceAll("(?iu)(?<![\\p{L}\\d])(?:" + quoted + ")(?![\\p{L}\\d])", "***");
+  }
+
+  private static Stream<String> withPieces(String value) {
+    return Stream.concat(
+        Stream.of(value),
+        DELIMITERS.splitAsStream(value).filter(piece -> piece.length() >= MIN_PIECE_CHARS));
   }
 
   private static String decoded(String value) {

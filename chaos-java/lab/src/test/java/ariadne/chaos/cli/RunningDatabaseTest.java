@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.command.Main;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests of an SQL database that the lab has not started: H2, in this process. */
 final class RunningDatabaseTest {
-  private static final String PASSWORD = "c0rrect-horse";
+  private static final String PASSWORD = "c0rrect&h0rse";
   private static final String URL = "jdbc:h2:mem:running;USER=sa;PASSWORD=";
 
   @TempDir private Path store;
@@ -69,10 +70,10 @@ final class RunningDatabaseTest {
     assertThat(output.exitCode()).as(output.out() + output.err()).isEqualTo(Main.DONE);
     assertThat(output.out())
         .containsIgnoringWhitespaces("isolation level read-committed")
-        .doesNotContain(PASSWORD);
+        .doesNotContain(PASSWORD.split("&"));
     try (Stream<Path> files = Files.walk(store)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(PASSWORD);
+        assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(PASSWORD.split("&"));
       }
     }
     assertThat(store.resolve("latest/test.edn")).content().contains("${ARIADNE_SECRET_PASSWORD");

@@ -1,0 +1,59 @@
+package ariadne.chaos.clients;
+
+import java.util.BitSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the passwords in a database URL. Each driver has its own syntax, and users forget to escape
+ * characters, so an ambiguous URL is read in the way that hides more.
+ */
+final class UrlPasswords {
+  /** The character before the name of a secret parameter, the name, and a quoted value if any. */
+  private static final Pattern PARAMETER =
+      Pattern.compile(
+          """
+          (?isx) ([^\\w.-]) \\s* [\\w.-]*?
+          (?: (?:passw|passphrase|passcode|pwd|secret|token|credential) [\\w.-]*
+            | pass | (?:\\b|api|access|account|private|crypt|encryption) _? key )
+          \\s* = \\s*
+          (?= ( \\{ (?:[^}]++|}})*+ } | (?:"(?:[^"\\\\]++|\\\\.)*+")++ | (?:'[^']*')++ | ) )
+          """);
+
+  /** {@code //user:password@}, unless that is a port and parameters; Oracle's user/password@. */
+  private static final Pattern USER_INFO =
+      Pattern.compile(
+          """
+          (?isx) (?: //(?:\\[(?![\\p{XDigit}:.]+[]%]))? (?:[^/;?@=]*,)?? [^/:;?=\\[,]* :
+                     (?! (?:\\d+|\\$\\{?LAB_\\w+}?) (?:[/;?:\\\\][^@]*=|,) )
+                   | :(?:thin|oci8?): (?:"[^"]*"|[^/@]*) / )
+          (.+) @
+          """);
+
+  private UrlPasswords() {}
+
+  /** Returns the positions of all characters that may belong to a password. */
+  static BitSet find(String url) {
+    BitSet secret = new BitSet();
+    USER_INFO.matcher(url).results().forEach(found -> secret.set(found.start(1), found.end(1)));
+    for (Matcher found = PARAMETER.matcher(url); found.find(); ) {
+      boolean isInParentheses = url.lastIndexOf('(', found.start()) >= 0;
+      Matcher end = Pattern.compile(terminator(found.group(1), isInParentheses)).matcher(url);
+      secret.set(found.end(), end.find(found.end(2)) ? end.start() : url.length());
+    }
+    return secret;
+  }
+
+  /** A value ends at the kind of separator that precedes its name. Other kinds are part of it. */
+  private static String terminator(String separator, boolean isInParentheses) {
+    String nextParameter = "(?:[\\w .-]+=|\\z)";
+    String parenthesis = "\\)(?:,?\\([\\w ]+=|,address=|(?:[/?\\]][^)]*)?\\z)";
+    return switch (separator) {
+      case "?", "&" -> "&" + nextParameter;
+      case ";", ":" -> "(?<!\\\\);" + nextParameter;
+      case ",", "/" -> "," + nextParameter + (isInParentheses ? "|" + parenthesis : "");
+      case "(" -> parenthesis;
+      default -> "\\z";
+    };
+  }
+}
