@@ -1,7 +1,8 @@
 package ariadne.databases;
 
-import ariadne.chaos.cli.TestCommand;
+import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.cli.TestProcess;
+import ariadne.chaos.plan.SpecRules;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
@@ -63,7 +64,7 @@ public final class MutantsCommand implements Subcommand {
     if (tries < 1) {
       throw new BadInput("--tries " + tries + ": at least 1");
     }
-    TestCommand.requireTimeLimit(seconds);
+    SpecRules.requireTimeLimit(seconds);
     for (String name : names) {
       NodeLaunchers.requireMutant(name);
     }
@@ -125,12 +126,7 @@ public final class MutantsCommand implements Subcommand {
   }
 
   private int runTest(String mutant, int seed) throws Exception {
-    String options =
-        (mutant.isEmpty() ? "" : "--mutant " + mutant)
-            + " --time-limit "
-            + seconds
-            + " --seed "
-            + seed;
-    return TestProcess.run(options, store).exitCode();
+    TestOptions options = TestOptions.parse(List.of()).mutant(mutant).seconds(seconds);
+    return TestProcess.run(options.seed((long) seed).store(store).resolve()).exitCode();
   }
 }

@@ -65,12 +65,19 @@ final class DependencyRulesTest {
           entry("image", uses("lab json", "org.apache.commons..")),
           entry("ssh", uses("evidence lab logs process", FAULTS, "com.jcraft.jsch..", LOG)),
           entry("nemesis", uses("lab", FAULTS, LOG)),
-          entry("api", uses("cli tested")),
+          entry("api", uses("cli plan tested")),
           entry("workload", uses("tested", CHECKER, JSON)),
           entry("clients", uses("tested workload")),
           entry("http", uses("clients json workload", "picocli..")),
           entry("jdbc", uses("clients lab verdict workload", CHECKER, "picocli..")),
-          entry("plan", uses("clients verdict workload", CHECKER, FAULTS)),
+          entry("plan", uses("clients lab verdict workload", CHECKER, FAULTS)),
+          entry(
+              "targets",
+              uses(
+                  "clients cluster http image jdbc lab maelstrom network plan ssh tested verdict"
+                      + " workload",
+                  FAULTS,
+                  "picocli..")),
           entry(
               "cluster",
               uses(
@@ -120,8 +127,8 @@ final class DependencyRulesTest {
           entry(
               "cli",
               uses(
-                  "analysis clients cluster crash evidence http hunt image jdbc lab local maelstrom"
-                      + " network page plan process runner shrink ssh terminal tested verdict"
+                  "analysis clients cluster crash evidence hunt lab local maelstrom"
+                      + " network page plan process runner shrink ssh targets terminal verdict"
                       + " workload",
                   CHECKER,
                   FAULTS,

@@ -5,7 +5,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Quotes what people or programs give to a shell, so that it reads back the same. */
 public final class ShellQuotes {
@@ -19,7 +21,12 @@ public final class ShellQuotes {
     return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /** The same for people. What they can't read or type looks like {@code $'\xff'}. */
+  /** Quotes each word, and puts a space before it. */
+  public static String words(List<String> words) {
+    return words.stream().map(word -> " " + quote(word)).collect(Collectors.joining());
+  }
+
+  /** Quotes bytes for people. What they can't read or type looks like {@code $'\xff'}. */
   public static String quote(byte[] bytes) {
     String text;
     try {

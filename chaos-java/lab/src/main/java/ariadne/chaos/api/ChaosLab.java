@@ -1,13 +1,13 @@
 package ariadne.chaos.api;
 
+import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.cli.TestProcess;
 import ariadne.chaos.cli.TestProcess.TestResult;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.tested.TestedStore;
-import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * A test of a store under faults, for JUnit or any other test library:
@@ -22,7 +22,7 @@ public final class ChaosLab {
   private int nodes = 3;
   private String faults = "partition,kill,pause";
   private int seconds = 20;
-  private long seed = ThreadLocalRandom.current().nextLong(1, 1_000_000_000);
+  private long seed = TestOptions.newSeed();
   private Path store = Path.of("target", "chaos");
   private String options = "";
 
@@ -78,9 +78,10 @@ public final class ChaosLab {
    */
   public ChaosResult run() {
     try {
-      TestResult result = TestProcess.run(allOptions(), store);
-      System.out.printf("seed %d, %d s: %s%n", seed, result.seconds(), result.sentence());
-      return new ChaosResult(seed, result);
+      TestSpec test = spec();
+      TestResult result = TestProcess.run(test);
+      System.out.printf("seed %d, %d s: %s%n", test.seed(), result.seconds(), result.sentence());
+      return new ChaosResult(test.seed(), result);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -96,9 +97,9 @@ public final class ChaosLab {
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public CrashResult crashTest() {
-    String all = "--target " + ShellQuotes.quote(target) + " --time-limit " + seconds + options;
+    String all = "--time-limit " + seconds + options;
     try {
-      TestResult result = TestProcess.runCrashTest(all, store);
+      TestResult result = TestProcess.runCrashTest(target, all, store);
       System.out.printf("crash test, %d s: %s%n", result.seconds(), result.sentence());
       return new CrashResult(result);
     } catch (IOException e) {
@@ -128,19 +129,15 @@ public final class ChaosLab {
     }
   }
 
-  /** All options of the test but the store, as a shell reads them. */
-  String allOptions() {
-    return "--target "
-        + ShellQuotes.quote(target)
-        + " --nodes "
-        + nodes
-        + " --nemesis "
-        + ShellQuotes.quote(faults)
-        + " --time-limit "
-        + seconds
-        + " --seed "
-        + seed
-        + options;
+  TestSpec spec() {
+    return TestOptions.parse(options)
+        .target(target)
+        .nodes(nodes)
+        .nemesis(faults)
+        .seconds(seconds)
+        .seed(seed)
+        .store(store)
+        .resolve();
   }
 
   /** The verdict. */

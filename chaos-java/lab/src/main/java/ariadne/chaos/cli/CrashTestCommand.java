@@ -12,17 +12,23 @@ import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.chaos.plan.SpecRules;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.Target.OwnTarget;
+import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.process.FreeMemory;
+import ariadne.chaos.targets.TargetNodes;
+import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
-import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.FindingText;
-import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
+import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +65,7 @@ public final class CrashTestCommand implements Subcommand {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private TargetOptions target = new TargetOptions();
+  @Mixin private TargetOptions targetOptions = new TargetOptions();
 
   @Option(
       names = "--setup",
@@ -107,11 +113,7 @@ public final class CrashTestCommand implements Subcommand {
               + ").")
   private Integer startSeconds;
 
-  @Option(
-      names = "--needs-restart",
-      paramLabel = "KINDS",
-      description = "disk: the database is meant to need a restart after an I/O error.")
-  private String needsRestart;
+  @Mixin private ContractOptions declarations = new ContractOptions();
 
   @Option(
       names = "--nodes",
@@ -177,33 +179,32 @@ public final class CrashTestCommand implements Subcommand {
   @Option(names = "--worker", arity = "4", hidden = true)
   private List<String> worker;
 
+  /** Null with {@code --run}, which tests no database. */
+  private Target target;
+
   @Override
   public Integer call() throws Exception {
     checkOptions();
+    target =
+        run == null
+            ? targetOptions.resolve(mutant, null, false, it -> declarations.over(it, null))
+            : null;
     require(
-        !target.isRunningAlready(),
+        !(target instanceof ExternalTarget),
         "crash-test can only crash a database that it starts itself; add --start, --target or"
             + " --image");
-    TestedProgram program = run == null ? target.program(null) : null;
     require(
-        mutant.isEmpty() || (run == null && program == null),
-        "--mutant " + mutant + " is a bug of Ariadne's own database");
-    require(
-        repair == null || (program != null && nodes == 1),
+        repair == null || (targetOptions.isGiven() && nodes == 1),
         "--repair belongs to --start, --target or --image, with one node");
-    if (!target.image().isGiven()) {
-      target.image().checkWords(0, "crash-test");
+    targetOptions.warnAboutFaultSeconds();
+    Optional<String> obstacle = NetworkNamespaces.unavailableReason();
+    require(
+        obstacle.isEmpty(),
+        "crash-test needs Linux with user namespaces, or root: " + obstacle.orElse(""));
+    if (target != null) {
+      LabLauncher.fetch(target, false);
     }
-    if (!NetworkNamespaces.isInside()) {
-      NetworkNamespaces.unavailableReason()
-          .ifPresent(
-              reason -> {
-                throw new BadInput(
-                    "crash-test needs Linux with user namespaces, or root: " + reason);
-              });
-      target.fetch();
-    }
-    CrashPlan plan = plan(program);
+    CrashPlan plan = plan();
     if (worker != null) {
       NetworkNamespaces.endWithParent();
       new CrashWorker(
@@ -223,28 +224,25 @@ public final class CrashTestCommand implements Subcommand {
     require(setup == null || run != null, "--setup belongs to --run COMMAND --check COMMAND");
     require(run == null || !run.isBlank() && !check.isBlank(), "--run and --check need a command");
     require(
-        run == null || !target.isGiven(),
+        run == null || !targetOptions.isGiven(),
         "--run and --check replace --target, --start and --image");
     if (run != null) {
-      target.refuseOptionsOfNodes();
+      targetOptions.refuseOptionsOfNodes();
+      require(mutant.isEmpty(), "--mutant " + mutant + " is a bug of Ariadne's own database");
     }
     require(
         nodes == 1 || run == null, "--nodes " + nodes + ": --run tests one program, not a cluster");
     require(nodes == 1 || (nodes >= 3 && nodes <= 9), "--nodes " + nodes + ": 1, or 3 to 9");
-    TestCommand.requireTimeLimit(seconds);
+    SpecRules.requireTimeLimit(seconds);
     require(
         writes == null || writes >= 1 && writes <= 10_000, "--writes " + writes + ": 1 to 10000");
     require(
         workers == null || workers >= 1 && workers <= 1000, "--workers " + workers + ": 1 to 1000");
   }
 
-  /**
-   * @param program null for Ariadne's own database
-   */
-  private CrashPlan.DatabaseProgram database(TestedProgram program)
-      throws IOException, InterruptedException {
+  private CrashPlan.DatabaseProgram database() throws IOException, InterruptedException {
     LocalLabChoice labs = LocalLabChoice.of("namespaces");
-    if (program == null) {
+    if (target instanceof OwnTarget) {
       DefaultDatabase own = DefaultDatabase.find();
       return new CrashPlan.DatabaseProgram(
           TestedProgram.DEFAULT,
@@ -255,54 +253,42 @@ public final class CrashTestCommand implements Subcommand {
           /* allowsFastClock= */ true,
           "");
     }
+    TestedProgram program = target.program();
     TestedProgram patient =
         program.withAnswerMillis(Math.max(program.answerMillis(), LEAST_ANSWER_MILLIS));
     return new CrashPlan.DatabaseProgram(
         patient,
-        labs.factory(target.node(program)),
+        labs.factory(new TargetNodes(target).program()),
         lab -> new AnyCluster(lab, patient, 0, event -> {}),
         nodes,
-        target.reopens(),
+        target.folder().reopens(),
         /* allowsFastClock= */ false,
-        repair == null ? target.repair() : repair);
+        repair == null ? target.folder().program("repair") : repair);
   }
 
-  private CrashPlan plan(TestedProgram program) throws IOException, InterruptedException {
+  private CrashPlan plan() throws IOException, InterruptedException {
     MachinePart machine = MachinePart.parse(part);
     CrashPlan.WorkShare share = new CrashPlan.WorkShare(machine.number() - 1L, machine.count());
-    String patience =
-        startSeconds != null
-            ? startSeconds.toString()
-            : target.property("start-seconds", "" + TestSpec.DEFAULT_START_SECONDS);
-    require(
-        patience.matches("[1-9]\\d{0,3}")
-            && Integer.parseInt(patience) <= TestSpec.MAX_START_SECONDS,
-        "--start-seconds " + patience + ": 1 to 3600");
+    TargetFolder folder = target == null ? TargetFolder.NONE : target.folder();
+    int timeoutSeconds = startSeconds != null ? startSeconds : folder.startSeconds();
+    SpecRules.requireStartSeconds(timeoutSeconds);
     return new CrashPlan(
+        switch (target) {
+          case null -> "commands";
+          case OwnTarget own -> own.mutant().isEmpty() ? "ariadne" : own.mutant();
+          default -> target.program().name();
+        },
         run != null
-            ? "commands"
-            : program != null ? program.name() : mutant.isEmpty() ? "ariadne" : mutant,
-        run != null
-            ? new CrashPlan.FileCommands(setup == null ? "" : setup, run, check, target.variables())
-            : database(program),
-        contract(),
+            ? new CrashPlan.FileCommands(
+                setup == null ? "" : setup, run, check, targetOptions.variables())
+            : database(),
+        target == null ? declarations.over(Contract.NONE, null) : target.contract(),
         seconds,
         writes == null ? OptionalInt.empty() : OptionalInt.of(writes),
-        Integer.parseInt(patience),
+        timeoutSeconds,
         worker == null
             ? share
             : share.divided(Integer.parseInt(worker.get(1)), Integer.parseInt(worker.get(2))));
-  }
-
-  private Contract contract() {
-    Contract declared = target.contract();
-    try {
-      return needsRestart == null
-          ? declared
-          : declared.with(ContractKey.NEEDS_RESTART, needsRestart);
-    } catch (IllegalArgumentException e) {
-      throw new BadInput("--" + e.getMessage());
-    }
   }
 
   private int test(CrashPlan plan) throws IOException, InterruptedException {
@@ -318,7 +304,8 @@ public final class CrashTestCommand implements Subcommand {
                   store,
                   count,
                   (directory, number, end) -> workerCommand(directory, number, count, end),
-                  Launcher.named("./ariadne crash-test") + OptionWords.of(spec, NOT_FOR_REPLAY));
+                  Launcher.named("./ariadne crash-test")
+                      + ShellQuotes.words(OptionWords.of(spec, NOT_FOR_REPLAY)));
       int exitCode = TestCommand.exitCode(result.validity());
       report.add(
           new JunitReport.JunitCase(
@@ -341,22 +328,18 @@ public final class CrashTestCommand implements Subcommand {
     List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
     arguments.addAll(
         1, List.of("--worker", directory.toString(), "" + number, "" + count, "" + endMillis));
-    return new ProcessBuilder(
-            NetworkNamespaces.javaCommand(
-                LabMain.class.getName(), arguments, target.image().isGiven()))
+    return LabLauncher.childInNamespaces(target, arguments)
         .redirectInput(Path.of("/dev/null").toFile());
   }
 
-  private int replay(CrashPlan plan) throws IOException, InterruptedException {
+  private int replay(CrashPlan plan) throws Exception {
     int kept = KeptState.read(replay).nodes().orElse(1);
     require(kept == nodes, "--replay " + replay + " needs --nodes " + kept);
-    if (!NetworkNamespaces.isInside()) {
-      return NetworkNamespaces.reexec(
-          LabMain.class.getName(),
-          spec.commandLine().getParseResult().originalArgs(),
-          target.image().isGiven());
-    }
-    NetworkNamespaces.endWithParent();
+    List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+    return LabLauncher.runInNamespaces(target, arguments, () -> recover(plan));
+  }
+
+  private int recover(CrashPlan plan) throws IOException, InterruptedException {
     try (TestOutput output = TestOutput.ofSystem()) {
       Optional<CrashSymptom> symptom =
           CrashWorker.replay(plan, replay.toAbsolutePath(), output.out());

@@ -8,10 +8,14 @@ import ariadne.chaos.hunt.HuntMerge;
 import ariadne.chaos.hunt.HuntNumbers;
 import ariadne.chaos.hunt.HuntRecord;
 import ariadne.chaos.hunt.HuntSummary;
+import ariadne.chaos.plan.SpecRules;
+import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.terminal.TestOutput;
-import ariadne.command.BadInput;
+import ariadne.chaos.workload.Workloads;
 import ariadne.command.Subcommand;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
@@ -22,13 +26,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
@@ -107,6 +108,9 @@ public final class HuntCommand implements Subcommand {
               + " resumes there.")
   private Path store;
 
+  @Option(names = "--fetch-only", hidden = true)
+  private boolean fetchOnly;
+
   @Unmatched private List<String> others = new ArrayList<>();
 
   @Override
@@ -120,15 +124,18 @@ public final class HuntCommand implements Subcommand {
     require(hours > 0 && hours <= 10_000, "--hours " + hours + ": above 0, at most 10000");
     require(clusters >= 0 && clusters <= 1000, "--clusters " + clusters + ": at most 1000");
     MachinePart share = MachinePart.parse(part);
-    TestCommand test = new TestCommand();
-    TestSpec plan = plan(test);
-    if (test.fetchesOnly()) {
-      return test.fetch();
-    }
+    TestSpec asked = options().nemesis("none").resolve();
     require(
-        !test.isRemote() || clusters <= 1,
+        !(asked.target() instanceof ExternalTarget),
+        "a hunt injects faults" + SpecRules.ONLY_CONNECTS);
+    if (fetchOnly) {
+      return LabLauncher.fetch(asked);
+    }
+    TestSpec plan = widened(asked);
+    require(
+        !plan.hosts().isRemote() || clusters <= 1,
         "--clusters " + clusters + ": the machines of --lab ssh run one cluster at a time");
-    String database = plan.program().isDefault() ? "ariadne" : plan.program().name();
+    String database = plan.isOwnDatabase() ? "ariadne" : plan.program().name();
     Path folder = store.resolve("hunt-" + database);
     long first =
         seed != null
@@ -143,7 +150,7 @@ public final class HuntCommand implements Subcommand {
                   plan.nemeses(),
                   plan.workload(),
                   plan.timeLimitSeconds(),
-                  test.isRemote() ? 1 : clusters,
+                  plan.hosts().isRemote() ? 1 : clusters,
                   FaultPace.FIRST_DENSE_SEED + first,
                   share.number(),
                   share.count()),
@@ -161,23 +168,41 @@ public final class HuntCommand implements Subcommand {
     }
   }
 
-  /** The test of each round, with what a hunt does if nothing else was asked for. */
-  private TestSpec plan(TestCommand test) {
+  /** The user's options for each round. */
+  private TestOptions options() {
     List<String> words = new ArrayList<>(others);
     List<String> given = spec.commandLine().getParseResult().originalArgs();
-    CommandLine parser = new CommandLine(test).setCaseInsensitiveEnumValuesAllowed(true);
-    parser.setExpandAtFiles(false);
     int end = given.indexOf("--"); // Behind it are the arguments of an image.
+    int optionCount = words.size() - (end < 0 ? 0 : given.size() - end - 1);
+    for (String word : words.subList(0, optionCount)) {
+      require(
+          !word.matches("--(budget|schedule|junit-xml|rounds|pace)(=.*)?"),
+          word + " is only for ./ariadne test; a hunt controls this itself");
+    }
     if (end >= 0) {
-      int count = given.size() - end - 1;
-      words.addAll(words.size() - count, List.of("--"));
+      words.add(optionCount, "--");
     }
-    try {
-      parser.parseArgs(words.toArray(String[]::new));
-    } catch (ParameterException e) {
-      throw new BadInput(e.getMessage() + "; ./ariadne test --help lists the options");
+    return TestOptions.parse(words).seconds(ROUND_SECONDS).store(store);
+  }
+
+  /** The test with any workload and all supported faults, unless the user has chosen them. */
+  private TestSpec widened(TestSpec asked) throws IOException {
+    TestOptions options = options();
+    TargetFolder folder = asked.target().folder();
+    if (!(asked.target() instanceof MaelstromTarget)) {
+      options.workload(folder.property("workload", Workloads.ANY));
     }
-    return test.huntPlan(ROUND_SECONDS, KINDS);
+    if (!options.isGiven("--nemesis")) {
+      List<String> kinds =
+          KINDS.stream()
+              .filter(LabLauncher.supportedFaults(asked))
+              .filter(kind -> asked.nodes() > 1 || !kind.traits().needsOthers())
+              .filter(kind -> kind != FaultKind.CLOCK || !asked.contract().clockMayBreakIt())
+              .map(FaultKind::label)
+              .toList();
+      options.nemesis(String.join(",", folder.withShapes(kinds, asked.hosts().isRemote())));
+    }
+    return options.resolve();
   }
 
   /** Prints what happens. */
@@ -211,15 +236,19 @@ public final class HuntCommand implements Subcommand {
 
     @Override
     public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
-      TestSpec test = plan.hunted(cluster.workload(), cluster.faults(), cluster.seed());
-      String rounds = plan.program().isOfMaelstrom() ? "" : " --rounds " + cluster.rounds();
-      String pace = " --pace " + cluster.pace().name().toLowerCase(Locale.ROOT);
-      int startSeconds =
-          Math.min(TestSpec.MAX_START_SECONDS, plan.startSeconds() * cluster.startFactor());
-      return TestProcess.run(
-              test.options(cluster.seed()) + rounds + pace + " --start-seconds " + startSeconds,
-              cluster.store())
-          .directory();
+      TestSpec test =
+          plan.with(
+              it -> {
+                it.workload = cluster.workload();
+                it.nemeses = cluster.faults();
+                it.seed = cluster.seed();
+                it.pace = cluster.pace();
+                it.store = cluster.store();
+                it.rounds = plan.target() instanceof MaelstromTarget ? 1 : cluster.rounds();
+                it.startSeconds =
+                    Math.min(TestSpec.MAX_START_SECONDS, it.startSeconds * cluster.startFactor());
+              });
+      return TestProcess.run(test).directory();
     }
 
     @Override
@@ -235,7 +264,7 @@ public final class HuntCommand implements Subcommand {
                     test,
                     directory,
                     output,
-                    (options, store) -> runInTurn(turns, options, store),
+                    smaller -> runInTurn(turns, smaller),
                     new ShrinkLog(log),
                     it -> cause.equals(StoredTest.cause(it.directory())))
                 .shrink(EFFORT);
@@ -249,11 +278,11 @@ public final class HuntCommand implements Subcommand {
       }
     }
 
-    private static TestProcess.TestResult runInTurn(
-        ShrinkingTurns turns, String options, Path store) throws IOException, InterruptedException {
+    private static TestProcess.TestResult runInTurn(ShrinkingTurns turns, TestSpec test)
+        throws IOException, InterruptedException {
       turns.begin();
       try {
-        return TestProcess.run(options, store);
+        return TestProcess.run(test);
       } finally {
         turns.end();
       }

@@ -1,5 +1,7 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.targets.KnownTargets;
+import ariadne.chaos.targets.TargetNodes;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
@@ -100,7 +102,7 @@ public final class KnownBugsCommand implements Subcommand {
     try {
       return run(bug, table);
     } catch (BadInput e) {
-      if (!names.isEmpty() || !e.getMessage().endsWith(TargetOptions.NOT_HERE)) {
+      if (!names.isEmpty() || !e.getMessage().endsWith(TargetNodes.NOT_HERE)) {
         throw e;
       }
       System.out.println("    skipped: " + e.getMessage() + "\n");
@@ -120,7 +122,9 @@ public final class KnownBugsCommand implements Subcommand {
     String objection;
     do {
       tries++;
-      result = TestProcess.run("--target " + bug.target() + " " + bug.options(), store);
+      result =
+          TestProcess.run(
+              TestOptions.parse(bug.options()).target(bug.target()).store(store).resolve());
       seconds += result.seconds();
       objection = bug.objection(result.exitCode(), result.sentence());
     } while (!objection.isEmpty() && tries < bug.tries());

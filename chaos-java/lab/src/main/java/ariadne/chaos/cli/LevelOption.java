@@ -17,6 +17,10 @@ final class LevelOption {
               + " docs/check.md (default: strict-serializable).")
   private String name;
 
+  void set(String level) {
+    name = level;
+  }
+
   /** The level as it was written; null if none was asked for. */
   String name() {
     return name;

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import ariadne.chaos.maelstrom.MaelstromProgram;
 import ariadne.chaos.maelstrom.MaelstromWorkload;
 import ariadne.chaos.maelstrom.StableLatencies;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.checker.history.History;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.history.OpType;
@@ -16,7 +17,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -186,7 +189,7 @@ public final class MaelstromCommand implements Subcommand {
       names = "--schedule",
       paramLabel = "FILE",
       description = "Inject the faults of a schedule file instead of --nemesis.")
-  private String schedule;
+  private Path schedule;
 
   @Option(
       names = "--store",
@@ -218,15 +221,11 @@ public final class MaelstromCommand implements Subcommand {
     double leastShare = leastShare();
     withoutEffect()
         .forEach((option, reason) -> System.out.println(option + " has no effect here: " + reason));
-    String[] words = testArguments().toArray(String[]::new);
     printWeakerLevels();
     int exitCode = Main.DONE;
     for (int i = 0; i < tests && exitCode == Main.DONE; i++) {
-      TestCommand test = new TestCommand();
-      exitCode = Main.run(test, words);
-      if (test.directory() != null) {
-        exitCode = judgeNumbers(exitCode, leastShare, test.directory());
-      }
+      AtomicReference<Path> directory = new AtomicReference<>();
+      exitCode = judgeNumbers(LabLauncher.run(test(), directory::set), leastShare, directory.get());
     }
     printNext(exitCode);
     return exitCode;
@@ -261,30 +260,20 @@ public final class MaelstromCommand implements Subcommand {
     }
   }
 
-  /** The options of {@code ./ariadne test} that mean the same. */
-  List<String> testArguments() {
-    List<String> words = new ArrayList<>(List.of("test", "--maelstrom", program));
-    arguments.forEach(argument -> words.add("--argument=" + argument));
+  /** The test that the options describe, each time with a new seed unless one was given. */
+  TestSpec test() {
     int nodes = nodes();
-    add(words, "--nodes", nodes);
-    add(words, "--first-node", beginsWithZero() ? 0 : 1);
-    add(words, "--workload", MaelstromWorkload.of(workload).workload());
-    add(words, "--time-limit", seconds);
-    add(words, "--rate", rate);
-    add(words, "--concurrency", clients(nodes));
-    if (schedule == null) {
-      add(words, "--nemesis", cutsNothing() ? "none" : nemesis);
-    }
-    add(words, "--schedule", schedule);
-    add(words, "--fault-seconds", faultSeconds);
-    add(words, "--latency", latency);
-    add(words, "--latency-dist", distribution);
-    add(words, "--topology", topology);
-    add(words, "--level", hasLevels() ? strongestLevel() : null);
-    add(words, "--served", served);
-    add(words, "--seed", seed);
-    add(words, "--store", store);
-    return words;
+    TestOptions test = TestOptions.parse(List.of()).nodes(nodes).seconds(seconds).seed(seed);
+    test.workload(MaelstromWorkload.of(workload).workload()).store(store);
+    test.maelstrom.set(Path.of(program), beginsWithZero() ? 0 : 1, latency, distribution, topology);
+    test.target.setArguments(arguments);
+    Optional.ofNullable(faultSeconds).ifPresent(test.target::setFaultSeconds);
+    test.level.set(hasLevels() ? strongestLevel() : null);
+    test.rate = rate;
+    test.concurrency = clients(nodes);
+    test.served = served;
+    test.schedule = schedule;
+    return (schedule != null || cutsNothing() ? test : test.nemesis(nemesis)).resolve();
   }
 
   /** Given options that change nothing in this test, with the reason. */
@@ -362,13 +351,6 @@ public final class MaelstromCommand implements Subcommand {
 
   private boolean hasLevels() {
     return workload.startsWith("txn-");
-  }
-
-  private static void add(List<String> words, String option, Object value) {
-    if (value != null) {
-      words.add(option);
-      words.add(value.toString());
-    }
   }
 
   private int clients(int nodes) {

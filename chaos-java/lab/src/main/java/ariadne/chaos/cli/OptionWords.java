@@ -1,8 +1,12 @@
 package ariadne.chaos.cli;
 
-import ariadne.command.ShellQuotes;
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.process.SystemTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,28 +20,28 @@ final class OptionWords {
 
   /**
    * The options that were given, or got another value than their default since: a folder may say
-   * that. Each is after a space, and quoted for a shell.
+   * that.
    *
    * @param without the names of options that are left out
    */
-  static String of(CommandSpec command, Set<String> without) {
-    StringBuilder words = new StringBuilder();
+  static List<String> of(CommandSpec command, Set<String> without) {
+    List<String> words = new ArrayList<>();
     for (OptionSpec option : command.options()) {
       String name = option.longestName();
-      List<String> values = values(option.getValue());
+      List<?> values = values(option.getValue());
       boolean isGiven = command.commandLine().getParseResult().hasMatchedOption(option);
       if (!without.contains(name) && (isGiven || !values.equals(values(option.defaultValue())))) {
-        values.forEach(value -> words.append(word(name, value)));
+        values.forEach(value -> words.addAll(TestSpec.option(name, value)));
       }
     }
-    return words.toString();
+    return words;
   }
 
   /** One for each time that the option is needed; none if it is not. */
-  private static List<String> values(Object value) {
+  private static List<?> values(Object value) {
     return switch (value) {
       case null -> List.of();
-      case Boolean isSet -> isSet ? List.of("") : List.of();
+      case Boolean isSet -> isSet ? List.of(true) : List.of();
       case Map<?, ?> map -> map.entrySet().stream().map(Object::toString).toList();
       case Collection<?> all -> all.stream().flatMap(each -> values(each).stream()).toList();
       case Double number when number == Math.rint(number) -> List.of(number.longValue() + "");
@@ -48,10 +52,12 @@ final class OptionWords {
     };
   }
 
-  private static String word(String name, String value) {
-    return " "
-        + (value.startsWith("-")
-            ? ShellQuotes.quote(name + "=" + value)
-            : name + (value.isEmpty() ? "" : " " + ShellQuotes.quote(value)));
+  /** Lets a shell split and expand options that a user wrote or a test stored. */
+  static List<String> split(String text) {
+    SystemTool.ToolResult shell =
+        SystemTool.attempt(List.of("/bin/sh", "-c", "printf '%s\\0' - " + text));
+    require(shell.exitCode() == 0, "a shell can't read the options: " + shell.output().strip());
+    List<String> words = List.of(shell.output().split("\0", -1));
+    return words.subList(1, words.size() - 1);
   }
 }

@@ -10,22 +10,13 @@ import java.util.concurrent.TimeUnit;
 /** Repeats a test with new seeds until one fails or the time is over. For builds. */
 final class RepeatedTest {
   private final TestSpec plan;
-  private final OneTest test;
-
-  /** Runs a test. */
-  @FunctionalInterface
-  interface OneTest {
-    /**
-     * @param options as {@link TestProcess#run} takes them
-     */
-    TestProcess.TestResult run(String options, Path store) throws IOException, InterruptedException;
-  }
+  private final TestProcess.TestStarter test;
 
   RepeatedTest(TestSpec plan) {
     this(plan, TestProcess::run);
   }
 
-  RepeatedTest(TestSpec plan, OneTest test) {
+  RepeatedTest(TestSpec plan, TestProcess.TestStarter test) {
     this.plan = plan;
     this.test = test;
   }
@@ -60,7 +51,7 @@ final class RepeatedTest {
   }
 
   private JunitReport.JunitCase runTest(long seed) throws IOException, InterruptedException {
-    TestProcess.TestResult result = test.run(plan.options(seed), plan.store());
+    TestProcess.TestResult result = test.run(plan.withSeed(seed));
     System.out.printf("seed %d, %d s: %s%n", seed, result.seconds(), result.sentence());
     return new JunitReport.JunitCase(
         "seed " + seed,

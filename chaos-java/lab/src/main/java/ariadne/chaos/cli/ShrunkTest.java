@@ -2,8 +2,10 @@ package ariadne.chaos.cli;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
 import ariadne.chaos.hunt.ShrunkFailure;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.shrink.FaultReducer;
 import ariadne.chaos.shrink.ParallelTests;
+import ariadne.chaos.targets.DatabaseCache;
 import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultSchedule;
@@ -30,20 +32,14 @@ final class ShrunkTest {
   private static final long LEAST_MILLIS = 10_000;
 
   private final StoredTest test;
-  private final Path directory;
+  private final TestSpec spec;
   private final Path output;
-  private final TestStarter starter;
+  private final TestProcess.TestStarter starter;
   private final TestListener listener;
   private final Predicate<TestResult> isWanted;
   private long deadlineNanos;
   private final AtomicInteger count = new AtomicInteger();
   private volatile String sentence = "";
-
-  /** Runs a test, as {@link TestProcess#run} does. */
-  @FunctionalInterface
-  interface TestStarter {
-    TestResult run(String options, Path store) throws IOException, InterruptedException;
-  }
 
   /** Hears of the tests. */
   interface TestListener {
@@ -88,11 +84,17 @@ final class ShrunkTest {
       StoredTest test,
       Path directory,
       Path output,
-      TestStarter starter,
+      TestProcess.TestStarter starter,
       TestListener listener,
       Predicate<TestResult> isWanted) {
     this.test = test;
-    this.directory = directory;
+    this.spec =
+        TestOptions.parse(test.options())
+            .target(test.target())
+            .nemesis("none")
+            .seed(test.seed())
+            .store(directory.resolve("shrink-tests"))
+            .resolve();
     this.output = output;
     this.starter = starter;
     this.listener = listener;
@@ -185,14 +187,10 @@ final class ShrunkTest {
       Files.createDirectories(output);
       Files.writeString(file, text(schedule));
       listener.begins(number, seconds, summary(schedule));
-      String folder = test.target();
       TestResult result =
           starter.run(
-              (folder.isEmpty() ? "" : "--target " + ShellQuotes.quote(folder))
-                  + options(seconds)
-                  + " --schedule "
-                  + ShellQuotes.quote(file.toString()),
-              directory.resolve("shrink-tests"));
+              spec.with(it -> it.schedule = file.toString())
+                  .with(it -> it.timeLimitSeconds = seconds));
       boolean failed =
           result.exitCode() == (test.failed() ? Main.NOT_DONE : Main.UNKNOWN)
               && isWanted.test(result);

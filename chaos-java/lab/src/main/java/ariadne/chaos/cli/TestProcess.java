@@ -1,16 +1,16 @@
 package ariadne.chaos.cli;
 
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.crash.CrashTestRun;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
-import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -30,6 +30,11 @@ public final class TestProcess {
 
   private TestProcess() {}
 
+  /** Runs a test and blocks until it has ended, as {@link #run(TestSpec)} does. */
+  interface TestStarter {
+    TestResult run(TestSpec test) throws IOException, InterruptedException;
+  }
+
   /**
    * The verdict of a test.
    *
@@ -42,28 +47,25 @@ public final class TestProcess {
   /**
    * Runs a test.
    *
-   * @param options as a shell reads them, without {@code --store}
-   * @throws BadInput if the test refuses them
+   * @throws BadInput if the lab refuses it
    * @throws LabException if the lab fails
    */
-  public static TestResult run(String options, Path store)
-      throws IOException, InterruptedException {
-    return run(options, store, ownJava());
+  public static TestResult run(TestSpec test) throws IOException, InterruptedException {
+    return run(test, LabLauncher.child(LabLauncher.arguments(test)));
   }
 
-  /** Runs {@code crash-test} in the same way. */
-  public static TestResult runCrashTest(String options, Path store)
+  static TestResult run(TestSpec test, ProcessBuilder child)
       throws IOException, InterruptedException {
-    return run("crash-test", options, store, ownJava(), CrashTestRun::summary);
+    return run(child, test.command(), test.store(), StoredTest::sentence);
   }
 
-  private static Path ownJava() {
-    return Path.of(System.getProperty("java.home"), "bin", "java");
-  }
-
-  static TestResult run(String options, Path store, Path java)
+  /** Runs a crash test of a target, with a user's options as a shell reads them. */
+  public static TestResult runCrashTest(String target, String options, Path store)
       throws IOException, InterruptedException {
-    return run("test", options, store, java, StoredTest::sentence);
+    List<String> arguments = new ArrayList<>(OptionWords.split(options));
+    arguments.addAll(0, List.of("crash-test", "--target=" + target, "--store=" + store));
+    return run(
+        LabLauncher.child(arguments), "a crash test of " + target, store, CrashTestRun::summary);
   }
 
   /** Reads the verdict from the folder of a test. */
@@ -72,17 +74,13 @@ public final class TestProcess {
   }
 
   private static TestResult run(
-      String name, String options, Path store, Path java, VerdictReader verdict)
+      ProcessBuilder builder, String description, Path store, VerdictReader verdict)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     Files.createDirectories(store);
     Path log = Files.createTempFile(store, "test", ".log");
     Path result = Files.createTempFile(store, "test", ".result");
-    ProcessBuilder builder =
-        new ProcessBuilder(command(name + " " + options, store, java))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
-    builder.environment().putAll(Secrets.environment());
+    builder.redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().put(RESULT, result.toAbsolutePath().toString());
     Process process = builder.start();
     int exitCode;
@@ -109,31 +107,13 @@ public final class TestProcess {
               + " ("
               + lastLine
               + "); the test was "
-              + options);
+              + description);
     }
     return new TestResult(
         exitCode,
         verdict.sentence(Path.of(directory)),
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos),
         Path.of(directory));
-  }
-
-  private static List<String> command(String words, Path store, Path java) {
-    return List.of(
-        "/bin/sh",
-        "-c",
-        "exec \"$@\" " + words + " --store " + ShellQuotes.quote(store.toString()),
-        "sh",
-        java.toString(),
-        "-Xmx1g",
-        "-XX:+UseSerialGC",
-        "--enable-native-access=ALL-UNNAMED",
-        "-Dariadne.home=" + System.getProperty("ariadne.home", "."),
-        "-Dariadne.terminal=false",
-        "-Dstdout.encoding=UTF-8", // The store may have any name.
-        "-cp",
-        System.getProperty("java.class.path"),
-        LabMain.class.getName());
   }
 
   /** If another command runs this test, ends it when that command dies, even by SIGKILL. */

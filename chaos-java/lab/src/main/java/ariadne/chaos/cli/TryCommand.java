@@ -1,20 +1,22 @@
 package ariadne.chaos.cli;
 
+import static ariadne.command.BadInput.require;
+
 import ariadne.chaos.cluster.DatabaseTrial;
 import ariadne.chaos.lab.CutDisks;
-import ariadne.chaos.lab.ExternalLab;
+import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabFactory;
-import ariadne.chaos.lab.NodeProgram;
-import ariadne.chaos.local.LocalLabChoice;
-import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
-import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,37 +42,15 @@ public final class TryCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
-    if (!target.image().isGiven()) {
-      target.image().checkWords(1, "try");
-      if (folder != null) {
-        target.setTarget(folder);
-      }
-    }
-    TestedProgram program = target.program(null);
-    if (program == null) {
-      throw new BadInput(
-          "which database? ./ariadne try FOLDER, or --start COMMAND for the program of one node");
-    }
-    if (target.isRunningAlready()) {
-      target.fetch();
-      return tryIn(ExternalLab.factory(), program);
-    }
-    LocalLabChoice choice = LocalLabChoice.of("auto");
-    target.image().requireLab(choice);
-    if (!NetworkNamespaces.isInside()) {
-      target.fetch();
-    }
-    NodeProgram node = target.node(program);
-    if (choice.needsReexec()) {
-      return NetworkNamespaces.reexec(
-          LabMain.class.getName(),
-          spec.commandLine().getParseResult().originalArgs(),
-          target.image().isGiven());
-    }
-    if (NetworkNamespaces.isInside()) {
-      NetworkNamespaces.endWithParent();
-    }
-    return tryIn(choice.factory(node), program);
+    target.setTargetArgument(folder);
+    Target tried = target.resolve("", null, false, declared -> declared);
+    require(
+        !(tried instanceof OwnTarget),
+        "which database? ./ariadne try FOLDER, or --start COMMAND for the program of one node");
+    target.warnAboutFaultSeconds();
+    List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+    return LabLauncher.runLocally(
+        tried, "auto", DataDisks.ORDINARY, arguments, labs -> tryIn(labs, tried.program()));
   }
 
   private static int tryIn(LabFactory labs, TestedProgram program)

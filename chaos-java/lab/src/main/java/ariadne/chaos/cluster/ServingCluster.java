@@ -65,7 +65,7 @@ public final class ServingCluster {
       calibrate(clock, deadlineNanos);
       cluster.prepareClients();
     } catch (LabException e) {
-      if (plan.program().isDefault()) {
+      if (plan.isOwnDatabase()) {
         throw e;
       }
       Path log = lab.logFile(lab.nodes().getFirst());
@@ -100,9 +100,7 @@ public final class ServingCluster {
               + plan.workload().replaceFirst(":.*", "")
               + " needs operations that this database does not have: "
               + String.join(", ", missing)
-              + (plan.program().isDefault()
-                  ? ""
-                  : "; ./ariadne try lists the supported operations"));
+              + (plan.isOwnDatabase() ? "" : "; ./ariadne try lists the supported operations"));
     }
     return found;
   }

@@ -3,6 +3,7 @@ package ariadne.chaos.maelstrom;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TestSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,21 +11,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/**
- * A program written for Maelstrom, and its network.
- *
- * @param command of one node
- * @param firstNode the number of the first node: its name is n0 or n1
- * @param latencyMillis how long a message between nodes takes on average
- * @param latencyDistribution {@code constant}, {@code uniform} or {@code exponential}
- * @param topology which neighbours the nodes get in the workload {@code broadcast}
- */
-public record MaelstromProgram(
-    List<String> command,
-    int firstNode,
-    double latencyMillis,
-    String latencyDistribution,
-    String topology) {
+/** Runs a program written for Maelstrom. */
+public record MaelstromProgram(MaelstromTarget target) {
 
   /**
    * The lab that runs it.
@@ -32,7 +20,8 @@ public record MaelstromProgram(
    * @param workload as the command line has it
    */
   public LabFactory lab(String workload, long seed) {
-    Latency latency = new Latency(latencyMillis, Latency.Distribution.of(latencyDistribution));
+    Latency latency =
+        new Latency(target.latencyMillis(), Latency.Distribution.of(target.latencyDistribution()));
     boolean hasTopology = workload.equals(MaelstromWorkload.BROADCAST.workload());
     return new LabFactory(
         "maelstrom",
@@ -43,16 +32,16 @@ public record MaelstromProgram(
               List<String> nodes, String clusterId, Path directory, int snapshotBlocks) {
             return new MaelstromLab(
                 nodes,
-                command,
+                target.command(),
                 directory.toAbsolutePath(),
                 latency,
-                hasTopology ? Topology.of(topology, nodes) : Map.of(),
+                hasTopology ? Topology.of(target.topology(), nodes) : Map.of(),
                 seed);
           }
 
           @Override
           public List<String> names(int nodes) {
-            return MaelstromProgram.names(firstNode == 0, nodes);
+            return MaelstromProgram.names(target.firstNode() == 0, nodes);
           }
         });
   }

@@ -6,8 +6,6 @@ import ariadne.chaos.process.SubordinateIds;
 import ariadne.chaos.process.SystemTool;
 import ariadne.command.BadInput;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +117,8 @@ public final class NetworkNamespaces {
     return command(command, false);
   }
 
-  private static List<String> command(List<String> command, boolean withUsers) {
+  /** With {@code withUsers}, programs in the namespaces can be other users than root. */
+  public static List<String> command(List<String> command, boolean withUsers) {
     NamespaceProbe probe = probe();
     if (probe.unavailableReason().isPresent()) {
       throw new BadInput("no network namespaces here: " + probe.unavailableReason().get());
@@ -140,26 +139,14 @@ public final class NetworkNamespaces {
   }
 
   /**
-   * Runs this program again in new namespaces, on the same terminal, and waits for its end.
-   * Forwards Ctrl-C. When this process is told to exit, the child gets time to clean up.
+   * Runs a {@link #command} on the same terminal, and waits for its end. Forwards Ctrl-C. When this
+   * process is told to exit, the child gets time to clean up.
    *
-   * @param mainClass started with the JVM options and the class path of this JVM
    * @return the exit code of the child
    */
-  public static int reexec(String mainClass, List<String> arguments) {
-    return reexec(mainClass, arguments, false);
-  }
-
-  /**
-   * The same.
-   *
-   * @param withUsers whether programs there can be other users than root
-   * @throws BadInput if this user may give them no such numbers
-   */
-  public static int reexec(String mainClass, List<String> arguments, boolean withUsers) {
+  public static int reexec(ProcessBuilder command) {
     try {
-      Process child =
-          new ProcessBuilder(javaCommand(mainClass, arguments, withUsers)).inheritIO().start();
+      Process child = command.inheritIO().start();
       Thread hook = new Thread(() -> stop(child), "stop the lab in its namespaces");
       Runtime.getRuntime().addShutdownHook(hook);
       InterruptHandler.onEach(() -> forwardInterrupt(child));
@@ -177,17 +164,6 @@ public final class NetworkNamespaces {
       Thread.currentThread().interrupt();
       throw new LabException("interrupted while the lab ran in its namespaces", e);
     }
-  }
-
-  /** The command that {@link #reexec} runs. */
-  public static List<String> javaCommand(
-      String mainClass, List<String> arguments, boolean withUsers) {
-    List<String> java = new ArrayList<>();
-    java.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    java.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    java.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
-    java.addAll(arguments);
-    return command(java, withUsers);
   }
 
   private static void forwardInterrupt(Process child) {

@@ -1,19 +1,28 @@
 package ariadne.chaos.plan;
 
+import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.transactions.IsolationLevel;
+import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
+import ariadne.command.TextFile;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
+import ariadne.faults.FaultSchedule;
 import ariadne.faults.NemesisChoice;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * The options of a test. They are enough to run it again.
+ * The immutable description of a test. It is enough to run the test again.
  *
  * @param workload a name of {@link ariadne.chaos.workload.Workloads#NAMES}
  * @param nodes number of nodes
@@ -24,15 +33,14 @@ import java.util.SplittableRandom;
  * @param sparesMajority whether a majority of the nodes is never hit by a fault
  * @param schedule file of faults that replaces the nemeses, else empty
  * @param seed of all random choices of the lab
- * @param lab {@code auto}, {@code namespaces}, {@code proxy} or {@code ssh}
- * @param words all options that have no place here, each after a space, as a shell reads them
- * @param expectRestarts whether others may restart nodes during the test, as an upgrade does
- * @param mutant name of an injected bug, empty for the unmodified node
- * @param program the database under test
+ * @param hosts where the nodes run
+ * @param target the database under test
+ * @param targetOptions the arguments from which another process resolves the same hosts, target and
+ *     level. Secrets in them are references
  * @param store directory of all tests
  * @param level what transactions must keep
  * @param startSeconds how long a node may take until it listens
- * @param contract what the database declares about itself
+ * @param rounds how often the test runs on one cluster, unless it fails earlier
  * @param pace how drawn faults follow each other
  */
 public record TestSpec(
@@ -45,15 +53,13 @@ public record TestSpec(
     boolean sparesMajority,
     String schedule,
     long seed,
-    String lab,
-    String words,
-    boolean expectRestarts,
-    String mutant,
-    TestedProgram program,
+    TestHosts hosts,
+    Target target,
+    List<String> targetOptions,
     Path store,
     IsolationLevel level,
     int startSeconds,
-    Contract contract,
+    int rounds,
     FaultPace pace) {
   /** The default of {@code store}. */
   public static final Path DEFAULT_STORE = Path.of("store");
@@ -64,10 +70,43 @@ public record TestSpec(
   /** The limit of {@code startSeconds}. */
   public static final int MAX_START_SECONDS = 3600;
 
+  public static final int DEFAULT_NODES = 5;
+  public static final int DEFAULT_RATE = 300;
+  public static final int DEFAULT_CONCURRENCY = 20;
+
   private static final int SNAPSHOT_BLOCKS = 200;
 
   public TestSpec {
     nemeses = nemeses.stream().map(NemesisChoice::withoutSpaces).toList();
+    targetOptions = List.copyOf(targetOptions);
+  }
+
+  /**
+   * @param lab {@code auto}, {@code namespaces}, {@code proxy} or {@code ssh}
+   * @param inventory of the lab {@code ssh}; else null
+   * @param expectsRestarts whether others may restart nodes during the test, as an upgrade does
+   */
+  public record TestHosts(String lab, Path inventory, boolean expectsRestarts) {
+    public boolean isRemote() {
+      return lab.equals("ssh");
+    }
+  }
+
+  public TestedProgram program() {
+    return target.program();
+  }
+
+  public Contract contract() {
+    return target.contract();
+  }
+
+  public boolean isOwnDatabase() {
+    return target instanceof OwnTarget;
+  }
+
+  /** The name of an injected bug; empty if there is none. */
+  public String mutant() {
+    return target instanceof OwnTarget own ? own.mutant() : "";
   }
 
   /**
@@ -75,7 +114,7 @@ public record TestSpec(
    * the others return 0 and keep the default of the node.
    */
   public int snapshotBlocks() {
-    return program.isDefault() && new SplittableRandom(seed).nextBoolean() ? SNAPSHOT_BLOCKS : 0;
+    return isOwnDatabase() && new SplittableRandom(seed).nextBoolean() ? SNAPSHOT_BLOCKS : 0;
   }
 
   /** Whether it is a round of a hunt, which wastes no time between faults. */
@@ -95,39 +134,69 @@ public record TestSpec(
   /** Name of the test in the store: {@code register}, or {@code register-stale-reads}. */
   public String testName() {
     return workload.replaceFirst(":.*", "").replace(',', '-')
-        + (program.isDefault() ? "" : "-" + program.name())
-        + (mutant.isEmpty() ? "" : "-" + mutant);
+        + (isOwnDatabase() ? "" : "-" + program().name())
+        + (mutant().isEmpty() ? "" : "-" + mutant());
   }
 
-  /** The command that runs it again. */
+  /** The command that repeats one round, for people. */
   public String command() {
     return Launcher.named("./ariadne test")
-        + options(seed)
-        + (store.equals(DEFAULT_STORE) ? "" : " --store " + ShellQuotes.quote(store.toString()));
+        + ShellQuotes.words(with(it -> it.rounds = 1).arguments());
   }
 
-  /** All options but that of the store, with another seed. */
-  public String options(long otherSeed) {
-    return (program.folder().isEmpty() ? "" : " --target " + ShellQuotes.quote(program.folder()))
-        + options()
-        + " --time-limit "
-        + timeLimitSeconds
-        + (schedule.isEmpty()
-            ? " --nemesis "
-                + (nemeses.isEmpty() ? "none" : ShellQuotes.quote(String.join(",", nemeses)))
-            : " --schedule " + ShellQuotes.quote(schedule))
-        + (sparesMajority ? " --spare-majority" : "")
-        + " --seed "
-        + otherSeed;
+  /** The arguments of {@code ./ariadne test} that resolve to this test. */
+  public List<String> arguments() {
+    List<String> words = new ArrayList<>();
+    addIf(!program().folder().isEmpty(), words, "--target", program().folder());
+    words.addAll(settings());
+    words.addAll(option("--time-limit", timeLimitSeconds));
+    String faults = nemeses.isEmpty() ? "none" : String.join(",", nemeses);
+    words.addAll(schedule.isEmpty() ? option("--nemesis", faults) : option("--schedule", schedule));
+    addIf(sparesMajority, words, "--spare-majority", true);
+    words.addAll(option("--seed", seed));
+    addIf(rounds != 1, words, "--rounds", rounds);
+    addIf(!store.equals(DEFAULT_STORE), words, "--store", store);
+    return words;
   }
 
-  /** All options but those of the folder, the faults, the time, the seed and the store. */
+  /** For {@code test.edn}: the options without folder, faults, time, seed, rounds and store. */
   public String options() {
-    return " --workload " + ShellQuotes.quote(workload) + words;
+    return ShellQuotes.words(settings());
   }
 
-  private TestSpec withSeed(long other) {
-    return with(workload, nemeses, other, sparesMajority);
+  private List<String> settings() {
+    Set<String> overridden = target.folder().properties().keySet();
+    List<String> words = new ArrayList<>(option("--workload", workload));
+    words.addAll(targetOptions);
+    addIf(
+        nodes != DEFAULT_NODES || overridden.contains("nodes") || hosts.isRemote(),
+        words,
+        "--nodes",
+        nodes);
+    addIf(rate != DEFAULT_RATE, words, "--rate", rate == (long) rate ? "" + (long) rate : rate);
+    addIf(concurrency != DEFAULT_CONCURRENCY, words, "--concurrency", concurrency);
+    boolean isUsual =
+        startSeconds == DEFAULT_START_SECONDS && !overridden.contains("start-seconds");
+    addIf(!isUsual, words, "--start-seconds", startSeconds);
+    addIf(pace != FaultPace.impliedBy(seed), words, "--pace", pace.name().toLowerCase(Locale.ROOT));
+    return words;
+  }
+
+  private static void addIf(boolean isNeeded, List<String> words, String name, Object value) {
+    words.addAll(isNeeded ? option(name, value) : List.of());
+  }
+
+  /** The arguments that give an option this value. A flag has the value true. */
+  public static List<String> option(String name, Object value) {
+    if (value.equals(true)) {
+      return List.of(name);
+    }
+    String text = value.toString();
+    return text.startsWith("-") ? List.of(name + "=" + text) : List.of(name, text);
+  }
+
+  public TestSpec withSeed(long other) {
+    return with(it -> it.seed = other);
   }
 
   /** The same with another workload. Some need that most nodes have right clocks. */
@@ -136,35 +205,69 @@ public record TestSpec(
         schedule.isEmpty()
             && Workloads.named(other, concurrency).needsMostClocks()
             && nemeses.stream().anyMatch(nemesis -> nemesis.startsWith(FaultKind.CLOCK.label()));
-    return other.equals(workload) ? this : with(other, nemeses, seed, sparesMajority || spares);
+    return with(it -> it.workload = other).with(it -> it.sparesMajority |= spares);
   }
 
-  /** The same with other faults. */
-  public TestSpec hunted(String otherWorkload, List<String> otherNemeses, long otherSeed) {
-    return with(otherWorkload, otherNemeses, otherSeed, sparesMajority);
+  /** The components that differ between the tests of a hunt, a shrink or a budget. */
+  public final class TestVariation {
+    public String workload = workload();
+    public int timeLimitSeconds = timeLimitSeconds();
+    public List<String> nemeses = nemeses();
+    public boolean sparesMajority = sparesMajority();
+    public String schedule = schedule();
+    public long seed = seed();
+    public Path store = store();
+    public int startSeconds = startSeconds();
+    public int rounds = rounds();
+    public FaultPace pace = pace();
   }
 
-  private TestSpec with(
-      String otherWorkload, List<String> otherNemeses, long otherSeed, boolean spares) {
+  /** Returns a changed copy. */
+  public TestSpec with(Consumer<TestVariation> change) {
+    TestVariation it = new TestVariation();
+    change.accept(it);
     return new TestSpec(
-        otherWorkload,
+        it.workload,
         nodes,
-        timeLimitSeconds,
+        it.timeLimitSeconds,
         rate,
         concurrency,
-        otherNemeses,
-        spares,
-        schedule,
-        otherSeed,
-        lab,
-        words,
-        expectRestarts,
-        mutant,
-        program,
-        store,
+        it.nemeses,
+        it.sparesMajority,
+        it.schedule,
+        it.seed,
+        hosts,
+        target,
+        targetOptions,
+        it.store,
         level,
-        startSeconds,
-        contract,
-        pace);
+        it.startSeconds,
+        it.rounds,
+        it.pace);
+  }
+
+  /**
+   * Reads the file of faults.
+   *
+   * @throws BadInput if it is missing or malformed
+   */
+  public FaultSchedule readSchedule() {
+    String text = TextFile.read(Path.of(schedule), "schedule");
+    try {
+      return FaultSchedule.parse(text, timeLimitSeconds * 1000L);
+    } catch (IllegalArgumentException e) {
+      throw new BadInput(schedule + ": " + e.getMessage());
+    }
+  }
+
+  public List<NemesisChoice> choices() {
+    return NemesisChoice.parse(String.join(",", nemeses));
+  }
+
+  /** The kinds of faults that the test may inject. */
+  public Set<FaultKind> faultKinds() {
+    return schedule.isEmpty()
+        ? choices().stream().map(NemesisChoice::kind).collect(Collectors.toSet())
+        : readSchedule().kinds();
   }
 }

@@ -55,13 +55,4 @@ public record TestedProgram(
     return new TestedProgram(
         name, folder, start, port, environment, clients, millis, setup, primaries, ready, timing);
   }
-
-  /** Whether its nodes speak Maelstrom's protocol. */
-  public boolean isOfMaelstrom() {
-    return !isDefault() && clients == null;
-  }
-
-  public boolean isDefault() {
-    return this == DEFAULT;
-  }
 }

@@ -134,7 +134,7 @@ public final class TestSummary {
             + TOO_LITTLE
             + " for a verdict."
             + mostFrequentFailure()
-            + slowestRestart().advice(!plan.program().isDefault() && plan.schedule().isEmpty());
+            + slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty());
   }
 
   private String servedRemark() {
@@ -265,7 +265,7 @@ public final class TestSummary {
   private String faultsInWords() {
     Map<String, Integer> counts = faultCounts();
     if (counts.isEmpty()) {
-      return plan.expectRestarts()
+      return plan.hosts().expectsRestarts()
           ? "without injected faults; outside restarts were allowed"
           : "without faults";
     }
@@ -305,7 +305,7 @@ public final class TestSummary {
     boolean invalid = result.validity() == Validity.INVALID;
     return result.analysis().report().checks().stream()
         .filter(check -> check.outcome() != CheckResult.CheckOutcome.NOT_ASKED)
-        .filter(check -> plan.program().isDefault() || !check.name().equals(Checker.WITNESS))
+        .filter(check -> plan.isOwnDatabase() || !check.name().equals(Checker.WITNESS))
         .sorted(Comparator.comparingInt(check -> rank(check, invalid)))
         .toList();
   }
@@ -493,7 +493,7 @@ public final class TestSummary {
   private String nextCommand() {
     return faultCounts().isEmpty()
             || !plan.mutant().isEmpty()
-            || (plan.lab().equals("ssh") && plan.program().isDefault())
+            || (plan.hosts().isRemote() && plan.isOwnDatabase())
         ? plan.command()
         : Launcher.named("./ariadne shrink ") + ShellQuotes.quote(result.directory().toString());
   }

@@ -18,7 +18,6 @@ import ariadne.checker.history.OpType;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
-import ariadne.faults.NemesisChoice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -29,7 +28,6 @@ import java.util.Set;
 public final class WholeTest {
 
   private final TestSpec plan;
-  private final int rounds;
   private final TestOutput output;
 
   /** Of the files; null before they are complete. */
@@ -37,17 +35,7 @@ public final class WholeTest {
 
   /** A test that prints its progress and its verdict to {@code output}. */
   public WholeTest(TestSpec plan, TestOutput output) {
-    this(plan, 1, output);
-  }
-
-  /**
-   * The same test again and again on one cluster, until it is not valid.
-   *
-   * @param rounds how often at most
-   */
-  public WholeTest(TestSpec plan, int rounds, TestOutput output) {
     this.plan = plan;
-    this.rounds = rounds;
     this.output = output;
   }
 
@@ -159,9 +147,9 @@ public final class WholeTest {
                 "lab-" + plan.seed(),
                 store.path(),
                 plan.snapshotBlocks())) {
-      lab.requireSupported(NemesisChoice.parse(String.join(",", plan.nemeses())));
+      lab.requireSupported(plan.choices());
       Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class); // Later rounds may draw others.
-      NemesisChoice.parse(String.join(",", plan.nemeses())).forEach(it -> kinds.add(it.kind()));
+      plan.choices().forEach(it -> kinds.add(it.kind()));
       FaultSchedule schedule = NemesisRecorder.schedule(plan, lab.nodes());
       schedule.awaited().forEach(fault -> lab.requireEvent(fault.event().kind()));
       kinds.addAll(schedule.kinds());
@@ -176,7 +164,7 @@ public final class WholeTest {
 
   /** Judges a round if others may follow, and notes it if they do. */
   private boolean mayGoOn(TestRounds.RoundRecord round, StoreDirectory store) throws IOException {
-    if (round.number() + 1 == rounds || round.recorded().failure() != null) {
+    if (round.number() + 1 == plan.rounds() || round.recorded().failure() != null) {
       return false;
     }
     JudgedTest judged = judge(round, store.path());

@@ -6,8 +6,8 @@ import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultRecord;
@@ -93,15 +93,13 @@ public final class TestFixture {
         false,
         "",
         42,
-        "auto",
-        "",
-        false,
-        "",
-        TestedProgram.DEFAULT,
+        new TestSpec.TestHosts("auto", null, false),
+        new OwnTarget("", contract),
+        List.of(),
         store,
         IsolationLevel.STRICT_SERIALIZABLE,
         TestSpec.DEFAULT_START_SECONDS,
-        contract,
+        1,
         FaultPace.SPACED);
   }
 

@@ -56,6 +56,10 @@ final class BadInputTest {
           try nowhere                        | --target nowhere is not a folder; the bundled targets
           try redis --target y               | --target y and redis: name one database
           try x --start y                    | --target DIR replaces --start COMMAND
+          try redis more                     | one argument too many: more (./ariadne try --help
+          test a                             | one argument too many: a (./ariadne test --help
+          hunt --rounds 3                    | --rounds is only for ./ariadne test
+          hunt --client jdbc:h2:mem:x        | a hunt injects faults
           shrink nowhere                     | there are no results of a test in nowhere
           shrink --budget 0                  | --budget 0: at least 1
           known-bugs nowhere                 | --target nowhere is not a folder
@@ -182,5 +186,11 @@ final class BadInputTest {
     assertThat(output.err()).doesNotContain("Exception", "\tat ");
     assertThat(output.out()).isEmpty();
     assertThat(output.exitCode()).isEqualTo(254);
+  }
+
+  @Test
+  void aCrashTestSaysThatItHasNoTimedFaults() {
+    assertThat(CommandOutput.of("crash-test", "--start=x", "--fault-seconds=3", "--part=9/1").err())
+        .contains("--fault-seconds has no effect on crash-test");
   }
 }

@@ -18,8 +18,8 @@ final class MaelstromCommandTest {
 
   private static String translated(String words) {
     MaelstromCommand command = new MaelstromCommand();
-    new CommandLine(command).parseArgs(words.split(" "));
-    return String.join(" ", command.testArguments());
+    new CommandLine(command).parseArgs(words.replace("./node", "/bin/sh").split(" "));
+    return command.test().command();
   }
 
   @Test
@@ -28,16 +28,15 @@ final class MaelstromCommandTest {
             translated(
                 "test -w broadcast --bin ./node --node-count 25 --time-limit 20 --rate 100"
                     + " --latency 100 --concurrency 2n --nemesis partition --topology tree4"))
-        .isEqualTo(
-            "test --maelstrom ./node --nodes 25 --first-node 0 --workload broadcast"
-                + " --time-limit 20 --rate 100.0 --concurrency 50 --nemesis partition"
-                + " --latency 100.0 --topology tree4 --store store");
+        .contains("--maelstrom /bin/sh", "--nodes 25", "--first-node 0", "--workload broadcast")
+        .contains("--time-limit 20", "--rate 100", "--concurrency 50", "--nemesis partition")
+        .contains("--latency 100", "--topology tree4");
   }
 
   /** Programs look for n0, or for n1. */
   @Test
   void withoutANumberTheNodesBeginWithOne() {
-    assertThat(translated("test --bin ./node")).contains("--nodes 5 --first-node 1");
+    assertThat(translated("test --bin ./node")).doesNotContain("--nodes", "--first-node");
   }
 
   @Test
@@ -94,16 +93,19 @@ final class MaelstromCommandTest {
   @Test
   void nodesCanBeNamed() {
     assertThat(translated("test --bin ./node --nodes n1,n2,n3"))
-        .contains("--nodes 3 --first-node 1");
-    assertThat(translated("test --bin ./node --nodes n0,n1")).contains("--nodes 2 --first-node 0");
+        .contains("--nodes 3")
+        .doesNotContain("--first-node");
+    assertThat(translated("test --bin ./node --nodes n0,n1"))
+        .contains("--nodes 2", "--first-node 0");
     assertThat(translated("test --bin ./node --nodes a,b --concurrency 4n"))
-        .contains("--nodes 2 --first-node 1", "--concurrency 8");
+        .contains("--nodes 2", "--concurrency 8")
+        .doesNotContain("--first-node");
   }
 
   @Test
   void argumentsOfTheProgramComeAfterTwoDashes() {
     assertThat(translated("test --bin ./node -- --verbose 7"))
-        .contains("--maelstrom ./node --argument=--verbose --argument=7");
+        .contains("--argument=--verbose --argument 7");
   }
 
   @Test

@@ -13,6 +13,6 @@ final class OptionWordsTest {
     CommandLine command = new CommandLine(new CrashTestCommand());
     command.parseArgs("--target", "embedded", "--driver", "pom.xml");
     assertThat(OptionWords.of(command.getCommandSpec(), Set.of()))
-        .contains(" --target embedded", Path.of("pom.xml").toAbsolutePath().toString());
+        .contains("embedded", Path.of("pom.xml").toAbsolutePath().toString());
   }
 }

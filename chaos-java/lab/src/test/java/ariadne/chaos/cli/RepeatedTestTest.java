@@ -15,15 +15,12 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
-import picocli.CommandLine;
 
 final class RepeatedTestTest {
   @TempDir Path place;
 
   private static TestSpec plan() {
-    TestCommand command = new TestCommand();
-    new CommandLine(command).parseArgs("--seed", "7");
-    return command.plan();
+    return TestOptions.parse("--seed 7").resolve();
   }
 
   private static Element suite(Path report) throws Exception {
@@ -40,8 +37,8 @@ final class RepeatedTestTest {
     RepeatedTest repeated =
         new RepeatedTest(
             plan(),
-            (options, store) -> {
-              tests.add(options);
+            test -> {
+              tests.add(test.command());
               if (tests.size() == 3) {
                 throw new LabException("no node starts");
               }
@@ -63,9 +60,7 @@ final class RepeatedTestTest {
   void anySentenceGivesAReadableReport() throws Exception {
     Path report = place.resolve("report.xml");
     String sentence = "n2 ended: \033[31mpanic\033[0m <&> \ud800 \uffff \ud83d\ude00";
-    new RepeatedTest(
-            plan(),
-            (options, store) -> new TestProcess.TestResult(Main.NOT_DONE, sentence, 5, place))
+    new RepeatedTest(plan(), test -> new TestProcess.TestResult(Main.NOT_DONE, sentence, 5, place))
         .run(0, report);
     Element failure = (Element) suite(report).getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message"))
@@ -78,7 +73,7 @@ final class RepeatedTestTest {
     RepeatedTest repeated =
         new RepeatedTest(
             plan(),
-            (options, store) -> {
+            test -> {
               throw new AssertionError("a test ran");
             });
     for (Path report : List.of(place, file.resolve("report.xml"))) {

@@ -49,9 +49,9 @@ final class ShrunkTestTest {
         new StoredTest(
             isProved, !isProved, "", "", false, 1, 10, List.of("n1", "n2", "n3"), faults);
     List<String> lines = new ArrayList<>();
-    ShrunkTest.TestStarter starter =
-        (options, store) -> {
-          Path schedule = Path.of(options.replaceFirst(".* --schedule ", ""));
+    TestProcess.TestStarter starter =
+        spec -> {
+          Path schedule = Path.of(spec.schedule());
           int exitCode = !fails.test(Files.readString(schedule)) ? 0 : isProved ? 1 : 2;
           return new TestProcess.TestResult(exitCode, "", 0, directory);
         };

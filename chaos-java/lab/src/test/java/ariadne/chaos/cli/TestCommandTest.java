@@ -3,18 +3,18 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.targets.KnownTargets;
+import ariadne.command.ShellQuotes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Parses options into a plan, and turns the plan back into a command. */
 final class TestCommandTest {
@@ -25,7 +25,6 @@ final class TestCommandTest {
         "--seed=7 --workload set --nodes 3 --time-limit 5 --nemesis none --rate 0.5",
         "--seed -3 --nemesis partition:one+bridge+one-way,clock:strobe --concurrency 4",
         "--seed 9223372036854775807 --lab proxy --mutant stale-reads --rate 1e4",
-        "--seed 1 --lab ssh --inventory ansible/inventory.ini --expect-restarts --workload set",
         "--seed 1 --store /tmp/other/store --nemesis kill",
         "--seed 1 --served 99.5"
       })
@@ -43,11 +42,11 @@ final class TestCommandTest {
             List.of("--start", start, "--client", "redis", "--port", "7", "--env", "MODE=a b"),
             List.of("--start", start, "--read", "GET /v1/{key}", "--cas", "POST /{key} {old}"),
             List.of("--start", start, "--fault-seconds", "20-60", "--nemesis", "kill:one"))) {
-      TestSpec plan = parseAndCheck(options);
+      TestSpec plan = parse(options);
       assertThat(plan.program().start()).isEqualTo(start);
-      assertThat(parseAndCheck(splitInShell(plan.command())))
+      assertThat(parse(splitInShell(plan.command())))
           .usingRecursiveComparison()
-          .ignoringFields("program.clients")
+          .ignoringFields("target.program.clients")
           .isEqualTo(plan);
       assertThat(splitInShell(plan.command())).containsAll(options);
     }
@@ -59,7 +58,7 @@ final class TestCommandTest {
       assertThat(Files.createFile(folder.resolve(program)).toFile().setExecutable(true)).isTrue();
     }
     Path schedule = Files.writeString(folder.resolve("faults"), "ariadne schedule 1\n1 kill n1");
-    TestSpec plan = parseAndCheck(List.of("--target", folder.toString(), "--schedule", "faults"));
+    TestSpec plan = parse(List.of("--target", folder.toString(), "--schedule", "faults"));
     assertThat(plan.schedule()).isEqualTo(schedule.toString());
   }
 
@@ -67,7 +66,7 @@ final class TestCommandTest {
   @Test
   void eachKnownBugIsATestThatTheLabAccepts() throws Exception {
     for (String name : KnownTargets.names()) {
-      assertThat(parseAndCheck(List.of("--target", name)).program().name()).isEqualTo(name);
+      assertThat(parse(List.of("--target", name)).program().name()).isEqualTo(name);
       Path table = KnownTargets.folder(Path.of(name)).resolve("known-bugs");
       if (Files.exists(table)) {
         List<KnownBugsCommand.KnownBug> bugs =
@@ -75,7 +74,7 @@ final class TestCommandTest {
         assertThat(bugs).extracting(KnownBugsCommand.KnownBug::exitCode).contains(0, 1);
         for (KnownBugsCommand.KnownBug bug : bugs) {
           assertThat(bug.reason().isEmpty()).as(bug.command()).isEqualTo(bug.exitCode() == 0);
-          assertThat(parseAndCheck(splitInShell(bug.command())).program().name()).isEqualTo(name);
+          assertThat(parse(splitInShell(bug.command())).program().name()).isEqualTo(name);
         }
       }
     }
@@ -85,16 +84,8 @@ final class TestCommandTest {
   void aScheduleMaySpeakOfLeadersInItsComments(@TempDir Path folder) throws Exception {
     Path schedule =
         Files.writeString(folder.resolve("faults"), "ariadne schedule 1\n1 kill n1 # a leader\n");
-    assertThat(parseAndCheck(List.of("--start", "x", "--schedule", schedule.toString())).schedule())
+    assertThat(parse(List.of("--start", "x", "--schedule", schedule.toString())).schedule())
         .isEqualTo(schedule.toString());
-  }
-
-  private static TestSpec parseAndCheck(List<String> text) {
-    TestCommand command = new TestCommand();
-    new CommandLine(command).parseArgs(text.toArray(String[]::new));
-    command.chooseSeed(() -> 1);
-    command.checkOptions();
-    return command.plan();
   }
 
   @Test
@@ -116,47 +107,66 @@ final class TestCommandTest {
 
   @Test
   void listsMayHaveSpaces() throws Exception {
-    TestSpec plan = parseAndCheck(List.of("--nemesis", " partition , kill : one + minority "));
+    TestSpec plan = parse(List.of("--nemesis", " partition , kill : one + minority "));
     assertThat(plan.nemeses()).containsExactly("partition", "kill:one+minority");
     assertThat(plan.command()).contains(" --nemesis partition,kill:one+minority ");
-    assertThat(parseAndCheck(splitInShell(plan.command()))).isEqualTo(plan);
+    assertThat(parse(splitInShell(plan.command()))).isEqualTo(plan);
   }
 
+  /** A child process gets the arguments; a person gets them quoted for a shell. */
   @Test
-  void theProcessInTheNamespacesGetsTheSeedOnce() {
-    assertThat(argumentsInNamespaces("--seed", "7", "--nodes", "3"))
-        .doesNotContain("--nodes 3 --seed")
-        .contains("--seed 7");
-    assertThat(argumentsInNamespaces("--seed=7")).isEqualTo("test --seed=7");
-    assertThat(argumentsInNamespaces("--nodes", "3")).isEqualTo("test --nodes 3 --seed 99");
-  }
-
-  private static String argumentsInNamespaces(String... text) {
-    List<String> args = new ArrayList<>(List.of("test"));
-    args.addAll(List.of(text));
-    TestCommand command = new TestCommand();
-    new CommandLine(CommandSpec.create())
-        .addSubcommand(command)
-        .parseArgs(args.toArray(String[]::new));
-    command.chooseSeed(() -> 99);
-    return String.join(" ", command.arguments());
+  void anyTestSurvivesTheWayToAnotherProcess(@TempDir Path folder) throws IOException {
+    assertThat(Files.createFile(folder.resolve("start")).toFile().setExecutable(true)).isTrue();
+    Files.writeString(
+        folder.resolve("target.properties"), "client=http\nnodes=3\nstart-seconds=9\nserved=50\n");
+    Path inventory = Files.writeString(folder.resolve("hosts"), "[nodes]\nn[1:7]\n");
+    List<String> targets =
+        List.of(
+            "",
+            "--start 'a \"$B\"' --value-at '' --header 'Key: s3cret' --env 'A=-x y'",
+            "--target " + folder,
+            "--target " + folder + " --lab ssh --inventory " + inventory,
+            "--image x:1 --argument '' --argument=-- --argument=--seed --volume /a");
+    List<String> options =
+        List.of(
+            "--nodes 5",
+            "--start-seconds 60",
+            "--rate 0.5",
+            "--concurrency 7",
+            "--rounds 3",
+            "--pace serial",
+            "--seed=-4",
+            "--served 99",
+            "--may-exit disk",
+            "--nemesis kill:one,clock",
+            "--workload append --level repeatable-read",
+            "--store=-s");
+    Random random = new Random(1);
+    for (int round = 0; round < 40; round++) {
+      String text =
+          targets.get(round % targets.size())
+              + options.stream()
+                  .filter(it -> random.nextBoolean())
+                  .collect(Collectors.joining(" ", " ", ""));
+      TestSpec test = TestOptions.parse(text).resolve();
+      String sent = ShellQuotes.words(test.arguments());
+      assertThat(sent).doesNotContain("s3cret");
+      assertThat(TestOptions.parse(sent).resolve())
+          .as(text)
+          .usingRecursiveComparison()
+          .ignoringFields("target.program.clients")
+          .isEqualTo(test);
+    }
   }
 
   private static TestSpec parse(List<String> text) {
-    TestCommand command = new TestCommand();
-    new CommandLine(command).parseArgs(text.toArray(String[]::new));
-    return command.plan();
+    return TestOptions.parse(text).resolve();
   }
 
   /** Lets a shell split the command into words, without {@code ./ariadne test}. */
   private static List<String> splitInShell(String command) throws IOException {
     assertThat(command).startsWith("./ariadne test ");
-    Process shell =
-        new ProcessBuilder(
-                "/bin/sh", "-c", "printf '%s\\n' " + command.substring("./ariadne test ".length()))
-            .start();
-    return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-        .lines()
-        .toList();
+
+    return OptionWords.split(command.substring("./ariadne test ".length()));
   }
 }

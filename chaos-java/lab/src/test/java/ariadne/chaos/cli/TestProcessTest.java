@@ -39,7 +39,7 @@ final class TestProcessTest {
   @Test
   void aJvmThatCannotStartHasNoVerdict() throws Exception {
     Path java = java("echo no memory\nexit 1\n");
-    assertThatThrownBy(() -> TestProcess.run("--nodes 3", store, java))
+    assertThatThrownBy(() -> run(java))
         .isInstanceOf(LabException.class)
         .hasMessageContainingAll("exit code 1", "no memory", "--nodes 3");
   }
@@ -49,9 +49,14 @@ final class TestProcessTest {
   void theFolderIsThatOfTheTestItself() throws Exception {
     write("mine");
     Path java = java("printf %%s '%s/mine' >\"$ARIADNE_RESULT\"\nexit 1\n".formatted(store));
-    TestProcess.TestResult result = TestProcess.run("--nodes 3", store, java);
+    TestProcess.TestResult result = run(java);
     assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.sentence()).isEqualTo("Found by mine. Much.");
     assertThat(result.directory()).isEqualTo(store.resolve("mine").toRealPath());
+  }
+
+  private TestProcess.TestResult run(Path java) throws Exception {
+    return TestProcess.run(
+        TestOptions.parse("--nodes 3").store(store).resolve(), new ProcessBuilder(java.toString()));
   }
 }

@@ -52,7 +52,7 @@ public final class LabTestProgram {
   public static void main(String[] args) throws IOException {
     LocalLabChoice choice = LocalLabChoice.of(args[1]);
     if (choice.needsReexec()) {
-      System.exit(NetworkNamespaces.reexec(LabTestProgram.class.getName(), List.of(args)));
+      System.exit(OwnNamespaces.reexec(LabTestProgram.class, args));
     }
     NetworkNamespaces.endWithParent();
     if (args[0].equals("run")) {

@@ -5,6 +5,7 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.local.LabTestProgram;
 import ariadne.chaos.local.LocalLabChoice;
+import ariadne.chaos.local.OwnNamespaces;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
@@ -26,7 +27,7 @@ final class NemesisTestProgram {
   public static void main(String[] args) {
     LocalLabChoice choice = LocalLabChoice.of(args[0]);
     if (choice.needsReexec()) {
-      System.exit(NetworkNamespaces.reexec(NemesisTestProgram.class.getName(), List.of(args)));
+      System.exit(OwnNamespaces.reexec(NemesisTestProgram.class, args));
     }
     NetworkNamespaces.endWithParent();
     long seed = Long.parseLong(args[2]);

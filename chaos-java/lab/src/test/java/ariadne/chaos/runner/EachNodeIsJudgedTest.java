@@ -8,6 +8,7 @@ import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
@@ -45,15 +46,13 @@ final class EachNodeIsJudgedTest {
             false,
             file.toString(),
             42,
-            "auto",
-            "",
-            false,
-            "",
-            program,
+            new TestSpec.TestHosts("auto", null, false),
+            new ExternalTarget(program, Contract.NONE),
+            List.of(),
             directory.resolve("store"),
             IsolationLevel.STRICT_SERIALIZABLE,
             TestSpec.DEFAULT_START_SECONDS,
-            Contract.NONE,
+            1,
             FaultPace.SPACED);
     TestOutput output =
         TestOutput.plain(

@@ -1,4 +1,4 @@
-package ariadne.chaos.cli;
+package ariadne.chaos.targets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * The databases that come with the lab, a folder of programs each. They are resources, and are
  * copied to the user's cache, where programs can be executed.
  */
-final class KnownTargets {
+public final class KnownTargets {
   private static final String RESOURCES = "databases";
 
   private KnownTargets() {}
@@ -47,7 +47,7 @@ final class KnownTargets {
    * @param target a folder, or the name of a database that comes with the lab
    * @throws BadInput if there is none
    */
-  static Path folder(Path target) {
+  public static Path folder(Path target) {
     if (Files.isDirectory(target)) {
       return target;
     }
@@ -63,7 +63,7 @@ final class KnownTargets {
   }
 
   /** The names of all databases that come with the lab. */
-  static List<String> names() {
+  public static List<String> names() {
     try (Stream<Path> folders = Files.list(programs())) {
       return folders
           .filter(folder -> Files.exists(folder.resolve("start")))

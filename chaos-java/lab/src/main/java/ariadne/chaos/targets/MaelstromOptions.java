@@ -1,6 +1,9 @@
-package ariadne.chaos.cli;
+package ariadne.chaos.targets;
 
-import ariadne.chaos.maelstrom.MaelstromProgram;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.verdict.Contract;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
@@ -8,10 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Option;
 
 /** The options of a test that describe a program written for Maelstrom. */
-final class MaelstromOptions {
+public final class MaelstromOptions {
   @Option(
       names = "--maelstrom",
       paramLabel = "PROGRAM",
@@ -56,7 +60,17 @@ final class MaelstromOptions {
               + " tree2, tree3, tree4 or total (default: ${DEFAULT-VALUE}).")
   private String topology;
 
-  boolean isGiven() {
+  /** Sets these options. Null keeps a default. */
+  public void set(
+      Path program, int firstNode, Double latency, String distribution, String topology) {
+    this.program = program;
+    this.firstNode = firstNode;
+    this.latency = Objects.requireNonNullElse(latency, this.latency);
+    this.distribution = Objects.requireNonNullElse(distribution, this.distribution);
+    this.topology = Objects.requireNonNullElse(topology, this.topology);
+  }
+
+  public boolean isGiven() {
     return program != null;
   }
 
@@ -66,7 +80,7 @@ final class MaelstromOptions {
   }
 
   /** Checks the options. */
-  MaelstromProgram program(List<String> arguments) {
+  Target target(TestedProgram tested, Contract contract, List<String> arguments) {
     if (!Files.exists(program)) {
       throw new BadInput("there is no program " + program);
     } else if (Files.isDirectory(program)) {
@@ -86,6 +100,7 @@ final class MaelstromOptions {
       throw new BadInput(program + " can't be read: " + e.getMessage());
     }
     command.addAll(arguments);
-    return new MaelstromProgram(command, firstNode, latency, distribution, topology);
+    return new MaelstromTarget(
+        tested, contract, List.copyOf(command), firstNode, latency, distribution, topology);
   }
 }

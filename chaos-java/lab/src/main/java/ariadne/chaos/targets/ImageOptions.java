@@ -1,24 +1,26 @@
-package ariadne.chaos.cli;
+package ariadne.chaos.targets;
 
-import ariadne.chaos.image.ImageProgram;
 import ariadne.chaos.image.ImageStore;
-import ariadne.chaos.lab.NodeProgram;
-import ariadne.chaos.local.LocalLabChoice;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.ImageTarget;
+import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestedProgram;
-import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.Contract;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Stack;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** The options of a test that name a container image. */
 final class ImageOptions {
-  private static final ImageStore STORE = new ImageStore(KnownTargets.cache().resolve("images"));
-
   @Option(
       names = "--image",
       paramLabel = "IMAGE",
@@ -30,6 +32,7 @@ final class ImageOptions {
   @Option(
       names = "--argument",
       paramLabel = "TEXT",
+      parameterConsumer = AnyArgument.class,
       description =
           "With --image or --maelstrom: an argument for the program. Repeatable; or put all"
               + " arguments at the end, after --.")
@@ -45,6 +48,17 @@ final class ImageOptions {
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> words = new ArrayList<>();
+
+  /** Also accepts an argument that is named like an option of the lab, such as {@code --port}. */
+  static final class AnyArgument implements CommandLine.IParameterConsumer {
+    @Override
+    public void consumeParameters(Stack<String> rest, ArgSpec option, CommandSpec command) {
+      if (rest.isEmpty()) {
+        throw new ParameterException(command.commandLine(), "--argument needs a value");
+      }
+      option.<List<String>>getValue().add(rest.pop());
+    }
+  }
 
   boolean isGiven() {
     return image != null;
@@ -83,24 +97,23 @@ final class ImageOptions {
     words = List.of();
   }
 
-  /**
-   * Refuses words that belong to no program.
-   *
-   * @param others how many the command itself takes
-   * @param command that lists what there is
-   */
-  void checkWords(int others, String command) {
-    if (words.size() > others) {
+  void setArguments(List<String> given) {
+    arguments = given;
+  }
+
+  void dropFirstWord() {
+    words = words.subList(1, words.size());
+  }
+
+  /** Refuses arguments where no program takes them. */
+  void refuseWords(String command) {
+    if (!words.isEmpty()) {
       throw new BadInput(
-          "one argument too many: "
-              + words.get(others)
-              + " (./ariadne "
-              + command
-              + " --help lists the options)");
+          "one argument too many: %s (./ariadne %s --help lists the options)"
+              .formatted(words.getFirst(), command));
     }
-    if (!arguments.isEmpty()) {
-      throw new BadInput("--argument belongs to --image IMAGE or --maelstrom PROGRAM");
-    }
+    BadInput.require(
+        arguments.isEmpty(), "--argument belongs to --image IMAGE or --maelstrom PROGRAM");
   }
 
   /** Those of the program. */
@@ -110,8 +123,12 @@ final class ImageOptions {
     return all;
   }
 
-  /** The name for directories and headlines: {@code redis} of {@code some/redis:8}. */
   String name() {
+    return name(image);
+  }
+
+  /** The name for directories and headlines: {@code redis} of {@code some/redis:8}. */
+  static String name(String image) {
     return image
         .replaceFirst("/+$", "")
         .replaceFirst(".*/", "")
@@ -119,41 +136,12 @@ final class ImageOptions {
         .replaceAll("[^\\w.-]", "_");
   }
 
-  /** Gets the image from its registry, if it is not here. */
-  void fetch() {
-    if (isGiven()) {
-      STORE.fetch(image, line -> System.err.println(line));
-      ImageProgram.assumedVolume(STORE.open(image), volumes)
-          .map(FindingText::plain)
-          .ifPresent(
-              folder ->
-                  System.err.println(
-                      "The image has no volume, so "
-                          + folder
-                          + " is assumed to hold its data (see --volume)."));
-    }
-  }
-
-  /** The program of the image as a node. */
-  NodeProgram node(TestedProgram program, Map<String, String> variables, Optional<Path> folder) {
-    return new ImageProgram(
-        STORE.open(image),
-        arguments(),
-        volumes,
-        variables,
-        program.environment(),
-        program.port(),
-        folder);
-  }
-
-  /** Images need what only one of the labs has. */
-  void requireLab(LocalLabChoice choice) {
-    if (isGiven() && !choice.lab().equals("namespaces")) {
-      throw new BadInput(
-          "--image needs --lab namespaces, but this test uses --lab "
-              + choice.lab()
-              + ": "
-              + choice.reason());
-    }
+  Target target(
+      TestedProgram program,
+      Contract contract,
+      TargetFolder folder,
+      Map<String, String> variables) {
+    return new ImageTarget(
+        program, contract, folder, variables, image, List.copyOf(arguments), List.copyOf(volumes));
   }
 }

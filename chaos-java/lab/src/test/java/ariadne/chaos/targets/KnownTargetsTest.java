@@ -1,4 +1,4 @@
-package ariadne.chaos.cli;
+package ariadne.chaos.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package ariadne.chaos.cli;
+package ariadne.chaos.targets;
 
 import ariadne.command.BadInput;
 import java.io.IOException;
@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * the lab share one place, and know each other's names in it. Each folder of a user has its own,
  * since two of them may both have {@code classes/Node.class}.
  */
-final class DatabaseCache {
+public final class DatabaseCache {
   /** In a copy of a folder: the name of the place that it shares with the original. */
-  static final String NAME_FILE = ".lab-cache";
+  public static final String NAME_FILE = ".lab-cache";
 
   /** How programs name something in the cache, in a shell or in Python. */
   private static final Pattern MENTION = Pattern.compile("LAB_CACHE[\"'})\\]\\s+]*/([\\w.-]+)");
@@ -101,7 +101,7 @@ final class DatabaseCache {
   }
 
   /** The name of the place for a folder. */
-  static String name(Path folder) throws IOException {
+  public static String name(Path folder) throws IOException {
     Path file = folder.resolve(NAME_FILE);
     if (Files.exists(file)) {
       return plain(Files.readString(file).strip());

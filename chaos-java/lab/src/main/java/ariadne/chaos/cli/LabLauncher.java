@@ -1,0 +1,192 @@
+package ariadne.chaos.cli;
+
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.clients.Secrets;
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.DataDisks;
+import ariadne.chaos.lab.ExternalLab;
+import ariadne.chaos.lab.FaultCapability;
+import ariadne.chaos.lab.Lab;
+import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.local.LocalLabChoice;
+import ariadne.chaos.maelstrom.MaelstromProgram;
+import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.Target.ImageTarget;
+import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.runner.WholeTest;
+import ariadne.chaos.targets.TargetNodes;
+import ariadne.chaos.terminal.TestOutput;
+import ariadne.command.Main;
+import ariadne.faults.FaultKind;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Starts the work of every command: fetches the target, chooses the lab, enters namespaces, and
+ * creates child JVMs. The methods that return an exit code block until the work has ended.
+ */
+final class LabLauncher {
+  private static final long MIN_CHILD_HEAP_BYTES = 1L << 30;
+
+  private LabLauncher() {}
+
+  /** Works with nodes, and returns an exit code. */
+  interface LabWork {
+    int run(LabFactory labs) throws IOException, InterruptedException;
+  }
+
+  /** Receives the directory of a finished test, in the process that ran the test. */
+  interface DirectoryListener {
+    void accept(Path directory) throws IOException;
+  }
+
+  static int fetch(TestSpec test) throws IOException, InterruptedException {
+    fetch(test.target(), test.hosts().isRemote());
+    return Main.DONE;
+  }
+
+  /** Does nothing inside namespaces: they have no route out, and the parent has fetched. */
+  static void fetch(Target target, boolean isRemote) throws IOException, InterruptedException {
+    if (!NetworkNamespaces.isInside()) {
+      new TargetNodes(target).fetch(isRemote);
+    }
+  }
+
+  /** Runs a test on this terminal. */
+  static int run(TestSpec test, DirectoryListener listener) throws Exception {
+    LabWork work = labs -> runIn(labs, test, listener);
+    if (test.target() instanceof MaelstromTarget maelstrom) {
+      return work.run(new MaelstromProgram(maelstrom).lab(test.workload(), test.seed()));
+    } else if (test.hosts().isRemote()) {
+      fetch(test);
+      return work.run(TargetNodes.remoteLab(test));
+    }
+    Set<FaultKind> kinds = test.faultKinds();
+    String lab = test.hosts().lab();
+    return runLocally(
+        test.target(),
+        lab.equals("auto") && kinds.contains(FaultKind.DELAY) ? "proxy" : lab, // Only it can delay.
+        DataDisks.of(kinds, !test.schedule().isEmpty() && test.readSchedule().waitsForAWrite()),
+        arguments(test),
+        work);
+  }
+
+  private static int runIn(LabFactory labs, TestSpec test, DirectoryListener listener)
+      throws IOException, InterruptedException {
+    try (TestOutput output = TestOutput.ofSystem()) {
+      WholeTest whole = new WholeTest(test, output);
+      Validity validity = whole.run(labs, new TargetNodes(test.target()).connector());
+      listener.accept(whole.directory());
+      return TestCommand.exitCode(validity);
+    } catch (FileSystemException e) {
+      throw e;
+    } catch (IOException e) { // "No space left on device" does not say on which.
+      throw new IOException(
+          "the test in " + test.store().toAbsolutePath() + " can't go on: " + e.getMessage(), e);
+    }
+  }
+
+  /** Runs work in a lab on this machine. The arguments repeat the command inside namespaces. */
+  static int runLocally(
+      Target target, String lab, DataDisks disks, List<String> arguments, LabWork work)
+      throws Exception {
+    if (target instanceof ExternalTarget) {
+      fetch(target, false);
+      return work.run(ExternalLab.factory());
+    }
+    LocalLabChoice choice = LocalLabChoice.of(lab);
+    boolean hasNamespaces = choice.lab().equals("namespaces");
+    require(
+        hasNamespaces || !(target instanceof ImageTarget),
+        "--image needs --lab namespaces, but this test uses --lab %s: %s"
+            .formatted(choice.lab(), choice.reason()));
+    fetch(target, false);
+    LabFactory labs = choice.factory(new TargetNodes(target).program(), disks);
+    return hasNamespaces
+        ? runInNamespaces(target, arguments, () -> work.run(labs))
+        : work.run(labs);
+  }
+
+  /** Runs the work if this process is in namespaces, and else the command again in new ones. */
+  static int runInNamespaces(Target target, List<String> arguments, Callable<Integer> work)
+      throws Exception {
+    if (!NetworkNamespaces.isInside()) {
+      return NetworkNamespaces.reexec(childInNamespaces(target, arguments));
+    }
+    NetworkNamespaces.endWithParent();
+    return work.call();
+  }
+
+  /** The kinds of faults that the test's lab supports. Connects to remote machines to ask them. */
+  static Predicate<FaultKind> supportedFaults(TestSpec test) throws IOException {
+    Map<FaultKind, FaultCapability> all;
+    if (test.hosts().isRemote()) {
+      LabFactory.LabOpener opener = TargetNodes.remoteLab(test).opener();
+      try (Lab lab = opener.open(opener.names(test.nodes()), "probe", test.store(), 0)) {
+        all = lab.capabilities();
+      }
+    } else if (test.target() instanceof MaelstromTarget) {
+      all = FaultCapability.ofLab("maelstrom");
+    } else {
+      all = FaultCapability.ofLab(LocalLabChoice.of(test.hosts().lab()).lab());
+    }
+    return kind -> all.get(kind) instanceof FaultCapability.Available;
+  }
+
+  /** The form in which a test crosses to another process. */
+  static List<String> arguments(TestSpec test) {
+    return Stream.concat(Stream.of("test"), test.arguments().stream()).toList();
+  }
+
+  /** A JVM with the options of this one, in new namespaces. The target may be null. */
+  static ProcessBuilder childInNamespaces(Target target, List<String> arguments) {
+    ProcessBuilder child = jvm(ManagementFactory.getRuntimeMXBean().getInputArguments(), arguments);
+    return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
+  }
+
+  /** A JVM without a terminal. It inherits only the heap: this one may be a user's test runner. */
+  static ProcessBuilder child(List<String> arguments) {
+    String heap =
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(option -> option.startsWith("-Xmx"))
+            .reduce((first, last) -> last)
+            .filter(option -> Runtime.getRuntime().maxMemory() > MIN_CHILD_HEAP_BYTES)
+            .orElse("-Xmx" + MIN_CHILD_HEAP_BYTES);
+    return jvm(
+        List.of(
+            heap,
+            "-XX:+UseSerialGC",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dariadne.home=" + System.getProperty("ariadne.home", "."),
+            "-Dariadne.terminal=false",
+            "-Dstdout.encoding=UTF-8"), // The store may have any name.
+        arguments);
+  }
+
+  private static ProcessBuilder jvm(List<String> jvmOptions, List<String> arguments) {
+    List<String> command = new ArrayList<>(jvmOptions);
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    String heap = System.getenv().getOrDefault("ARIADNE_HEAP", "");
+    if (!heap.isEmpty()) {
+      command.add("-Xmx" + heap); // The last one counts.
+    }
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), LabMain.class.getName()));
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(Secrets.environment());
+    return builder;
+  }
+}

@@ -1,0 +1,424 @@
+package ariadne.chaos.cli;
+
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.plan.SpecRules;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.Target.ImageTarget;
+import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.plan.Target.OwnTarget;
+import ariadne.chaos.plan.TargetFolder;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.ssh.Inventory;
+import ariadne.chaos.targets.MaelstromOptions;
+import ariadne.chaos.targets.TargetOptions;
+import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.workload.Workloads;
+import ariadne.checker.model.SequentialModel;
+import ariadne.checker.transactions.IsolationLevel;
+import ariadne.command.BadInput;
+import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
+import ariadne.faults.NemesisChoice;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * Builds a {@link TestSpec} from a user's arguments and from setters. Arguments take precedence
+ * over setters, and both over the target's properties.
+ */
+public final class TestOptions {
+  /** {@link TestSpec} has components for these, or they belong to the command. */
+  private static final Set<String> NOT_OF_TARGET =
+      Set.of(
+          ("--target --workload --nodes --time-limit --rate --concurrency --nemesis --schedule"
+                  + " --spare-majority --seed --store --start-seconds --rounds --pace --budget"
+                  + " --junit-xml --fetch-only")
+              .split(" "));
+
+  @Spec private CommandSpec spec;
+
+  @Mixin TargetOptions target = new TargetOptions();
+
+  @Mixin MaelstromOptions maelstrom = new MaelstromOptions();
+
+  /** For the help. */
+  record WorkloadNames() implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Workloads.NAMES.iterator();
+    }
+  }
+
+  /** For the help. */
+  record FaultNames() implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return FaultKind.labels().iterator();
+    }
+  }
+
+  @Option(
+      names = "--workload",
+      paramLabel = "NAME",
+      defaultValue = "register",
+      completionCandidates = WorkloadNames.class,
+      description =
+          "The workload: register or set; with --target, as far as the database allows, any of"
+              + " ${COMPLETION-CANDIDATES}. register:reads=85+keys=20 makes 85 %% of the operations"
+              + " reads, on 20 keys at a time. queue:twice allows duplicate deliveries. Given a"
+              + " list such as set,lock, or the word any, the seed picks one (default:"
+              + " ${DEFAULT-VALUE}).")
+  private String workload;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      defaultValue = "" + TestSpec.DEFAULT_NODES,
+      description =
+          "Number of nodes, 3 to 9 (default: ${DEFAULT-VALUE}, or the number in the inventory). 1"
+              + " is allowed with faults that need no second node, such as power.")
+  private int nodes;
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "Duration of the workload (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Run the test N times on the same cluster, with new keys and consecutive seeds. Stops at"
+              + " the first verdict that is not valid (default: ${DEFAULT-VALUE}).")
+  private int rounds;
+
+  @Option(
+      names = "--nemesis",
+      paramLabel = "KINDS",
+      split = "\\s*,\\s*",
+      splitSynopsisLabel = ",",
+      defaultValue = "partition,kill,pause,clock",
+      completionCandidates = FaultNames.class,
+      description =
+          "The faults to inject: any of ${COMPLETION-CANDIDATES}, or none. KIND:SHAPE+SHAPE selects"
+              + " variants of a fault; program:NAME+NAME selects programs in the faults directory"
+              + " of --target (default: ${DEFAULT-VALUE}; without clock for --start and --target).")
+  private List<String> nemeses;
+
+  @Option(
+      names = "--spare-majority",
+      description = "Keep a majority of the nodes free of faults at all times.")
+  private boolean spareMajority;
+
+  @Option(
+      names = "--schedule",
+      paramLabel = "FILE",
+      description =
+          "Inject the faults of a schedule file instead of random ones. Every test saves its faults"
+              + " as schedule.txt with its results. A file in the --target directory needs no"
+              + " path.")
+  Path schedule;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "PER_SECOND",
+      defaultValue = "" + TestSpec.DEFAULT_RATE,
+      description = "Total operations per second of all clients (default: ${DEFAULT-VALUE}).")
+  double rate;
+
+  @Option(
+      names = "--concurrency",
+      paramLabel = "N",
+      defaultValue = "" + TestSpec.DEFAULT_CONCURRENCY,
+      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
+  int concurrency;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description =
+          "Seed for all random choices of the test (default: a new seed, which is printed).")
+  private Long seed;
+
+  @Option(
+      names = "--lab",
+      paramLabel = "KIND",
+      defaultValue = "auto",
+      description =
+          "Where the nodes run: namespaces, proxy, auto, or ssh with --inventory (default:"
+              + " ${DEFAULT-VALUE}).")
+  private String lab;
+
+  @Option(
+      names = "--inventory",
+      paramLabel = "FILE",
+      description =
+          "With --lab ssh: an Ansible inventory (INI) whose group [nodes] lists the machines. The"
+              + " lab copies a database of --target or --start there. Without those, it tests the"
+              + " deployed nodes of Ariadne and deletes their data.")
+  private Path inventory;
+
+  @Option(
+      names = "--expect-restarts",
+      description =
+          "With --lab ssh: allow and count restarts from outside the lab, such as those of"
+              + " ansible-playbook upgrade.yml.")
+  private boolean expectRestarts;
+
+  @Option(
+      names = "--mutant",
+      paramLabel = "NAME",
+      defaultValue = "",
+      description =
+          "Test Ariadne's database with an injected bug. The command mutants --list prints the"
+              + " names.")
+  private String mutant;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR",
+      defaultValue = "store",
+      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
+  private Path store;
+
+  @Option(
+      names = "--start-seconds",
+      paramLabel = "SECONDS",
+      defaultValue = "" + TestSpec.DEFAULT_START_SECONDS,
+      description =
+          "Time limit for a node to start listening. If a node misses it after a fault, the test"
+              + " continues without that node (default: ${DEFAULT-VALUE}).")
+  private int startSeconds;
+
+  @Option(
+      names = "--served",
+      paramLabel = "PERCENT",
+      description =
+          "Minimum availability; the test fails below it. It is the share of the time with a quorum"
+              + " (a majority of nodes up and connected) in which reads, writes and every other"
+              + " kind of operation succeed. A node has 5 s to recover from each fault.")
+  String served;
+
+  @Option(
+      names = "--pace",
+      paramLabel = "PACE",
+      description =
+          "Timing of faults: standard; spaced (power cuts are also several seconds apart); dense"
+              + " (the next fault starts as soon as the cluster is available again); or serial (one"
+              + " at a time, through all kinds). A seed below 1000000000 implies spaced; a seed of"
+              + " 10000000000 or more implies dense.")
+  private String pace;
+
+  @Mixin LevelOption level = new LevelOption();
+  @Mixin private ContractOptions declarations = new ContractOptions();
+
+  /** The options that a setter has given a value. */
+  private final Set<String> chosen = new HashSet<>();
+
+  TestOptions() {}
+
+  /**
+   * Parses arguments of {@code ./ariadne test} that a user wrote or a test stored.
+   *
+   * @throws BadInput if one is unknown or malformed
+   */
+  public static TestOptions parse(List<String> arguments) {
+    TestOptions options = new TestOptions();
+    try {
+      new CommandLine(options)
+          .setCommandName("test")
+          .setExpandAtFiles(false)
+          .parseArgs(arguments.toArray(String[]::new));
+    } catch (ParameterException e) {
+      throw new BadInput(e.getMessage() + "; ./ariadne test --help lists the options");
+    }
+    return options;
+  }
+
+  /** Parses arguments as a shell reads them. */
+  public static TestOptions parse(String text) {
+    return parse(OptionWords.split(text));
+  }
+
+  /** A random seed that implies the standard pace. */
+  public static long newSeed() {
+    long least = FaultPace.FIRST_STANDARD_SEED;
+    return ThreadLocalRandom.current().nextLong(least, 2 * least);
+  }
+
+  /** Names a folder, a bundled target or a class. An empty name changes nothing. */
+  public TestOptions target(String name) {
+    if (!name.isEmpty()) {
+      target.setTarget(Path.of(name));
+    }
+    return this;
+  }
+
+  public TestOptions mutant(String value) {
+    return set("--mutant", () -> mutant = value);
+  }
+
+  public TestOptions workload(String value) {
+    return set("--workload", () -> workload = value);
+  }
+
+  public TestOptions nodes(int value) {
+    return set("--nodes", () -> nodes = value);
+  }
+
+  public TestOptions seconds(int value) {
+    return set("--time-limit", () -> seconds = value);
+  }
+
+  public TestOptions nemesis(String value) {
+    return set("--nemesis", () -> nemeses = List.of(value.split(",")));
+  }
+
+  public TestOptions seed(Long value) {
+    return set("--seed", () -> seed = value);
+  }
+
+  public TestOptions store(Path value) {
+    return set("--store", () -> store = value);
+  }
+
+  private TestOptions set(String option, Runnable assignment) {
+    if (!isGiven(option)) {
+      assignment.run();
+      chosen.add(option);
+    }
+    return this;
+  }
+
+  boolean isGiven(String option) {
+    return chosen.contains(option) || spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  /**
+   * Resolves the target and checks the test. Reads local files, and downloads nothing.
+   *
+   * @throws BadInput if the options describe no test
+   */
+  public TestSpec resolve() {
+    require(schedule == null || !isGiven("--nemesis"), "--schedule FILE replaces --nemesis");
+    TestSpec.TestHosts hosts = new TestSpec.TestHosts(lab, inventory, expectRestarts);
+    level.parse(SequentialModel.LIST_APPEND); // A client may depend on it.
+    UnaryOperator<Contract> overrides = declared -> declarations.over(declared, served);
+    Target tested =
+        maelstrom.isGiven()
+            ? target.resolve(maelstrom, overrides)
+            : target.resolve(mutant, level.name(), hosts.isRemote(), overrides);
+    switch (tested) {
+      case OwnTarget own -> {}
+      case MaelstromTarget program -> nemesis("none");
+      case ExternalTarget external -> useNoFaults();
+      default -> useProperties(tested.folder(), hosts.isRemote());
+    }
+    if (hosts.isRemote()) {
+      useInventory(tested);
+    } else {
+      require(inventory == null, "--inventory " + inventory + " belongs to --lab ssh");
+      require(!expectRestarts, "--expect-restarts belongs to --lab ssh");
+    }
+    try {
+      return SpecRules.checked(build(hosts, tested));
+    } catch (IllegalArgumentException e) {
+      throw new BadInput(e.getMessage());
+    }
+  }
+
+  private TestSpec build(TestSpec.TestHosts hosts, Target tested) {
+    long first = seed == null ? newSeed() : seed;
+    boolean drawsNone =
+        schedule != null || NemesisChoice.parse(String.join(",", nemeses)).isEmpty();
+    return new TestSpec(
+        workload,
+        nodes,
+        seconds,
+        rate,
+        concurrency,
+        drawsNone ? List.of() : nemeses,
+        spareMajority,
+        schedule == null ? "" : tested.folder().file(schedule).toString(),
+        first,
+        hosts,
+        tested,
+        OptionWords.of(spec, NOT_OF_TARGET),
+        store,
+        levelOfAll(),
+        startSeconds,
+        rounds,
+        pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace));
+  }
+
+  private void useProperties(TargetFolder folder, boolean isRemote) {
+    workload(folder.property("workload", workload));
+    nemesis(folder.property("nemesis", "partition,kill,pause"));
+    nemeses = folder.withShapes(nemeses, isRemote);
+    set("--start-seconds", () -> startSeconds = folder.startSeconds());
+    if (!isGiven("--nodes")) {
+      String count = folder.property("nodes", Integer.toString(nodes));
+      require(count.matches("[13-9]"), "target.properties: nodes " + count + ": 1, or 3 to 9");
+      nodes = Integer.parseInt(count);
+    }
+  }
+
+  private void useNoFaults() {
+    for (String option : List.of("--schedule", "--lab", "--port", "--ready")) {
+      require(!isGiven(option), option + " has no effect" + SpecRules.ONLY_CONNECTS);
+    }
+    nodes(1).nemesis("none");
+    require(nodes == 1, "--nodes " + nodes + SpecRules.ONLY_CONNECTS);
+    require(nemeses.equals(List.of("none")), "--nemesis must be none" + SpecRules.ONLY_CONNECTS);
+  }
+
+  /** Puts one node on each machine, unless the database has only one. */
+  private void useInventory(Target tested) {
+    require(
+        mutant.isEmpty(),
+        ("--mutant %s: --lab ssh tests the deployed nodes; deploy the mutant with ansible-playbook"
+                + " site.yml -e ariadne_mutant=%1$s")
+            .formatted(mutant));
+    require(!maelstrom.isGiven(), "--lab ssh can't be combined with --maelstrom");
+    require(
+        !(tested instanceof ImageTarget),
+        "--lab ssh runs no container images; use --target or --start");
+    require(inventory != null, "--lab ssh needs --inventory FILE, which names the machines");
+    boolean isDeployed = tested instanceof OwnTarget;
+    require(isDeployed || !expectRestarts, "--expect-restarts is for Ariadne's deployed nodes");
+    int machines = Inventory.read(inventory).nodes().size();
+    nodes(nodes == 1 ? 1 : machines);
+    require(
+        isDeployed ? nodes == machines : nodes <= machines,
+        "--nodes " + nodes + ": the inventory " + inventory + " names " + machines);
+  }
+
+  /** What transactions must keep. Among several workloads some may have transactions. */
+  private IsolationLevel levelOfAll() {
+    List<SequentialModel> models =
+        Workloads.several(workload).stream()
+            .map(name -> Workloads.named(name, concurrency).model())
+            .toList();
+    return level.parse(
+        models.stream()
+            .filter(SequentialModel::isTransactional)
+            .findAny()
+            .orElse(models.getFirst()));
+  }
+}

@@ -1,0 +1,92 @@
+package ariadne.chaos.plan;
+
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.workload.Workloads;
+import ariadne.faults.FaultKind;
+import ariadne.faults.FaultSchedule;
+import ariadne.faults.NemesisChoice;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** The limits of a test, and the combinations of options that the lab rejects as bad input. */
+public final class SpecRules {
+  /** Why an external target can't have faults. */
+  public static final String ONLY_CONNECTS =
+      ": without --start, the lab only connects to a database that is already running";
+
+  private SpecRules() {}
+
+  /** Checks the test. The result spares a majority if its workload needs that. */
+  public static TestSpec checked(TestSpec asked) {
+    TestSpec test =
+        Workloads.areSeveral(asked.workload()) ? asked : asked.withWorkload(asked.workload());
+    requireTimeLimit(test.timeLimitSeconds());
+    requireStartSeconds(test.startSeconds());
+    requirePrograms(test);
+    if (test.sparesMajority()) {
+      test.choices().forEach(NemesisChoice::sparingMajority);
+    }
+    Set<FaultKind> kinds = test.faultKinds();
+    boolean isMaelstrom = test.target() instanceof MaelstromTarget;
+    requireNodes(test.nodes(), kinds, isMaelstrom);
+    int rounds = test.rounds();
+    require(rounds >= 1 && rounds <= 20_000, "--rounds " + rounds + ": 1 to 20000");
+    require(
+        rounds == 1 || !(kinds.contains(FaultKind.CORRUPTION) || isMaelstrom),
+        "--rounds can't be combined with corruption or --maelstrom, which leave state behind for"
+            + " the next round");
+    require(
+        !kinds.containsAll(EnumSet.of(FaultKind.CORRUPTION, FaultKind.MEMBERSHIP)),
+        "--nemesis: corruption and membership together would leave no quorum of intact disks");
+    double rate = test.rate();
+    require(rate > 0 && rate <= 100_000, "--rate " + rate + ": above 0, at most 100000");
+    int clients = test.concurrency();
+    require(clients >= 1 && clients <= 1000, "--concurrency " + clients + ": 1 to 1000");
+    return test;
+  }
+
+  private static void requirePrograms(TestSpec test) {
+    TargetFolder folder = test.target().folder();
+    test.choices().forEach(folder::requirePrograms);
+    boolean asksWhoLeads =
+        String.join(",", test.nemeses()).replaceAll("program:[^,]*", "").contains("primaries");
+    if (!test.schedule().isEmpty()) {
+      FaultSchedule schedule = test.readSchedule();
+      schedule.faults().forEach(fault -> folder.requireProgram(fault.program()));
+      asksWhoLeads = schedule.asksWhoLeads();
+    }
+    if (asksWhoLeads && !test.isOwnDatabase() && !(test.target() instanceof MaelstromTarget)) {
+      require(
+          !test.program().primaries().isEmpty(),
+          "these faults target the leader, so they need --target DIR with a program named primaries"
+              + " that prints the names of the leaders");
+    }
+  }
+
+  private static void requireNodes(int nodes, Set<FaultKind> faultKinds, boolean isMaelstrom) {
+    boolean isAlone = faultKinds.stream().noneMatch(kind -> kind.traits().needsOthers());
+    if (isMaelstrom) {
+      require(nodes >= 1 && nodes <= 100, "--nodes " + nodes + ": 1 to 100");
+      require(nodes >= 2 || isAlone, "--nodes " + nodes + ": network faults need at least 2 nodes");
+      return;
+    }
+    require(
+        nodes >= 3 && nodes <= 9 || nodes == 1 && isAlone,
+        "--nodes "
+            + nodes
+            + ": 3 to 9; fewer than 3 tolerate no fault. 1 is allowed with kill, pause, clock,"
+            + " power and disk");
+  }
+
+  public static void requireTimeLimit(int seconds) {
+    require(seconds >= 1 && seconds <= 86_400, "--time-limit " + seconds + ": 1 to 86400");
+  }
+
+  public static void requireStartSeconds(int seconds) {
+    require(
+        seconds >= 1 && seconds <= TestSpec.MAX_START_SECONDS,
+        "--start-seconds " + seconds + ": 1 to 3600");
+  }
+}

@@ -1,0 +1,75 @@
+package ariadne.chaos.plan;
+
+import ariadne.chaos.verdict.Contract;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The database under test, resolved from the options, and the contract that it is judged by. */
+public sealed interface Target {
+  TestedProgram program();
+
+  Contract contract();
+
+  default TargetFolder folder() {
+    return TargetFolder.NONE;
+  }
+
+  /** Ariadne's database, with the name of an injected bug or an empty one. */
+  record OwnTarget(String mutant, Contract contract) implements Target {
+    public static final Contract CONTRACT =
+        Contract.NEVER_STOPS.with(Contract.ContractKey.MAY_LOSE, "0");
+
+    @Override
+    public TestedProgram program() {
+      return TestedProgram.DEFAULT;
+    }
+  }
+
+  /**
+   * A shell command starts each node. It comes from {@code --start}, a folder or a Java class.
+   *
+   * @param variables of {@code --env}
+   * @param cache the directory behind {@code LAB_CACHE}
+   */
+  record ShellTarget(
+      TestedProgram program,
+      Contract contract,
+      TargetFolder folder,
+      Map<String, String> variables,
+      Path cache)
+      implements Target {}
+
+  /** Each node runs a container image. The variables are those of {@code --env}. */
+  record ImageTarget(
+      TestedProgram program,
+      Contract contract,
+      TargetFolder folder,
+      Map<String, String> variables,
+      String image,
+      List<String> arguments,
+      List<String> volumes)
+      implements Target {}
+
+  /** A database that is embedded or already running. The lab only connects to it. */
+  record ExternalTarget(TestedProgram program, Contract contract) implements Target {}
+
+  /**
+   * A program written for Maelstrom, and its network.
+   *
+   * @param command of one node
+   * @param firstNode the number of the first node: its name is n0 or n1
+   * @param latencyMillis how long a message between nodes takes on average
+   * @param latencyDistribution {@code constant}, {@code uniform} or {@code exponential}
+   * @param topology which neighbours the nodes get in the workload {@code broadcast}
+   */
+  record MaelstromTarget(
+      TestedProgram program,
+      Contract contract,
+      List<String> command,
+      int firstNode,
+      double latencyMillis,
+      String latencyDistribution,
+      String topology)
+      implements Target {}
+}

@@ -1,0 +1,188 @@
+package ariadne.chaos.plan;
+
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.lab.FaultFolder;
+import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.Contract.ContractKey;
+import ariadne.chaos.verdict.LossAllowance;
+import ariadne.command.BadInput;
+import ariadne.command.ShellQuotes;
+import ariadne.command.TextFile;
+import ariadne.faults.ClockShape;
+import ariadne.faults.FaultKind;
+import ariadne.faults.NemesisChoice;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The programs of a target, and its {@code target.properties}.
+ *
+ * @param path null in {@link #NONE}
+ */
+public record TargetFolder(Path path, Map<String, String> properties) {
+  /** For a target without a folder: no programs and no properties. */
+  public static final TargetFolder NONE = new TargetFolder(null, Map.of());
+
+  private static final List<String> PROPERTIES =
+      List.of(
+          ("image arguments port client answer-seconds start-seconds workload read write cas header"
+                  + " value-at success driver isolation nodes nemesis fault-seconds crash clock"
+                  + " may-lose may-break served quorum may-exit needs-restart reopen")
+              .split(" "));
+
+  /** Such a property holds if the variable behind it has the value behind that. */
+  private static final Pattern MAY_LOSE = Pattern.compile("may-lose[.]\\w+[.][\\w-]+");
+
+  /** Those of them that may hold a #. */
+  private static final Set<String> ANY_TEXT =
+      Set.of("arguments", "client", "read", "write", "cas", "header", "success", "crash");
+
+  private static final String PROGRAM = FaultKind.PROGRAM.label();
+  private static final String CLOCK_JUMPS = FaultKind.CLOCK.label() + ":" + ClockShape.JUMP.label();
+
+  private static final Pattern OWN_PORT = Pattern.compile("\\$\\{?LAB_IP\\b}?:(\\d{1,5})\\b");
+
+  public static TargetFolder read(Path folder) {
+    Path file = folder.resolve("target.properties");
+    Properties read =
+        Files.exists(file)
+            ? TextFile.properties(file, "file", (name, value) -> ANY_TEXT.contains(name))
+            : new Properties();
+    Map<String, String> properties = new HashMap<>();
+    for (String name : read.stringPropertyNames()) {
+      properties.put(name, read.getProperty(name).strip());
+      require(
+          PROPERTIES.contains(name) || MAY_LOSE.matcher(name).matches(),
+          file + ": unknown property " + name + "; there are: " + String.join(", ", PROPERTIES));
+    }
+    return new TargetFolder(folder, Map.copyOf(properties));
+  }
+
+  /**
+   * A property of the folder.
+   *
+   * @return {@code otherwise} if the folder does not say it
+   */
+  public String property(String name, String otherwise) {
+    return properties.getOrDefault(name, otherwise);
+  }
+
+  /** Whether its nodes take their time from the file {@code LAB_CLOCK}. */
+  public boolean readsLabClock() {
+    String clock = property("clock", "");
+    require(clock.isEmpty() || clock.equals("file"), "target.properties: clock can only be file");
+    return !clock.isEmpty();
+  }
+
+  /** Whether its client can close the database and open another directory. */
+  public boolean reopens() {
+    String reopen = property("reopen", "no");
+    require(reopen.matches("yes|no"), "target.properties: reopen can be yes or no");
+    return reopen.equals("yes");
+  }
+
+  /**
+   * The same faults with the shapes that this database gets if none is named: all programs of the
+   * folder, and clocks without strobe, which has no meaning for most.
+   */
+  public List<String> withShapes(List<String> nemeses, boolean isRemote) {
+    return nemeses.stream().map(nemesis -> withShapes(nemesis.strip(), isRemote)).toList();
+  }
+
+  private String withShapes(String nemesis, boolean isRemote) {
+    if (nemesis.equals(PROGRAM) && path != null) {
+      return PROGRAM + ":" + String.join("+", new FaultFolder(path).names());
+    }
+    if (nemesis.equals(FaultKind.CLOCK.label()) && !readsLabClock()) {
+      // The clock of a VM can be set, but it can't be made to drift.
+      return isRemote ? CLOCK_JUMPS : CLOCK_JUMPS + "+" + ClockShape.DRIFT.label();
+    }
+    return nemesis;
+  }
+
+  /** Looks for the programs that faults need. */
+  void requirePrograms(NemesisChoice choice) {
+    if (choice.kind() == FaultKind.PROGRAM) {
+      choice.shapes().forEach(shape -> requireProgram(shape.name()));
+    }
+  }
+
+  /** Looks for a program that is a fault; an empty name needs none. */
+  void requireProgram(String name) {
+    if (!name.isEmpty()) {
+      require(
+          path != null,
+          "the fault program "
+              + name
+              + " needs --target DIR, with the executable file DIR/faults/"
+              + name);
+      var unused = new FaultFolder(path).program(name);
+    }
+  }
+
+  /** The file with that path; if there is none, the one in the folder of the database. */
+  public Path file(Path file) {
+    return path == null || Files.exists(file) ? file : path.resolve(file);
+  }
+
+  /** The command that runs a program of the folder; empty if there is no such program. */
+  public String program(String name) {
+    if (path == null || !Files.isRegularFile(path.resolve(name))) {
+      return "";
+    }
+    Path file = path.resolve(name);
+    require(Files.isExecutable(file), file + " can't be executed; try: chmod +x " + file);
+    return ShellQuotes.quote(file.toString());
+  }
+
+  /** The port after {@code $LAB_IP} in the program {@code start}, as in a command; 0 if unclear. */
+  public String portInStart() {
+    if (path == null || !Files.isReadable(path.resolve("start"))) {
+      return "0";
+    }
+    try {
+      String text = Files.readString(path.resolve("start"), StandardCharsets.ISO_8859_1);
+      Matcher matcher = OWN_PORT.matcher(text);
+      return !text.contains("LAB_LISTEN") && matcher.find() ? matcher.group(1) : "0";
+    } catch (IOException e) {
+      return "0";
+    }
+  }
+
+  /** What the folder declares. Of several settings that allow a loss, the most lenient counts. */
+  public Contract contract(Map<String, String> environment) {
+    Map<String, String> keys = new HashMap<>();
+    for (ContractKey key : ContractKey.values()) {
+      keys.put(key.label(), property(key.label(), ""));
+    }
+    try {
+      environment.entrySet().stream()
+          .map(variable -> "may-lose." + variable.getKey() + "." + variable.getValue())
+          .filter(properties::containsKey)
+          .map(name -> property(name, ""))
+          .max(Comparator.comparingDouble(value -> LossAllowance.parse(value).seconds()))
+          .ifPresent(value -> keys.put(ContractKey.MAY_LOSE.label(), value));
+      return Contract.of(keys);
+    } catch (IllegalArgumentException e) {
+      throw new BadInput("target.properties: " + e.getMessage());
+    }
+  }
+
+  /** The time limit for a node's start, unless the user gives one. */
+  public int startSeconds() {
+    String text = property("start-seconds", "" + TestSpec.DEFAULT_START_SECONDS);
+    require(text.matches("\\d{1,4}"), "target.properties: start-seconds " + text + ": 1 to 3600");
+    return Integer.parseInt(text);
+  }
+}

@@ -1,0 +1,394 @@
+package ariadne.chaos.targets;
+
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.clients.ClientFactory;
+import ariadne.chaos.clients.ClientKind;
+import ariadne.chaos.clients.Secrets;
+import ariadne.chaos.http.HttpOptions;
+import ariadne.chaos.jdbc.JdbcOptions;
+import ariadne.chaos.lab.PlainPath;
+import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.chaos.plan.Target;
+import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.Target.OwnTarget;
+import ariadne.chaos.plan.Target.ShellTarget;
+import ariadne.chaos.plan.TargetFolder;
+import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.tested.TestedStore;
+import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.workload.JavaDatabase;
+import ariadne.chaos.workload.ProgramDatabase;
+import ariadne.command.BadInput;
+import ariadne.faults.FaultTiming;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options of a test that describe somebody's own database. */
+public final class TargetOptions {
+  private static final Pattern FILE_NAME = Pattern.compile("(?:\\S*/)?([\\w.-]+)");
+  private static final Pattern SECONDS = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--start",
+      paramLabel = "COMMAND",
+      description =
+          "Test your own database: the command that starts one node. Its name, addresses and data"
+              + " directory are in $LAB_NODE, $LAB_IP, $LAB_IPS, $LAB_LISTEN, $LAB_PEERS and"
+              + " $LAB_DATA.")
+  private String start;
+
+  @Option(
+      names = "--target",
+      paramLabel = "DIR",
+      description =
+          "The database to test: a directory of programs (see docs/databases.md), the name of a"
+              + " bundled target such as redis, or a Java class that implements TestedStore.")
+  private Path target;
+
+  @Option(
+      names = "--env",
+      paramLabel = "NAME=VALUE",
+      description =
+          "With --start, --target or --image: an environment variable for the database's programs."
+              + " Repeatable.")
+  private Map<String, String> environment = new LinkedHashMap<>();
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description =
+          "With --start: the port on which each node listens (default: the port after $LAB_IP in"
+              + " the command, or else a free port in $LAB_LISTEN).")
+  private Integer port;
+
+  @Option(
+      names = "--client",
+      paramLabel = "KIND",
+      converter = HiddenPasswords.class,
+      description =
+          "How the lab talks to the database: http (the default), redis, a URL such as"
+              + " 'jdbc:postgresql://$LAB_ADDRESS/db', or the command of a client that speaks JSON"
+              + " lines on stdin and stdout. A jdbc: URL without --start tests a database that is"
+              + " already running, or embedded.")
+  private String client;
+
+  /** Replaces the passwords in a URL by references to them. */
+  static final class HiddenPasswords implements CommandLine.ITypeConverter<String> {
+    @Override
+    public String convert(String client) {
+      return client.matches("(?s)\\s*[\\w+.-]+:.*") ? Secrets.hidePasswords(client) : client;
+    }
+  }
+
+  @Option(
+      names = "--answer-seconds",
+      paramLabel = "SECONDS",
+      description =
+          "Timeout of an operation, 0.1 to 60 (default: 2.5; 1.5 for http and redis; 5 for jdbc; 10"
+              + " for Java). After a timeout, the next operation uses a new client.")
+  private String answerSeconds;
+
+  @Mixin private HttpOptions http = new HttpOptions();
+  @Mixin private JdbcOptions jdbc = new JdbcOptions();
+
+  @Option(
+      names = "--fault-seconds",
+      paramLabel = "MIN-MAX",
+      description = "With --start or --target: the duration of each fault (default: 2-5).")
+  private String faultSeconds;
+
+  @Option(
+      names = "--ready",
+      paramLabel = "COMMAND",
+      description =
+          "With --start or --target: a readiness check that exits with 0 if the node at"
+              + " $LAB_ADDRESS is available (default: the lab probes each node with a write and a"
+              + " read).")
+  private String ready;
+
+  @Mixin private ImageOptions image = new ImageOptions();
+
+  private TargetFolder folder = TargetFolder.NONE;
+  private TestedStore javaStore;
+
+  /** Names the database by a folder, name or class, as {@code --target} does. */
+  public void setTarget(Path folderOrName) {
+    require(target == null, "--target " + target + " and " + folderOrName + ": name one database");
+    target = folderOrName;
+  }
+
+  /** Takes the first positional argument as the target, unless it is an argument of an image. */
+  public void setTargetArgument(Path folderOrName) {
+    if (folderOrName != null && !image.isGiven()) {
+      setTarget(folderOrName);
+      image.dropFirstWord();
+    }
+  }
+
+  public void setArguments(List<String> arguments) {
+    image.setArguments(arguments);
+  }
+
+  public void setFaultSeconds(int seconds) {
+    faultSeconds = Integer.toString(seconds);
+  }
+
+  /** For a command that injects no timed faults, but has always accepted the option. */
+  public void warnAboutFaultSeconds() {
+    if (faultSeconds != null && !NetworkNamespaces.isInside()) {
+      System.err.println(
+          "ariadne: --fault-seconds has no effect on " + spec.commandLine().getCommandName());
+    }
+  }
+
+  /** Whether the test is of somebody's own database. */
+  public boolean isGiven() {
+    return start != null || target != null || image.isGiven() || isRunningAlready();
+  }
+
+  /** Whether the lab only connects to the database, and starts no node. */
+  private boolean isRunningAlready() {
+    return start == null
+        && target == null
+        && !image.isGiven()
+        && client != null
+        && jdbc.isNamedBy(client);
+  }
+
+  /**
+   * Checks the options and reads the target's folder. Downloads nothing.
+   *
+   * @param mutant the value of {@code --mutant}; empty if there is none
+   * @param level the value of {@code --level}; null if there is none
+   * @param isRemote whether the nodes run on other machines
+   * @param overrides applies the options that change the declared contract
+   * @throws BadInput if an option or the folder is wrong
+   */
+  public Target resolve(
+      String mutant, String level, boolean isRemote, UnaryOperator<Contract> overrides) {
+    require(start == null || target == null, "--target DIR replaces --start COMMAND");
+    require(start == null || !image.isGiven(), "--image IMAGE replaces --start COMMAND");
+    require(start == null || !start.isBlank(), "--start needs the command that starts one node");
+    if (!isGiven()) {
+      require(!isGiven("--volume"), "--volume belongs to --image IMAGE");
+      require(!isGiven("--env"), "--env belongs to --start COMMAND or --target DIR");
+      refuseOptionsOfNodes();
+      return new OwnTarget(mutant, overrides.apply(OwnTarget.CONTRACT));
+    }
+    require(mutant.isEmpty(), "--mutant " + mutant + " is a bug of Ariadne's own database");
+    if (target != null && isClass(target)) {
+      javaStore = JavaDatabase.store(target.toString());
+    } else if (target != null) {
+      folder = TargetFolder.read(KnownTargets.folder(target).toAbsolutePath().normalize());
+    }
+    image.setDefaults(
+        folder.path(), folder.property("image", ""), folder.property("arguments", ""));
+    Path place = folder.path() == null ? Path.of("").toAbsolutePath() : folder.path();
+    DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
+    Path cache =
+        isRemote ? caches.forMachines(place) : caches.of(place, start == null ? "" : start);
+    TestedProgram program = program(level, environment(cache));
+    Contract contract = overrides.apply(folder.contract(environment));
+    if (image.isGiven()) {
+      return image.target(program, contract, folder, variables());
+    }
+    image.refuseWords(spec.commandLine().getCommandName());
+    return isRunningAlready()
+        ? new ExternalTarget(program, contract)
+        : new ShellTarget(program, contract, folder, variables(), cache);
+  }
+
+  /** Resolves a program written for Maelstrom, which shares a few of these options. */
+  public Target resolve(MaelstromOptions maelstrom, UnaryOperator<Contract> overrides) {
+    require(!isGiven(), "--maelstrom PROGRAM can't be combined with --start or --target");
+    image.takeWords();
+    long answerMillis = answerMillis(ProgramDatabase.ANSWER_MILLIS);
+    return maelstrom.target(
+        TestedProgram.of(maelstrom.name(), null, answerMillis, timing()),
+        overrides.apply(Contract.NEVER_STOPS),
+        image.arguments());
+  }
+
+  private TestedProgram program(String level, Map<String, String> variables) {
+    String portText = port == null ? folder.property("port", "0") : port.toString();
+    require(
+        portText.matches("\\d{1,5}") && Integer.parseInt(portText) <= 65_535,
+        "port " + portText + ": 1 to 65535");
+    int portNumber = Integer.parseInt(portText.equals("0") ? folder.portInStart() : portText);
+    ClientFactory clients = clients(level, variables);
+    return new TestedProgram(
+        name(),
+        target == null ? "" : target.toString(),
+        start(),
+        portNumber == 0 ? OptionalInt.empty() : OptionalInt.of(portNumber),
+        variables,
+        clients,
+        answerMillis(clients.answerMillis()),
+        folder.program("setup"),
+        folder.program("primaries"),
+        ready != null ? ready : folder.program("ready"),
+        timing());
+  }
+
+  private String required(String name) {
+    String command = folder.program(name);
+    require(
+        !command.isEmpty(),
+        "--target " + target + " has no program " + name + "; docs/databases.md names all");
+    return command;
+  }
+
+  /** Refuses the options that describe a node or its client. */
+  public void refuseOptionsOfNodes() {
+    List<String> options =
+        new ArrayList<>(
+            List.of("--port", "--client", "--answer-seconds", "--fault-seconds", "--ready"));
+    options.addAll(optionsOf(http));
+    for (String option : options) {
+      require(!isGiven(option), option + " belongs to --start COMMAND or --target DIR");
+    }
+    refuseOptionsOf(jdbc);
+    image.refuseWords(spec.commandLine().getCommandName());
+  }
+
+  private static List<String> optionsOf(ClientKind kind) {
+    return Arrays.stream(kind.getClass().getDeclaredFields())
+        .filter(field -> field.isAnnotationPresent(Option.class))
+        .map(field -> field.getAnnotation(Option.class).names()[0])
+        .toList();
+  }
+
+  private void refuseOptionsOf(ClientKind kind) {
+    for (String option : optionsOf(kind)) {
+      require(!isGiven(option), option + " belongs to --client " + kind.label());
+    }
+  }
+
+  /** Those of {@code --env}. */
+  public Map<String, String> variables() {
+    return Collections.unmodifiableMap(new LinkedHashMap<>(environment));
+  }
+
+  /** The command that becomes a node; empty if that is an image. */
+  private String start() {
+    if (image.isGiven() || isRunningAlready()) {
+      return "";
+    }
+    return javaStore != null
+        ? javaStore.start()
+        : folder.path() == null ? start : required("start");
+  }
+
+  /** Whether a target is the name of a class, as {@code com.example.MyStore}. */
+  private static boolean isClass(Path target) {
+    return target.toString().matches("([a-z]\\w*\\.)+[A-Z][\\w.$]*") && !Files.exists(target);
+  }
+
+  private String client() {
+    if (client != null) {
+      return client;
+    }
+    String named = new HiddenPasswords().convert(folder.property("client", ""));
+    return folder.path() == null ? "http" : named.isEmpty() ? required("client") : named;
+  }
+
+  private ClientFactory clients(String level, Map<String, String> variables) {
+    String named = javaStore == null ? client() : "";
+    List<ClientKind> kinds = List.of(http, jdbc);
+    kinds.stream().filter(kind -> !kind.isNamedBy(named)).forEach(this::refuseOptionsOf);
+    ClientKind.ClientContext context =
+        new ClientKind.ClientContext(
+            name -> folder.property(name, null),
+            level,
+            !isRunningAlready(),
+            KnownTargets.cache(),
+            variables);
+    return kinds.stream()
+        .filter(kind -> kind.isNamedBy(named))
+        .findFirst()
+        .map(kind -> kind.factory(named, context))
+        .orElseGet(
+            () ->
+                javaStore != null
+                    ? ClientFactory.ofJava(javaStore)
+                    : named.equals("redis")
+                        ? ClientFactory.ofRedis()
+                        : ClientFactory.ofProgram(named));
+  }
+
+  private long answerMillis(long usualMillis) {
+    String text =
+        answerSeconds == null
+            ? folder.property("answer-seconds", usualMillis / 1000.0 + "")
+            : answerSeconds;
+    boolean isNumber = text.matches("\\d{1,2}([.]\\d{1,3})?");
+    long millis = isNumber ? Math.round(Double.parseDouble(text) * 1000) : 0;
+    require(
+        millis >= 100 && millis <= 60_000,
+        "--answer-seconds " + text + ": a number from 0.1 to 60");
+    return millis;
+  }
+
+  private FaultTiming timing() {
+    String text = faultSeconds == null ? folder.property("fault-seconds", "2-5") : faultSeconds;
+    Matcher matcher = SECONDS.matcher(text);
+    require(matcher.matches(), "--fault-seconds " + text + ": a number, or a range such as 2-5");
+    long min = Long.parseLong(matcher.group(1)) * 1000;
+    long max = matcher.group(2) == null ? min : Long.parseLong(matcher.group(2)) * 1000;
+    require(
+        min > 0 && max >= min,
+        "--fault-seconds " + text + ": MIN must be at least 1, and at most MAX");
+    return FaultTiming.ofActive(min, max);
+  }
+
+  private Map<String, String> environment(Path cache) {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put("LAB_CACHE", PlainPath.of(cache).toString());
+    if (folder.path() != null) { // Programs that folders share.
+      all.put("PATH", System.getenv("PATH") + File.pathSeparator + KnownTargets.programs());
+    }
+    all.putAll(environment);
+    return all;
+  }
+
+  /** The name of the folder or program. */
+  private String name() {
+    if (target != null) {
+      return folder.path() == null
+          ? target.toString().replaceFirst(".*[.$]", "")
+          : folder.path().getFileName().toString();
+    }
+    if (image.isGiven()) {
+      return image.name();
+    }
+    if (isRunningAlready()) {
+      return JdbcOptions.subprotocol(client);
+    }
+    Matcher matcher = FILE_NAME.matcher(start.strip());
+    return matcher.lookingAt() ? matcher.group(1) : "program";
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+}
