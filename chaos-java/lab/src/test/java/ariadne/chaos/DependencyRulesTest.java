@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.report.ReportPage;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
@@ -41,6 +42,7 @@ final class DependencyRulesTest {
   private static final Set<String> FOR_ALL =
       Set.of(
           BadInput.class.getName(),
+          FileTrees.class.getName(),
           Launcher.class.getName(),
           ShellQuotes.class.getName(),
           TextFile.class.getName());
@@ -69,7 +71,7 @@ final class DependencyRulesTest {
           entry("workload", uses("tested", CHECKER, JSON)),
           entry("clients", uses("tested workload")),
           entry("http", uses("clients json workload", "picocli..")),
-          entry("jdbc", uses("clients lab verdict workload", CHECKER, "picocli..")),
+          entry("jdbc", uses("clients workload", CHECKER, "picocli..")),
           entry("plan", uses("clients lab verdict workload", CHECKER, FAULTS)),
           entry(
               "targets",
@@ -174,6 +176,31 @@ final class DependencyRulesTest {
         .should()
         .onlyDependOnClassesThat(onItsList)
         .check(CLASSES);
+  }
+
+  /** A layer uses only itself and the layers before it, so each can be a module. */
+  @Test
+  void theLayersDependInOneDirection() {
+    List<String> shared = uses("json report page");
+    List<String> clients = uses("workload clients http jdbc tested");
+    List<String> visible = new ArrayList<>(shared);
+    assertLayer(clients, new ArrayList<>(shared));
+    assertLayer(uses("evidence verdict"), visible);
+    assertLayer(uses("lab local process network clock logs image ssh"), visible);
+    visible.addAll(clients);
+    assertLayer(
+        uses("plan targets cluster nemesis runner analysis results terminal maelstrom"), visible);
+    assertLayer(uses("crash"), visible);
+  }
+
+  private static void assertLayer(List<String> layer, List<String> visible) {
+    visible.addAll(layer);
+    for (String name : layer) {
+      assertThat(ALLOWED.get(name.substring("ariadne.chaos.".length())))
+          .as(name)
+          .filteredOn(used -> used.startsWith("ariadne.chaos."))
+          .isSubsetOf(visible);
+    }
   }
 
   @Test

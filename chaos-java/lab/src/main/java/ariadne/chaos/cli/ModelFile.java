@@ -2,9 +2,9 @@ package ariadne.chaos.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import ariadne.chaos.lab.CutDisks;
 import ariadne.checker.model.Model;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -46,7 +46,7 @@ final class ModelFile {
       model.compile(classes);
       return model.instance(classes);
     } finally {
-      CutDisks.deleteAll(classes);
+      FileTrees.delete(classes);
     }
   }
 

@@ -2,8 +2,8 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.process.SystemTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

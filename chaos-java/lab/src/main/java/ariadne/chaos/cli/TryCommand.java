@@ -3,7 +3,6 @@ package ariadne.chaos.cli;
 import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.cluster.DatabaseTrial;
-import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.plan.Target;
@@ -11,6 +10,7 @@ import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.command.FileTrees;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class TryCommand implements Subcommand {
     try (TestOutput output = TestOutput.ofSystem()) {
       boolean works = new DatabaseTrial(program, labs, directory, output).run();
       if (works) {
-        CutDisks.deleteAll(directory);
+        FileTrees.delete(directory);
       }
       return works ? Main.DONE : Main.NOT_DONE;
     }

@@ -2,6 +2,7 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
+import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.LogReason;
@@ -77,9 +78,7 @@ public final class AnyCluster implements ClusterUnderTest {
   /** Creates a client of a node. */
   Database connect(String node) {
     Database client = directClient(node);
-    return lab.clientBreaks(node) < 0
-        ? client
-        : new BreakableClient(client, () -> lab.clientBreaks(node));
+    return breaks(node) < 0 ? client : new BreakableClient(client, () -> breaks(node));
   }
 
   private Database directClient(String node) {
@@ -93,7 +92,7 @@ public final class AnyCluster implements ClusterUnderTest {
                 directory(node),
                 program.answerMillis(),
                 nodeAddresses(),
-                () -> lab.nodes().stream().mapToLong(lab::clientBreaks).sum(),
+                () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
                 this::remark));
   }
 
@@ -334,5 +333,10 @@ public final class AnyCluster implements ClusterUnderTest {
     }
     firstClients.values().forEach(Database::close);
     program.clients().endCluster();
+  }
+
+  /** Negative if the lab breaks no connections in this test. */
+  private long breaks(String node) {
+    return lab instanceof ClientBreaker breaker ? breaker.clientBreaks(node) : -1;
   }
 }

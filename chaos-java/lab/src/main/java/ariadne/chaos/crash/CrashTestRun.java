@@ -3,16 +3,17 @@ package ariadne.chaos.crash;
 import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.process.InterruptHandler;
-import ariadne.chaos.process.SystemTool;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ public final class CrashTestRun {
           stored.path().resolve(CrashSummary.folder(i)));
     }
     SystemTool.attempt(List.of("chmod", "-R", "u+rwX", shared.toString()));
-    Workspace.delete(shared);
+    FileTrees.delete(shared);
     CrashSummary summary = new CrashSummary(plan, outcome, stored.path(), command, seconds());
     summary.writeResults();
     summary.writePage();

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import ariadne.disk.DiskImage;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
@@ -183,7 +184,7 @@ public final class CrashWorker {
         return Optional.of(e.symptom());
       }
     } finally {
-      Workspace.delete(scratch);
+      FileTrees.delete(scratch);
     }
   }
 }

@@ -4,6 +4,7 @@ import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -244,10 +245,10 @@ final class DatabaseSubject implements CrashSubject {
 
   private void discard(Path directory) throws IOException {
     try {
-      Workspace.delete(directory);
+      FileTrees.delete(directory);
     } catch (IOException | UncheckedIOException e) { // A thread of the database still works there.
       node.kill();
-      Workspace.delete(directory);
+      FileTrees.delete(directory);
     }
   }
 

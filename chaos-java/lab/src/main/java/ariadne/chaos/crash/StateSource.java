@@ -1,6 +1,6 @@
 package ariadne.chaos.crash;
 
-import ariadne.chaos.process.SystemTool;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.disk.DiskImage;
 import java.io.IOException;
 import java.nio.file.Files;

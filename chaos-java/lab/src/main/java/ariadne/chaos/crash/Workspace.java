@@ -1,12 +1,11 @@
 package ariadne.chaos.crash;
 
-import ariadne.chaos.lab.CutDisks;
-import ariadne.chaos.process.SystemTool;
+import ariadne.chaos.lab.SystemTool;
+import ariadne.command.FileTrees;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -102,7 +101,7 @@ final class Workspace implements AutoCloseable {
     for (String part : mounts.values()) {
       try (Stream<Path> entries = Files.list(Files.createDirectories(directory.resolve(part)))) {
         for (Path entry : entries.toList()) {
-          delete(entry);
+          FileTrees.delete(entry);
         }
       }
     }
@@ -115,14 +114,6 @@ final class Workspace implements AutoCloseable {
     Path directory = Files.createDirectory(states.resolve("s" + ++count));
     state.writeTo(directory);
     return directory;
-  }
-
-  static void delete(Path path) throws IOException {
-    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-      CutDisks.deleteAll(path);
-    } else {
-      Files.deleteIfExists(path);
-    }
   }
 
   /** The size and time of each file, to see later what a recovery has changed. */

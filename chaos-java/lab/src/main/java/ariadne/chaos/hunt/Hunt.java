@@ -1,11 +1,11 @@
 package ariadne.chaos.hunt;
 
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Breaks one cluster after the other, several at a time, until its time is over. A failure ends a
@@ -240,16 +239,6 @@ public final class Hunt {
     return plan.folder().resolve("clusters").resolve(Long.toString(cluster));
   }
 
-  private static void deleteAll(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(file);
-        }
-      }
-    }
-  }
-
   private void hunt(long number, HuntLab.HuntedCluster cluster) {
     Optional<HuntLine> outcome = Optional.empty();
     try {
@@ -274,7 +263,7 @@ public final class Hunt {
         }
       }
       if (!note(cluster, results.rounds(number, cluster.store()), outcome)) {
-        deleteAll(cluster.store());
+        FileTrees.delete(cluster.store());
       }
     } catch (IOException | RuntimeException e) {
       listener.event("the results in " + cluster.store() + " are not counted: " + e.getMessage());

@@ -1,6 +1,8 @@
 package ariadne.chaos.image;
 
 import ariadne.chaos.lab.NodeProgram.NodeContext;
+import ariadne.chaos.lab.SystemTool;
+import ariadne.command.FileTrees;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,8 +83,8 @@ final class ImageMounts {
         node.data().resolve(name.replaceFirst("^/+", "").replace("_", "__").replace('/', '_'));
     if (!Files.exists(folder)) {
       Path draft = folder.resolveSibling("new-" + folder.getFileName());
-      ImageTree.delete(draft);
-      SystemCommand.run(
+      FileTrees.delete(draft);
+      SystemTool.runLong(
           node.data(), List.of("cp", "-aT", tree.folder(name).toString(), draft.toString()));
       Files.move(draft, folder);
     }

@@ -5,6 +5,7 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.NodeProgram.NodeContext;
 import ariadne.chaos.lab.ShellProgram;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
@@ -149,7 +150,7 @@ public final class ImageProgram implements NodeProgram {
     if (isFirst) {
       unpack(Files.createDirectory(unpacked));
     }
-    SystemCommand.run(node.directory(), List.of("/bin/sh", "-c", MOUNT_ROOT));
+    SystemTool.runLong(node.directory(), List.of("/bin/sh", "-c", MOUNT_ROOT));
     if (isFirst) {
       requireWalls(new ImageTree(node.directory().resolve("root"), IdRange.here()));
     }
@@ -168,7 +169,7 @@ public final class ImageProgram implements NodeProgram {
         ImageWalls.command(
             tree.root().toString(), IdRange.here(), "n", mounts, root, "/", List.of(), List.of()));
     try {
-      SystemCommand.run(tree.root(), words);
+      SystemTool.runLong(tree.root(), words);
     } catch (IOException e) {
       throw new BadInput(
           "--image needs a sandbox, which this machine can't create: " + e.getMessage());

@@ -1,7 +1,6 @@
 package ariadne.chaos.image;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -140,17 +139,5 @@ final class ImageTree {
     if (!Files.isSymbolicLink(path)) {
       Files.setAttribute(path, "unix:mode", mode);
     }
-  }
-
-  /** Deletes something with all that is in it. */
-  static void delete(Path path) throws IOException {
-    if (isFolder(path)) {
-      try (DirectoryStream<Path> all = Files.newDirectoryStream(path)) {
-        for (Path each : all) {
-          delete(each);
-        }
-      }
-    }
-    Files.deleteIfExists(path);
   }
 }

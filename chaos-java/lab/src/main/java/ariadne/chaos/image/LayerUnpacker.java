@@ -1,5 +1,6 @@
 package ariadne.chaos.image;
 
+import ariadne.command.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -124,7 +125,7 @@ final class LayerUnpacker {
     if (entry.isLink() && source.equals(place)) {
       return false;
     }
-    ImageTree.delete(place);
+    FileTrees.delete(place);
     switch (entry.getLinkFlag()) {
       case TarConstants.LF_NORMAL,
           TarConstants.LF_OLDNORM,
@@ -164,7 +165,7 @@ final class LayerUnpacker {
     if (name.equals(OPAQUE)) {
       deleteEarlier(folder);
     } else if (!gone.startsWith(WHITE_OUT) && !gone.matches("[.]{0,2}")) {
-      ImageTree.delete(folder.resolve(gone));
+      FileTrees.delete(folder.resolve(gone));
     }
   }
 
@@ -173,7 +174,7 @@ final class LayerUnpacker {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
       for (Path each : all) {
         if (!placed.contains(each)) {
-          ImageTree.delete(each);
+          FileTrees.delete(each);
         } else if (ImageTree.isFolder(each)) {
           deleteEarlier(each);
         }

@@ -1,7 +1,7 @@
 package ariadne.chaos.jdbc;
 
-import ariadne.chaos.lab.CutDisks;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -115,7 +115,7 @@ final class JdbcDriver {
         throw e;
       }
     } finally {
-      CutDisks.deleteAll(draft);
+      FileTrees.delete(draft);
     }
   }
 

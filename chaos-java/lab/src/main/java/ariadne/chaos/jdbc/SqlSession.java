@@ -1,7 +1,6 @@
 package ariadne.chaos.jdbc;
 
 import ariadne.chaos.clients.Secrets;
-import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import java.sql.Connection;
@@ -74,7 +73,7 @@ final class SqlSession {
             ? sql.getSQLState() + " "
             : "";
     String text = failure instanceof SQLException ? "" + failure.getMessage() : failure.toString();
-    String line = FindingText.plain(state + Secrets.mask(text));
+    String line = (state + Secrets.mask(text)).replaceAll("\\R|\\p{Cc}", " ").strip();
     return line.length() <= MAX_REASON_CHARS ? line : line.substring(0, MAX_REASON_CHARS) + "...";
   }
 

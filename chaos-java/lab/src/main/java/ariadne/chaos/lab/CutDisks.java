@@ -1,11 +1,11 @@
 package ariadne.chaos.lab;
 
+import ariadne.command.FileTrees;
 import ariadne.disk.DiskControl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,12 +33,21 @@ public final class CutDisks {
   public void keep(String node, DiskControl control) throws IOException {
     Path copy = test.resolve(node).resolve(FOLDER);
     Path links = test.resolve(node).resolve(FOLDER + ".links");
-    deleteAll(copy);
+    FileTrees.delete(copy);
     control.export(node, links);
     if (bytes(links) <= MOST_BYTES) {
-      copy(links, copy);
+      // Databases preallocate large files, whose holes need no space.
+      SystemTool.runLong(
+          test,
+          List.of(
+              "cp",
+              "-R",
+              "-p",
+              "--sparse=always",
+              "" + links.toAbsolutePath(),
+              "" + copy.toAbsolutePath()));
     }
-    deleteAll(links);
+    FileTrees.delete(links);
   }
 
   private static long bytes(Path folder) throws IOException {
@@ -50,38 +59,10 @@ public final class CutDisks {
     }
   }
 
-  /** Databases make large files ahead, whose holes need no space. */
-  private static void copy(Path from, Path to) throws IOException {
-    try {
-      Process copying =
-          new ProcessBuilder("cp", "-R", "-p", "--sparse=always", from.toString(), to.toString())
-              .redirectErrorStream(true)
-              .start();
-      String said = new String(copying.getInputStream().readAllBytes());
-      if (copying.waitFor() != 0) {
-        throw new IOException(said.strip());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while copying " + from, e);
-    }
-  }
-
   /** Whoever lost nothing needs no copies. */
   public void delete(List<String> nodes) throws IOException {
     for (String node : nodes) {
-      deleteAll(test.resolve(node).resolve(FOLDER));
-    }
-  }
-
-  /** Does nothing if there is no such folder. */
-  public static void deleteAll(Path folder) throws IOException {
-    if (Files.isDirectory(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      FileTrees.delete(test.resolve(node).resolve(FOLDER));
     }
   }
 }

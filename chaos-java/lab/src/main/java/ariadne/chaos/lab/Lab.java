@@ -2,11 +2,8 @@ package ariadne.chaos.lab;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.command.BadInput;
-import ariadne.disk.AffectedCalls;
-import ariadne.disk.UnforcedFile;
 import ariadne.faults.ClockSetting;
 import ariadne.faults.CorruptionKind;
-import ariadne.faults.DirectedLink;
 import ariadne.faults.DiskTrouble;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultInjector;
@@ -15,17 +12,16 @@ import ariadne.faults.NemesisChoice;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * The nodes of a test, and the faults that can be caused on them.
  *
  * <p>Any thread may call any method. A method throws {@link LabException} when a machine does not
- * do what it is told, and {@link BadInput} for an unknown node or an unsupported fault.
+ * do what it is told, and {@link BadInput} for an unknown node or an unsupported fault. Optional
+ * abilities are {@link FaultWitness}, {@link FaultyDisks} and {@link ClientBreaker}.
  */
 public interface Lab extends FaultInjector, AutoCloseable {
 
@@ -51,25 +47,12 @@ public interface Lab extends FaultInjector, AutoCloseable {
   String clientAddress(String node);
 
   /**
-   * How many connections between clients and the node the lab has broken until now; negative if it
-   * breaks none in this test.
-   */
-  default long clientBreaks(String node) {
-    return -1;
-  }
-
-  /**
    * Gets ready for these kinds of faults. To be called before a node starts or a client connects.
    *
    * @throws BadInput if this lab does not support one of them, with the reason
    */
   default void prepare(Set<FaultKind> kinds) {
     kinds.forEach(this::mechanism);
-  }
-
-  /** Whether it has changed nothing since it began, as far as is known. */
-  default boolean isIdle(String node, NodeTrouble trouble) {
-    return false;
   }
 
   /** What the program of the node finds in its environment, besides what is there already. */
@@ -93,7 +76,9 @@ public interface Lab extends FaultInjector, AutoCloseable {
    *
    * @throws BadInput if not, with the reason
    */
-  default void requireEvent(EventKind event) {}
+  default void requireEvent(EventKind event) {
+    throw new BadInput("in the lab \"" + name() + "\" no fault can wait for an event");
+  }
 
   /** Whether its client address accepts connections now. */
   default boolean listens(String node) {
@@ -116,26 +101,9 @@ public interface Lab extends FaultInjector, AutoCloseable {
    *
    * @param isEmpty whether the node has to be formatted before its next start
    */
-  default void dataExchanged(String node, boolean isEmpty) {}
-
-  /**
-   * Makes lasting what was written so far, where disks can fail.
-   *
-   * @param all if not, only what the scripts have written that start the nodes
-   */
-  default void syncDisks(boolean all) {}
-
-  /** By node, what it had not forced each time its power failed. */
-  default Map<String, List<UnforcedFile>> unforcedFiles() {
-    return Map.of();
+  default void dataExchanged(String node, boolean isEmpty) {
+    throw new LabException("the lab \"" + name() + "\" cannot exchange the data of a node");
   }
-
-  /**
-   * Looks whether the lab itself still works.
-   *
-   * @throws LabException if not: then nothing may be said about the database
-   */
-  default void requireSound() {}
 
   /** {@inheritDoc} Not every lab can. */
   @Override
@@ -183,19 +151,6 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** Whether the node's process exists; a paused one does. */
   boolean isRunning(String node);
 
-  /**
-   * Whether a killed or paused node works all the same: it accepts a connection, or a process of it
-   * runs. Takes up to a second.
-   */
-  default boolean answers(String node) {
-    return false;
-  }
-
-  /** Those of the cut links that let something through all the same. Takes up to a second. */
-  default List<DirectedLink> carrying(Collection<DirectedLink> cuts) {
-    return List.of();
-  }
-
   /** Every process that the node has had, with times of {@link System#nanoTime}. */
   List<NodeRun> runs(String node);
 
@@ -205,16 +160,6 @@ public interface Lab extends FaultInjector, AutoCloseable {
         .flatMap(node -> runs(node).stream())
         .filter(NodeRun::endedUnasked)
         .toList();
-  }
-
-  /** If the node has written nothing to its faulty disk so far: that, and a hint, for people. */
-  default Optional<String> unusedDisk(String node) {
-    return Optional.empty();
-  }
-
-  /** The calls of a node that this kind of disk fault has affected so far. */
-  default AffectedCalls affectedCalls(String node, DiskTrouble trouble) {
-    return AffectedCalls.NONE;
   }
 
   /** How much the node has worked until now. Two of them tell a slow one from one that hangs. */

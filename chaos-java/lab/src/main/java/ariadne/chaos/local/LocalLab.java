@@ -1,8 +1,11 @@
 package ariadne.chaos.local;
 
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.FaultMechanism;
+import ariadne.chaos.lab.FaultWitness;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
@@ -19,6 +22,7 @@ import ariadne.faults.ClockSetting;
 import ariadne.faults.CorruptionKind;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.DiskTrouble;
+import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
@@ -38,7 +42,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Runs the nodes as processes of this machine, on one of two networks. */
-final class LocalLab implements Lab {
+final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   private static final Logger LOG = LogManager.getLogger(LocalLab.class);
 
   private final LabSettings settings;
@@ -310,6 +314,9 @@ final class LocalLab implements Lab {
   public void setClock(String node, ClockSetting setting) {
     process(node).setClock(setting);
   }
+
+  @Override
+  public void requireEvent(EventKind event) {} // It sees the logs and ports of its nodes.
 
   @Override
   public boolean answers(String node) {

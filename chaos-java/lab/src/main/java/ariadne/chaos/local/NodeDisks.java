@@ -8,6 +8,7 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.chaos.network.NamespaceSettings;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.command.FileTrees;
 import ariadne.disk.AffectedCalls;
 import ariadne.disk.CutKind;
 import ariadne.disk.DiskCall;
@@ -348,7 +349,7 @@ final class NodeDisks implements AutoCloseable {
         }
       }
       if (process != null) {
-        CutDisks.deleteAll(settings.directory().resolve("disks.store"));
+        FileTrees.delete(settings.directory().resolve("disks.store"));
         Files.deleteIfExists(settings.directory().resolve("disks.socket"));
         Files.deleteIfExists(settings.directory().resolve("disks"));
         Path log = settings.directory().resolve("disks.log");

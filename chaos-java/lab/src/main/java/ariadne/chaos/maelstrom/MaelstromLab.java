@@ -3,6 +3,7 @@ package ariadne.chaos.maelstrom;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.FaultCapability.Available;
+import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.process.PipedPrograms;
@@ -13,6 +14,7 @@ import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Nodes that are programs with pipes, and the network between them, which is this process. */
-final class MaelstromLab implements Lab {
+final class MaelstromLab implements Lab, FaultWitness {
   private static final int MOST_PROBLEMS = 20;
   private static final long POLL_MILLIS = 10;
 
@@ -250,6 +252,16 @@ final class MaelstromLab implements Lab {
   @Override
   public boolean isRunning(String name) {
     return node(name).isRunning();
+  }
+
+  @Override
+  public boolean answers(String name) {
+    return programs.runs(name);
+  }
+
+  @Override
+  public List<DirectedLink> carrying(Collection<DirectedLink> cuts) {
+    return cuts.stream().filter(link -> !network.isCut(link)).toList();
   }
 
   @Override

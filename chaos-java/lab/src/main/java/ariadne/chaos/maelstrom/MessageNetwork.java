@@ -108,10 +108,14 @@ final class MessageNetwork implements AutoCloseable {
     }
   }
 
+  boolean isCut(DirectedLink link) {
+    return cuts.contains(link);
+  }
+
   private boolean isCut(MaelstromMessage message) {
     return !cuts.isEmpty()
         && !message.sender().equals(message.dest())
-        && cuts.contains(new DirectedLink(message.sender(), message.dest()));
+        && isCut(new DirectedLink(message.sender(), message.dest()));
   }
 
   private void deliver(MaelstromMessage message, MessageJournal.JournaledMessage entry) {

@@ -1,5 +1,6 @@
 package ariadne.chaos.nemesis;
 
+import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.Lab;
 import ariadne.faults.Fault;
 import ariadne.faults.KillFault;
@@ -19,15 +20,18 @@ public final class FaultProbe {
    * @return a sentence; empty if the fault is real
    */
   public static String stillWorks(Lab lab, Fault fault) {
+    if (!(lab instanceof FaultWitness witness)) {
+      return "the lab \"" + lab.name() + "\" can't verify that a fault took effect";
+    }
     return switch (fault) {
-      case KillFault kill -> answering(lab, kill.nodes(), " still answers after its kill");
+      case KillFault kill -> answering(witness, kill.nodes(), " still answers after its kill");
       case PowerFault power ->
           power.file().isEmpty()
-              ? answering(lab, power.nodes(), " still answers after its power failed")
+              ? answering(witness, power.nodes(), " still answers after its power failed")
               : "";
-      case PauseFault pause -> answering(lab, pause.nodes(), " still answers in its pause");
+      case PauseFault pause -> answering(witness, pause.nodes(), " still answers in its pause");
       case PartitionFault partition ->
-          lab.carrying(partition.grudge().cuts()).stream()
+          witness.carrying(partition.grudge().cuts()).stream()
               .findFirst()
               .map(
                   link -> link.from() + " still reaches " + link.to() + ", though that link is cut")
@@ -36,7 +40,7 @@ public final class FaultProbe {
     };
   }
 
-  private static String answering(Lab lab, List<String> nodes, String sentence) {
+  private static String answering(FaultWitness lab, List<String> nodes, String sentence) {
     return nodes.stream().filter(lab::answers).findFirst().map(node -> node + sentence).orElse("");
   }
 }

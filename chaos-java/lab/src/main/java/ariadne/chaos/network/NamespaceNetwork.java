@@ -3,7 +3,7 @@ package ariadne.chaos.network;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.ParallelTasks;
-import ariadne.chaos.process.SystemTool;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
 import java.net.InetAddress;

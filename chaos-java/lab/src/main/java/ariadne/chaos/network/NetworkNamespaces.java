@@ -1,9 +1,9 @@
 package ariadne.chaos.network;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.process.SubordinateIds;
-import ariadne.chaos.process.SystemTool;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package ariadne.chaos.network;
 
 import ariadne.chaos.lab.FaultCapability;
-import ariadne.chaos.process.SystemTool;
+import ariadne.chaos.lab.SystemTool;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

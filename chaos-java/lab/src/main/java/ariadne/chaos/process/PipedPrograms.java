@@ -66,6 +66,11 @@ public final class PipedPrograms implements AutoCloseable {
     family(node).resume();
   }
 
+  /** Whether a process of the node exists and is not paused. */
+  public boolean runs(String node) {
+    return family(node).runs();
+  }
+
   /** Kills all nodes. */
   @Override
   public void close() {

@@ -1,6 +1,7 @@
 package ariadne.chaos.process;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

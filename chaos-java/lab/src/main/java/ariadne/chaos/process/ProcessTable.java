@@ -1,6 +1,7 @@
 package ariadne.chaos.process;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;

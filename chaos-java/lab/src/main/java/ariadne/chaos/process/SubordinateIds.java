@@ -1,5 +1,6 @@
 package ariadne.chaos.process;
 
+import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.InjectedFault.DiskErrors;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.disk.AffectedCalls;
@@ -33,11 +34,11 @@ final class FaultMeter {
   private Map<String, AffectedCalls> affectedCalls() {
     Map<String, AffectedCalls> calls = new TreeMap<>();
     try {
-      if (fault instanceof DiskFault disk) {
-        disk.nodes().forEach(node -> calls.put(node, lab.affectedCalls(node, disk.trouble())));
+      if (fault instanceof DiskFault disk && lab instanceof FaultyDisks disks) {
+        disk.nodes().forEach(node -> calls.put(node, disks.affectedCalls(node, disk.trouble())));
       }
     } catch (LabException e) {
-      calls.clear(); // The disks are gone, which Lab.requireSound reports.
+      calls.clear(); // The disks are gone, which FaultyDisks.requireSound reports.
     }
     return calls;
   }

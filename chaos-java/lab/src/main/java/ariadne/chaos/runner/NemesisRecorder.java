@@ -2,6 +2,8 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.lab.ClientBreaker;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.FaultProbe;
@@ -267,7 +269,8 @@ final class NemesisRecorder implements NemesisListener {
       notReal(start, shortText(power) + " had no effect: no matching file was written");
     }
     if (start.fault() instanceof ClientFault clients
-        && clients.nodes().stream().allMatch(node -> lab.isIdle(node, clients.trouble()))) {
+        && lab instanceof ClientBreaker breaker
+        && clients.nodes().stream().allMatch(node -> breaker.isIdle(node, clients.trouble()))) {
       notReal(start, shortText(clients) + " had no effect: no request used those connections");
     }
     active.remove(start);
@@ -303,7 +306,10 @@ final class NemesisRecorder implements NemesisListener {
 
   /** Why a power cut could lose nothing; empty if it could. */
   private String unusedDisks(Fault power) {
-    List<Optional<String>> reasons = power.nodes().stream().map(lab::unusedDisk).toList();
+    List<Optional<String>> reasons =
+        lab instanceof FaultyDisks disks
+            ? power.nodes().stream().map(disks::unusedDisk).toList()
+            : List.of();
     if (reasons.isEmpty() || reasons.stream().anyMatch(Optional::isEmpty)) {
       return "";
     }

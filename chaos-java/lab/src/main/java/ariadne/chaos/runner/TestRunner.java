@@ -11,6 +11,7 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.NemesisEvent;
@@ -28,6 +29,7 @@ import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
+import ariadne.disk.UnforcedFile;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.time.Duration;
@@ -221,16 +223,14 @@ final class TestRunner {
   /** Those of the power cuts of this round. */
   private List<UnsyncedFile> unsyncedFiles() {
     List<UnsyncedFile> all = new ArrayList<>();
-    lab.unforcedFiles()
-        .forEach(
-            (node, files) ->
-                files.forEach(
-                    file ->
-                        all.add(
-                            new UnsyncedFile(
-                                node,
-                                (file.cutMillis() - start.toEpochMilli()) * 1_000_000,
-                                file))));
+    if (lab instanceof FaultyDisks disks) {
+      for (var node : disks.unforcedFiles().entrySet()) {
+        for (UnforcedFile file : node.getValue()) {
+          long cutNanos = (file.cutMillis() - start.toEpochMilli()) * 1_000_000;
+          all.add(new UnsyncedFile(node.getKey(), cutNanos, file));
+        }
+      }
+    }
     return all.stream()
         .filter(file -> file.cutNanos() >= 0)
         .sorted(Comparator.comparingLong(UnsyncedFile::cutNanos))
@@ -239,7 +239,9 @@ final class TestRunner {
 
   /** Most databases have had some time before their power fails. */
   private void syncDisks() {
-    lab.syncDisks(!NemesisRecorder.schedule(plan, lab.nodes()).needsYoungDisks());
+    if (lab instanceof FaultyDisks disks) {
+      disks.syncDisks(!NemesisRecorder.schedule(plan, lab.nodes()).needsYoungDisks());
+    }
   }
 
   /** Something of the lab that may fail. */
@@ -273,7 +275,9 @@ final class TestRunner {
   /** If not, that is the failure which explains all others. */
   private boolean isSound() {
     try {
-      lab.requireSound();
+      if (lab instanceof FaultyDisks disks) {
+        disks.requireSound();
+      }
       return true;
     } catch (LabException e) {
       failure = e;

@@ -2,6 +2,7 @@ package ariadne.chaos.ssh;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.FaultCapability;
+import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
@@ -31,7 +32,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Nodes on several machines, controlled over SSH. A test starts with empty nodes. */
-public final class SshLab implements Lab {
+public final class SshLab implements Lab, FaultWitness {
   private static final Logger LOG = LogManager.getLogger(SshLab.class);
 
   private final Inventory inventory;

@@ -1,6 +1,8 @@
 package ariadne.chaos.targets;
 
+import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +63,7 @@ public final class DatabaseCache {
       Path draft = // With ordinary rights, unlike a temporary folder: nodes may be other users.
           Files.createDirectory(place.resolveSibling("new-" + System.nanoTime()));
       for (Path entry : fetchedBefore(folder, texts.toString())) {
-        run("cp", "-a", entry.toString(), draft.toString());
+        SystemTool.runLong(draft, List.of("cp", "-a", entry.toAbsolutePath().toString(), "."));
       }
       move(draft, place);
       return place;
@@ -165,19 +167,6 @@ public final class DatabaseCache {
     return files;
   }
 
-  private static void run(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).inheritIO().start();
-    try {
-      if (process.waitFor() != 0) {
-        throw new IOException(String.join(" ", command) + " failed");
-      }
-    } catch (InterruptedException e) {
-      process.destroy();
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
-  }
-
   private static void move(Path draft, Path place) throws IOException {
     try {
       Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
@@ -185,7 +174,7 @@ public final class DatabaseCache {
       if (!Files.isDirectory(place)) { // Else another test of this folder was faster.
         throw e;
       }
-      run("rm", "-rf", draft.toString());
+      FileTrees.delete(draft);
     }
   }
 }

@@ -3,7 +3,7 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import ariadne.chaos.process.SystemTool;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.command.Main;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,6 +3,7 @@ package ariadne.chaos.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.command.FileTrees;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -222,7 +223,7 @@ class LayerUnpackerTest {
     int made = 0;
     for (int i = 0; i < 900; i++) {
       if (i % 3 == 0) { // Each image has three layers.
-        ImageTree.delete(root);
+        FileTrees.delete(root);
         Files.createDirectory(root);
       }
       TarText layer = new TarText();

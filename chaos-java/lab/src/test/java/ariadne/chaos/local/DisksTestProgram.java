@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.DataDisks;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NoEffectException;
@@ -71,7 +72,7 @@ final class DisksTestProgram {
           .hasMessage("no file forced has bytes that were forced");
       lab.damage("n1", CorruptionKind.BIT, "forced0", 1);
       assertThat(content(lab, "forced0")).hasSize(7).isNotEqualTo("forced\n");
-      lab.requireSound();
+      ((FaultyDisks) lab).requireSound();
     }
     assertThat(content(lab, "forced0")).hasSize(7);
     assertThat(directory.resolve("disks.store")).doesNotExist();
@@ -79,12 +80,12 @@ final class DisksTestProgram {
 
   /** Why the node did not start again, with one such error. */
   private static String endAfter(Lab lab, DiskTrouble trouble) {
-    assertThat(lab.affectedCalls("n1", trouble).count()).isZero();
+    assertThat(((FaultyDisks) lab).affectedCalls("n1", trouble).count()).isZero();
     lab.setDisk("n1", trouble, 1);
     lab.start("n1");
     awaitEnd(lab);
     lab.setDisk("n1", trouble, DiskTrouble.OVER);
-    assertThat(lab.affectedCalls("n1", trouble).count()).isEqualTo(1);
+    assertThat(((FaultyDisks) lab).affectedCalls("n1", trouble).count()).isEqualTo(1);
     return lab.exits().getLast().reason();
   }
 

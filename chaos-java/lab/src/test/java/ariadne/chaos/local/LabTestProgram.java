@@ -37,10 +37,10 @@ public final class LabTestProgram {
   private static final long NEVER_HEARD = Long.MAX_VALUE;
   private static final long READY_TIMEOUT_MILLIS = 20_000;
 
-  private final Lab lab;
+  private final LocalLab lab;
 
   private LabTestProgram(Lab lab) {
-    this.lab = lab;
+    this.lab = (LocalLab) lab;
   }
 
   /**

@@ -2,11 +2,11 @@ package ariadne.chaos.local;
 
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.nemesis.OverlapCheck;
 import ariadne.chaos.nemesis.OverlapCheck.LinkState;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.network.NamespaceNetwork;
-import ariadne.chaos.process.SystemTool;
 import ariadne.faults.DirectedLink;
 import java.util.List;
 import java.util.OptionalInt;

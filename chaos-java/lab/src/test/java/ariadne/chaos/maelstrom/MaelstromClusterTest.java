@@ -3,13 +3,21 @@ package ariadne.chaos.maelstrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.cluster.NodeProbe;
+import ariadne.chaos.lab.ExternalLab;
+import ariadne.chaos.lab.Lab;
+import ariadne.chaos.nemesis.FaultProbe;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workloads;
+import ariadne.faults.DirectedLink;
+import ariadne.faults.Fault;
+import ariadne.faults.KillFault;
+import ariadne.faults.PauseFault;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,5 +69,35 @@ final class MaelstromClusterTest {
               ? Map.of("type", "error", "code", 20L, "text", "no such key")
               : Map.of("type", "read_ok", "value", 0L, "messages", List.of());
     };
+  }
+
+  @Test
+  void aFaultCountsAsVerifiedOnlyIfItsLabHasSeenTheEffect(@TempDir Path place) {
+    List<String> nodes = List.of("n1");
+    Fault kill = new KillFault("one", nodes);
+    Fault pause = new PauseFault("one", nodes);
+    DirectedLink link = new DirectedLink("n1", "n2");
+    try (MaelstromLab lab =
+        new MaelstromLab(
+            nodes,
+            List.of("sh", "-c", "echo up >&2; exec sleep 600"),
+            place,
+            Latency.NONE,
+            Map.of(),
+            1)) {
+      lab.start("n1");
+      while (lab.logFile("n1").toFile().length() == 0 && lab.isRunning("n1")) {
+        Thread.yield();
+      }
+      assertThat(FaultProbe.stillWorks(lab, kill)).isEqualTo("n1 still answers after its kill");
+      lab.pause("n1");
+      assertThat(FaultProbe.stillWorks(lab, pause)).isEmpty();
+      lab.kill("n1");
+      assertThat(FaultProbe.stillWorks(lab, kill)).isEmpty();
+      lab.cut("n1", "n2");
+      assertThat(lab.carrying(List.of(link, link.reversed()))).containsExactly(link.reversed());
+    }
+    Lab blind = ExternalLab.factory().opener().open(nodes, "", place, 0);
+    assertThat(FaultProbe.stillWorks(blind, kill)).contains("can't verify");
   }
 }

@@ -2,26 +2,34 @@ package ariadne.chaos.nemesis;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.FaultCapability;
+import ariadne.chaos.lab.FaultWitness;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NoEffectException;
+import ariadne.disk.AffectedCalls;
+import ariadne.disk.UnforcedFile;
 import ariadne.faults.ClockSetting;
 import ariadne.faults.CorruptionKind;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.DiskTrouble;
+import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A lab without nodes. It records all calls, and the state in which real nodes would be. */
-public class RecordingLab implements Lab {
+public class RecordingLab implements Lab, FaultWitness, FaultyDisks {
   final List<String> calls = new ArrayList<>();
   final Set<String> dead = new TreeSet<>();
   final Set<String> paused = new TreeSet<>();
@@ -196,5 +204,39 @@ public class RecordingLab implements Lab {
   @Override
   public void close() {
     record("close");
+  }
+
+  @Override
+  public void requireEvent(EventKind event) {}
+
+  @Override
+  public boolean answers(String node) {
+    return false;
+  }
+
+  @Override
+  public List<DirectedLink> carrying(Collection<DirectedLink> links) {
+    return List.of();
+  }
+
+  @Override
+  public void syncDisks(boolean all) {}
+
+  @Override
+  public Map<String, List<UnforcedFile>> unforcedFiles() {
+    return Map.of();
+  }
+
+  @Override
+  public void requireSound() {}
+
+  @Override
+  public Optional<String> unusedDisk(String node) {
+    return Optional.empty();
+  }
+
+  @Override
+  public AffectedCalls affectedCalls(String node, DiskTrouble trouble) {
+    return AffectedCalls.NONE;
   }
 }

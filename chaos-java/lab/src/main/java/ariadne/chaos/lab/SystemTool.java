@@ -1,6 +1,5 @@
-package ariadne.chaos.process;
+package ariadne.chaos.lab;
 
-import ariadne.chaos.lab.LabException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs programs of the operating system that end quickly. Errors quote their output. */
+/** Runs programs of the operating system. Errors quote their output. */
 public final class SystemTool {
   private static final long TIMEOUT_MILLIS = 20_000;
 
@@ -46,12 +45,34 @@ public final class SystemTool {
    * @throws LabException if it takes longer than 20 s
    */
   public static ToolResult attempt(List<String> command) {
+    return attempt(new ProcessBuilder(command), TIMEOUT_MILLIS);
+  }
+
+  /**
+   * Runs a program in a directory without a time limit, as a large copy needs.
+   *
+   * @throws IOException with the last line of its output, if it fails
+   */
+  public static void runLong(Path directory, List<String> command) throws IOException {
+    ToolResult result =
+        attempt(new ProcessBuilder(command).directory(directory.toFile()), Long.MAX_VALUE);
+    if (result.exitCode() != 0) {
+      throw new IOException(
+          result
+              .output()
+              .strip()
+              .lines()
+              .reduce(command.getFirst() + " failed", (a, last) -> last));
+    }
+  }
+
+  private static ToolResult attempt(ProcessBuilder builder, long timeoutMillis) {
     try {
       // The output goes to a file. A pipe could fill up, or stay open in a child of the program,
       // and we would wait forever.
       Path output = Files.createTempFile("ariadne-tool", ".txt");
       try {
-        return attempt(command, output);
+        return attempt(builder, timeoutMillis, output);
       } finally {
         Files.deleteIfExists(output);
       }
@@ -60,21 +81,20 @@ public final class SystemTool {
     }
   }
 
-  private static ToolResult attempt(List<String> command, Path output) throws IOException {
+  private static ToolResult attempt(ProcessBuilder builder, long timeoutMillis, Path output)
+      throws IOException {
+    List<String> command = builder.command();
     Process process;
     try {
-      process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile())
-              .start();
+      process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     } catch (IOException e) {
       return new ToolResult(127, e.getMessage());
     }
     try {
-      if (!process.waitFor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+      process.getOutputStream().close();
+      if (!process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
         throw new LabException(
-            String.join(" ", command) + " takes longer than " + TIMEOUT_MILLIS + " ms");
+            String.join(" ", command) + " takes longer than " + timeoutMillis + " ms");
       }
       return new ToolResult(
           process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8));

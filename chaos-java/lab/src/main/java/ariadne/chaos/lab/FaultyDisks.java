@@ -1,0 +1,34 @@
+package ariadne.chaos.lab;
+
+import ariadne.disk.AffectedCalls;
+import ariadne.disk.UnforcedFile;
+import ariadne.faults.DiskTrouble;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A lab whose disks can fail. Calls block on them, and fail with {@link LabException}. */
+public interface FaultyDisks {
+  /**
+   * Makes lasting what was written so far, where disks can fail.
+   *
+   * @param all if not, only what the scripts have written that start the nodes
+   */
+  void syncDisks(boolean all);
+
+  /** By node, what it had not forced each time its power failed. */
+  Map<String, List<UnforcedFile>> unforcedFiles();
+
+  /**
+   * Looks whether the lab itself still works.
+   *
+   * @throws LabException if not: then nothing may be said about the database
+   */
+  void requireSound();
+
+  /** If the node has written nothing to its faulty disk so far: that, and a hint, for people. */
+  Optional<String> unusedDisk(String node);
+
+  /** The calls of a node that this kind of disk fault has affected so far. */
+  AffectedCalls affectedCalls(String node, DiskTrouble trouble);
+}
