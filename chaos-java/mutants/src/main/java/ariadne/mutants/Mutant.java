@@ -36,8 +36,12 @@ import ariadne.server.HastyRefusalQueue;
 import ariadne.server.NodeFactory;
 import ariadne.server.RepeatingWatchers;
 import ariadne.server.SnapshotBlindWatchers;
+import ariadne.simulator.cluster.SimulatedAction.SetWallClock;
 import ariadne.simulator.cluster.SimulationSchedule;
+import ariadne.simulator.cluster.SimulationSchedule.ScheduledAction;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -57,6 +61,11 @@ enum Mutant {
       LabResult.BY_CHANCE,
       83,
       MutantFactory.protocol(ReadMutants.unconfirmedReads())),
+  WALL_CLOCK_LEASE(
+      "a leader reads under a lease that its wall clock measures",
+      LabResult.BY_CHANCE,
+      17,
+      MutantFactory.wallClockLease()),
   INDEX_OUTLIVES_BALLOT(
       "a read index is used after its leader changed",
       "etcd#20418",
@@ -474,11 +483,25 @@ enum Mutant {
     this.nodeFactory = nodeFactory;
   }
 
-  /** The schedule of a seed. A mutant that needs damaged disks gets damage on all of them. */
+  /** The schedule of a seed, with more disk damage or clock jumps for a mutant that needs them. */
   SimulationSchedule schedule(long seed) {
+    if (this == WALL_CLOCK_LEASE) {
+      return withClocksJumpingBack(SimulationSchedule.draw(seed));
+    }
     return lab == LabResult.NEEDS_DAMAGE
         ? SimulationSchedule.damageEverywhere(seed)
         : SimulationSchedule.draw(seed);
+  }
+
+  private static SimulationSchedule withClocksJumpingBack(SimulationSchedule schedule) {
+    List<ScheduledAction> steps = new ArrayList<>(schedule.steps());
+    for (long atMicros = 0; atMicros < schedule.plan().safetyMicros(); atMicros += 500_000) {
+      for (int node = 1; node <= schedule.plan().nodes(); node++) {
+        steps.add(new ScheduledAction(atMicros, new SetWallClock(node, -60_000)));
+      }
+    }
+    steps.sort(Comparator.comparingLong(ScheduledAction::atMicros));
+    return schedule.with(steps);
   }
 
   static Optional<Mutant> named(String label) {

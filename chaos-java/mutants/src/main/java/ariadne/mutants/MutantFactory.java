@@ -19,12 +19,15 @@ import ariadne.paxos.Replica;
 import ariadne.paxos.ReplicaRules;
 import ariadne.paxos.ReplicaSettings;
 import ariadne.paxos.VoterSet;
+import ariadne.paxos.WallClockLease;
 import ariadne.repair.LogRepairLoop;
 import ariadne.server.ChainDisk;
 import ariadne.server.Disk;
+import ariadne.server.Node;
 import ariadne.server.NodeFactory;
 import ariadne.server.ProposalQueue;
 import ariadne.server.Watchers;
+import ariadne.settings.Clock;
 import ariadne.settings.Environment;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.FrameQueue;
@@ -53,6 +56,31 @@ final class MutantFactory {
           Reconfigurations reconfigurations,
           RandomSource random) {
         return rules.replica(settings, saved, archive, hasher, reconfigurations, random);
+      }
+    };
+  }
+
+  static NodeFactory wallClockLease() {
+    return new NodeFactory() {
+      /** Simulations share this factory. A node gets its environment and replica on one thread. */
+      private final ThreadLocal<Clock> clock = new ThreadLocal<>();
+
+      @Override
+      public Environment environment(Environment machine) {
+        clock.set(machine.clock());
+        return machine;
+      }
+
+      @Override
+      public Replica replica(
+          ReplicaSettings settings,
+          PersistedState saved,
+          BlockArchive archive,
+          Hasher hasher,
+          Reconfigurations reconfigurations,
+          RandomSource random) {
+        return new WallClockLease(clock.get()::wallMillis, Node.TICK_MILLIS)
+            .replica(settings, saved, archive, hasher, reconfigurations, random);
       }
     };
   }

@@ -3,6 +3,7 @@ package ariadne.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
+import ariadne.simulator.cluster.SimulatedAction.SetWallClock;
 import ariadne.simulator.cluster.SimulationSchedule;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,23 @@ class MutantRunnerTest {
   @Test
   void staleReadsAreCaught() {
     isCaught(Mutant.STALE_READS);
+  }
+
+  @Tag("slow")
+  @Test
+  void theWallClockLeaseFailsOnlyAfterAClockJump() {
+    Mutant mutant = Mutant.WALL_CLOCK_LEASE;
+    MutantRunner.MutantResult found = MutantRunner.findSeed(mutant, MutantRunner.MAX_SEEDS);
+    System.out.println("seed " + found.seed() + ", " + found.oracle());
+    assertThat(found.caught()).isTrue();
+    SimulationSchedule failing = mutant.schedule(found.seed());
+    SimulationSchedule withoutJumps =
+        failing.with(
+            failing.steps().stream()
+                .filter(step -> !(step.action() instanceof SetWallClock))
+                .toList());
+    assertThat(MutantRunner.findSeed(mutant.nodeFactory, seed -> withoutJumps, 1, 1).oracle())
+        .isEmpty();
   }
 
   @Tag("slow")
