@@ -20,11 +20,24 @@
 
 (defn status
   "The status of a node, a map of strings; nil if it does not answer."
-  [cluster node]
-  (with-open [client ^AriadneClient (client cluster node 1000)]
-    (let [outcome (AriadneClient/await (.status client))]
-      (when (instance? Outcome$Ok outcome)
-        (into {} (.entries ^ClientResponse$StatusReport (.value ^Outcome$Ok outcome)))))))
+  ([cluster node] (status cluster node 1000))
+  ([cluster node timeout-millis]
+   (with-open [client ^AriadneClient (client cluster node timeout-millis)]
+     (let [outcome (AriadneClient/await (.status client))]
+       (when (instance? Outcome$Ok outcome)
+         (into {} (.entries ^ClientResponse$StatusReport (.value ^Outcome$Ok outcome))))))))
+
+(def probe-millis "Short, because all other faults are prolonged while the nemesis waits." 300)
+
+(defn probe
+  "The status of each node that answers within `probe-millis`."
+  [cluster nodes]
+  (into {} (keep deref)
+        (mapv (fn [node] (future (some->> (status cluster node probe-millis) (vector node))))
+              nodes)))
+
+(defn leads? [status]
+  (not (contains? #{nil "0.0.0"} (get status "leads"))))
 
 (defn- ids [^Block block]
   (mapv (fn [transaction]
@@ -33,27 +46,31 @@
         (.transactions block)))
 
 (defn read-chain
-  "The whole chain of a node: {:complete? b, :blocks [{:height :hash :ids}]}. It is incomplete if
-  the node stopped answering."
-  [cluster node]
+  "The blocks of a node from the height `from` to its last decided one, each {:height :hash :ids}.
+  Nil if the node does not return them all."
+  [cluster node from]
   (with-open [client ^AriadneClient (client cluster node 3000)]
     (loop [blocks [], failed 0]
-      (let [outcome (AriadneClient/await (.blocks client (inc (count blocks)) part-bytes))
+      (let [outcome (AriadneClient/await (.blocks client (+ from (count blocks)) part-bytes))
             ^ClientResponse$ChainPart part (when (instance? Outcome$Ok outcome)
                                      (.value ^Outcome$Ok outcome))
             more (some->> part .blocks (mapv (fn [^Block b]
                                                {:height (.height b), :hash (.hex (.hash b))
                                                 :ids (ids b)})))
             blocks (into blocks more)]
-        (cond (and part (<= (.decided part) (count blocks))) {:complete? true, :blocks blocks}
+        (cond (and part (< (.decided part) (+ from (count blocks)))) blocks
               (seq more)   (recur blocks failed)
               ;; The node did not answer, or it lacks the lowest blocks.
-              (< failed 5) (recur blocks (inc failed))
-              :else        {:complete? false, :blocks blocks})))))
+              (< failed 5) (recur blocks (inc failed)))))))
+
+(defn file-name
+  "`ariadne check` takes a chain.edn for the whole chain."
+  [complete?]
+  (if complete? "chain.edn" "chain-tail.edn"))
 
 (defn write-file
-  "Writes a complete chain, one block per line."
-  [{:keys [blocks]} file]
+  "Writes a chain, one block per line."
+  [blocks file]
   (with-open [out (io/writer file)]
     (doseq [block blocks]
       (.write out (pr-str block))
@@ -66,7 +83,7 @@
 (defn for-checker
   "Converts the blocks of a node for the checker."
   [node blocks]
-  (NodeChain. node true
+  (NodeChain. node (= 1 (:height (first blocks)))
           (mapv (fn [{:keys [height hash ids]}]
                   (NodeChain$ChainEntry. height hash (mapv (fn [[s q]] (OpId. s q)) ids)))
                 blocks)))

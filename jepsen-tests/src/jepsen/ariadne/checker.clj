@@ -4,36 +4,97 @@
             [clojure.string :as str]
             [clojure.tools.logging :refer [info]]
             [jepsen.ariadne.chains :as chains]
+            [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.logs :as logs]
             [jepsen.ariadne.own-checker :as own-checker]
             [jepsen.checker :as checker]
             [jepsen.history :as h]
             [jepsen.store :as store]))
 
-(defn- stored-chains
-  "The chains that the nemesis wrote to the store."
-  [test]
+(defn- node-files
+  "Reads the file of this name of each node that has one in the store."
+  [test file-name read-file]
   (into (sorted-map)
         (for [node (:nodes test)
-              :let [file (io/file (store/path test (name node) "chain.edn"))]
+              :let [file (io/file (store/path test (name node) file-name))]
               :when (.isFile file)]
-          [node (chains/read-file file)])))
+          [node (read-file file)])))
+
+(defn- stored-chains [test]
+  (apply merge (for [complete? [true false]]
+                 (node-files test (chains/file-name complete?) chains/read-file))))
+
+(defn- stored-logs [test] (node-files test "node.log" (comp str/split-lines slurp)))
 
 (defn- operations
   "Converts the operations to plain maps."
   [history]
   (map (fn [op] (into {} op)) history))
 
+(defn plain
+  "A checker that calls (f test operations), with plain maps as operations."
+  [f]
+  (reify checker/Checker
+    (check [_ test history _] (f test (operations history)))))
+
+(defn with-indices
+  "Builds the indices that a history otherwise builds on first use. Elle 0.2.7 uses them inside a
+  fold, and deadlocks if that has to start another fold."
+  [history]
+  (some->> (first history) :index (h/get-index history))
+  (h/ensure-pair-index history))
+
+(defn converting
+  "Gives `inner` the history that `convert` makes of plain operation maps."
+  [convert inner]
+  (reify checker/Checker
+    (check [_ test history opts]
+      (checker/check inner test (h/history (convert (operations history))) opts))))
+
+(defn in-directory
+  "Lets `inner` write its files to a directory of its own."
+  [directory inner]
+  (reify checker/Checker
+    (check [_ test history opts]
+      (checker/check inner test history (assoc opts :subdirectory [directory])))))
+
 (defn witness
-  "Runs Ariadne's checker. `model` is one of own-checker/models. `as-checked` turns an operation
-  into one that the model has."
-  ([model] (witness model identity))
-  ([model as-checked]
-   (reify checker/Checker
-     (check [_ test history _]
-       (own-checker/report (map as-checked (operations (h/client-ops history)))
-                           model
-                           (stored-chains test))))))
+  "Runs Ariadne's checker. `model` is one of own-checker/models."
+  [model]
+  (plain #(own-checker/report %2 model (stored-chains %1))))
+
+(defn stats
+  "Jepsen's statistics. If one kind of operation never succeeded, that is no anomaly: the result is
+  unknown, where Jepsen's is invalid."
+  []
+  (reify checker/Checker
+    (check [_ test history opts]
+      (let [result (checker/check (checker/stats) test history opts)
+            never (for [[f counts] (:by-f result) :when (zero? (:ok-count counts))] (name f))]
+        (cond-> result
+          (seq never) (assoc :valid? :unknown
+                             :why (str "no " (str/join " and no " never) " succeeded")))))))
+
+(defn cluster-checkers
+  "The checkers of the nemesis, the logs and the chains. `faults` are the requested kinds."
+  [faults]
+  {:coverage  (plain #(coverage/successes faults %2))
+   :caused    (plain #(coverage/nemesis-failures %2))
+   :chains    (plain (fn [{:keys [nodes short-log cluster-file] :as test} history]
+                       (coverage/chains nodes (not (or short-log cluster-file))
+                                        (stored-chains test) history)))
+   :crash     (plain #(logs/crashes (stored-logs %1) (coverage/damaged-nodes %2)))
+   :alarm     (plain #(logs/alarms (stored-logs %1) (some :alarms %2)))
+   :snapshots (plain (fn [test _] (logs/snapshot-transfers (stored-logs test))))})
+
+(defn catching-assertions
+  "Jepsen catches only exceptions, so a failed assertion in one checker would lose all verdicts."
+  [inner]
+  (reify checker/Checker
+    (check [_ test history opts]
+      (try (checker/check inner test history opts)
+           (catch AssertionError e {:valid? :unknown, :error (Throwable->map e)})))))
 
 (defn settled
   "Did all nodes reach one height after the end of all faults?"
@@ -47,16 +108,6 @@
               (:value end) {:valid? true, :heights heights}
               :else        {:valid? :unknown, :heights heights
                             :why "not all nodes reached one height within 60 s"})))))
-
-(defn caused
-  "Did the nemesis cause all its faults? Jepsen goes on after an exception, and without faults each
-  database passes."
-  []
-  (reify checker/Checker
-    (check [_ _ history _]
-      (if-let [failed (first (filter #(and (= :nemesis (:process %)) (:exception %)) history))]
-        {:valid? :unknown, :why (str (name (:f failed)) " failed: " (:error failed))}
-        {:valid? true}))))
 
 (defn tested
   "Adds to the results which version was tested."
@@ -106,8 +157,9 @@
 (defn conclusion
   "The verdict for people. `directory` has the results of the test."
   [tested results directory]
-  (str/join "\n" (concat [(str "Tested: " (deployment/describe tested))
-                          "Verdicts, side by side:"]
+  (str/join "\n" (concat [(str "Tested: " (deployment/describe tested))]
+                         (coverage/lines results)
+                         ["Verdicts, side by side:"]
                          (summary results)
                          [(str "Charts and results: " directory)])))
 
@@ -122,10 +174,7 @@
   [composed last-conclusion]
   (reify checker/Checker
     (check [_ test history opts]
-      ;; Elle needs the pairs in all its threads at once. If it had to find them then, it would wait
-      ;; for itself forever on a machine with two processors.
-      (h/ensure-pair-index history)
-      (let [results (checker/check composed test history opts)]
+      (let [results (checker/check composed test (with-indices history) opts)]
         (info (reset! last-conclusion
                       (conclusion (:tested test) results (.getCanonicalPath (store/path test)))))
         results))))

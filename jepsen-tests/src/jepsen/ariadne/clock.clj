@@ -7,6 +7,7 @@
   node's process, or the lab clock file if libfaketime is missing. Other machines are refused."
   (:require [clojure.string :as str]
             [jepsen.ariadne.chains :as chains]
+            [jepsen.ariadne.targets :as targets]
             [jepsen.control :as c]
             [jepsen.generator :as gen]
             [jepsen.nemesis :as nemesis]
@@ -125,7 +126,7 @@
   [cluster nodes]
   (->> nodes
        (util/real-pmap (fn [node]
-                         (when-let [millis (some-> (chains/status cluster node)
+                         (when-let [millis (some-> (chains/status cluster node chains/probe-millis)
                                                    (get "wall-millis") parse-long)]
                            [node (/ (- millis (System/currentTimeMillis)) 1000.0)])))
        (into {})))
@@ -144,27 +145,45 @@
   (when (= :machine mechanism) (reset-machine!))
   (write! (merge (drift 1.0) (when (= :faketime mechanism) (jump true 0)))))
 
-(defn- on-nodes! [test nodes f]
-  (c/on-nodes test nodes (fn [_ node] (f (jump-mechanism) node))))
+(defn- on-nodes! [test mechanisms nodes f]
+  (c/on-nodes test nodes (fn [_ node] (f (mechanisms node) node))))
 
-(defrecord ClockNemesis [cluster]
+(defn- rewinds
+  "Jumps for the current leaders, back by more than a fault lasts; :not-now without a leader."
+  [cluster nodes]
+  (if-let [leaders (seq (:leaders (targets/observe cluster nodes)))]
+    (zipmap leaders (repeatedly #(- (+ 30000 (rand/long 200000)))))
+    :not-now))
+
+;; mechanisms: the jump mechanism of each node. strobing: an atom with the future of a strobe, which
+;; runs in the background so that it prolongs no other fault.
+(defrecord ClockNemesis [cluster mechanisms strobing]
   nemesis/Reflection
   (fs [_] #{:check-clock-offsets :reset-clock :bump-clock :strobe-clock :drift-clock})
 
   nemesis/Nemesis
-  (setup! [this _] this)
+  (setup! [this test]
+    (assoc this :mechanisms (c/on-nodes test (fn [_ _] (jump-mechanism)))))
   (invoke! [_ test {:keys [f value] :as op}]
-    (case f
-      :check-clock-offsets nil
-      :reset-clock  (on-nodes! test value (fn [mechanism _] (reset-clock! mechanism)))
-      :bump-clock   (on-nodes! test (keys value)
-                                (fn [mechanism node] (bump! mechanism (value node))))
-      :strobe-clock (on-nodes! test (keys value)
-                                (fn [mechanism node] (strobe! mechanism (value node))))
-      :drift-clock  (on-nodes! test (keys value) (fn [_ node] (write! (drift (value node))))))
-    (assoc op :clock-offsets (offsets @cluster (:nodes test))))
+    (some-> (first (reset-vals! strobing nil)) deref)
+    (let [value (if (= :primaries value) (rewinds @cluster (:nodes test)) value)
+          each! (fn [action] (on-nodes! test mechanisms (keys value) #(action %1 (value %2))))]
+      (when-not (= :not-now value)
+        (case f
+          :check-clock-offsets nil
+          :reset-clock  (on-nodes! test mechanisms value
+                                   (fn [mechanism _] (reset-clock! mechanism)))
+          :bump-clock   (each! bump!)
+          :strobe-clock (reset! strobing (future (each! strobe!)))
+          :drift-clock  (each! (fn [_ rate] (write! (drift rate))))))
+      (assoc op
+             :value value
+             ;; A node that is down reports no offset, but its clock was reset, too.
+             :clock-offsets (merge (when (= :reset-clock f) (zipmap value (repeat 0.0)))
+                                   (offsets @cluster (:nodes test))))))
   (teardown! [_ test]
-    (on-nodes! test (:nodes test) (fn [mechanism _] (reset-clock! mechanism)))))
+    (try (some-> @strobing deref)
+         (finally (c/on-nodes test (fn [_ _] (reset-clock! (jump-mechanism))))))))
 
 (defn- jump-millis
   "4 ms to 262 s, forward or back, each order of magnitude equally likely."
@@ -174,40 +193,40 @@
 (defn- targets [test]
   (rand/nonempty-subset (:nodes test)))
 
-(defn- bump [test _]
-  {:type :info, :f :bump-clock, :value (zipmap (targets test) (repeatedly jump-millis))})
+(defn- bump [test]
+  {:f :bump-clock, :value (zipmap (targets test) (repeatedly jump-millis))})
 
-(defn- strobe [test _]
-  {:type :info, :f :strobe-clock
-   :value (zipmap (targets test)
-                  (repeatedly (fn [] {:delta    (abs (jump-millis))
-                                      :period   (+ 20 (rand/long 180))
-                                      :duration (+ 1 (rand/long 2))})))})
+(defn- rewind-leader
+  "Sets the leader's clock back, and then isolates it. A leader that trusts its clock to end a lease
+  goes on serving reads. Independent faults seldom produce this sequence."
+  [interval _]
+  {:f :bump-clock, :value :primaries, :seconds (* 1.2 interval)
+   :then [:partition {:f :start-partition, :value [:primaries :symmetric], :keep-quorum? true
+                      :seconds interval}]})
+
+(defn- strobe [test]
+  (let [seconds (+ 1 (rand/long 2))]
+    {:f :strobe-clock, :seconds seconds
+     :value (zipmap (targets test)
+                    (repeatedly (fn [] {:delta    (abs (jump-millis))
+                                        :period   (+ 20 (rand/long 180))
+                                        :duration seconds})))}))
 
 (def rates
   "Wrong enough to have an effect within seconds."
   [0.75 0.85 0.95 1.05 1.15 1.25])
 
-(defn- drift-clocks [test _]
-  {:type :info, :f :drift-clock, :value (zipmap (targets test) (repeatedly #(rand/nth rates)))})
+(defn- drift-clocks [test]
+  {:f :drift-clock, :value (zipmap (targets test) (repeatedly #(rand/nth rates)))})
 
-(defn- reset-clocks [test _]
-  {:type :info, :f :reset-clock, :value (targets test)})
-
-(def check-offsets {:type :info, :f :check-clock-offsets})
+(defn- reset-clocks [test]
+  {:type :info, :f :reset-clock, :value (:nodes test)})
 
 (defn package
-  "The nemesis, its generator, and the generator that ends its faults."
+  "The nemesis, its kind of fault for the schedule, and the generator that ends its faults."
   [cluster {:keys [interval]}]
-  {:nemesis         (->ClockNemesis cluster)
-   :generator       (gen/phases check-offsets
-                                (gen/stagger interval
-                                             (gen/mix [bump bump strobe drift-clocks
-                                                       reset-clocks])))
-   :final-generator (gen/once (fn [test _]
-                                {:type :info, :f :reset-clock, :value (:nodes test)}))
-   :perf            #{{:name  "clock"
-                       :start #{:bump-clock :drift-clock}
-                       :stop  #{:reset-clock}
-                       :fs    #{:strobe-clock}
-                       :color "#A0E9E3"}}})
+  {:nemesis         (->ClockNemesis cluster nil (atom nil))
+   :generator       {:type :info, :f :check-clock-offsets}
+   :kinds           {:clock {:variants [bump (partial rewind-leader interval) strobe drift-clocks]
+                             :stop     reset-clocks}}
+   :final-generator (gen/once (fn [test _] (reset-clocks test)))})

@@ -1,9 +1,11 @@
 (ns jepsen.ariadne.core
   "The command line: test, test-all, analyze, serve; and the test map."
   (:require [clojure.string :as str]
+            [jepsen.ariadne.anomalies :as anomalies]
             [jepsen.ariadne.bank :as bank]
             [jepsen.ariadne.checker :as ariadne]
             [jepsen.ariadne.client :as client]
+            [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.last-reads :as last-reads]
@@ -29,10 +31,6 @@
    :wr       transactions/wr
    :bank     bank/workload})
 
-(def crash-pattern
-  "What the log of a node contains if it stopped by itself."
-  #"FATAL|Exception in thread|OutOfMemoryError|StackOverflowError|hs_err_pid")
-
 (defn- generator
   "First clients and faults until the time is over. Then all faults end, the nodes reach one
   height, each node reads all keys, and the chains are collected."
@@ -53,19 +51,30 @@
 
 (def ^:private last-conclusion (atom nil))
 
-(defn- test-checker [workload nemesis]
+(defn checkers
+  "All checkers of a test, by name. They depend on the test map and not on the command line, since
+  `analyze` parses the arguments of test-all as if they were those of one test. The :title of such a
+  test lists its faults; otherwise they are `faults`."
+  [{:keys [workload title] :as test} faults]
+  (let [faults (filter nemesis/faults (or title faults))]
+    (merge (:checker ((workloads workload) test))
+           (ariadne/cluster-checkers faults)
+           {:perf       (ariadne/converting coverage/plotted (checker/perf))
+            :clock      (ariadne/converting coverage/plotted (checker/clock-plot))
+            :stats      (ariadne/stats)
+            :exceptions (checker/unhandled-exceptions)
+            :answers    (ariadne/plain #(anomalies/contradictory-answers %2))
+            :settled    (ariadne/settled)
+            :last-reads (last-reads/checker)
+            :tested     (ariadne/tested)})))
+
+(defn- test-checker [faults]
   (ariadne/with-summary
-    (checker/compose
-      (merge (:checker workload)
-             {:perf       (checker/perf {:nemeses (:perf nemesis)})
-              :clock      (checker/clock-plot)
-              :stats      (checker/stats)
-              :exceptions (checker/unhandled-exceptions)
-              :crash      (checker/log-file-pattern crash-pattern "node.log")
-              :caused     (ariadne/caused)
-              :settled    (ariadne/settled)
-              :last-reads (last-reads/checker)
-              :tested     (ariadne/tested)}))
+    (reify checker/Checker
+      (check [_ test history opts]
+        (checker/check (checker/compose (update-vals (checkers test faults)
+                                                     ariadne/catching-assertions))
+                       (assoc test :plot {:nemeses nemesis/bands}) history opts)))
     last-conclusion))
 
 (defn ariadne-test
@@ -83,7 +92,8 @@
                                                         (str (System/nanoTime) "-")
                                                         "")))
         nemesis  (nemesis/package {:db db, :cluster cluster, :faults faults
-                                   :interval (:nemesis-interval opts)})]
+                                   :interval (:nemesis-interval opts)
+                                   :quorum-loss (:quorum-loss opts)})]
     (merge tests/noop-test
            opts
            (:test workload)
@@ -94,9 +104,8 @@
             :client    (cond-> (:client workload)
                          (:brief-sessions opts) client/brief)
             :nemesis   (:nemesis nemesis)
-            :plot      {:nemeses (:perf nemesis)}
             :generator (generator opts workload nemesis)
-            :checker   (test-checker workload nemesis)})))
+            :checker   (test-checker faults)})))
 
 (def fault-sets
   "The sets of faults of test-all."

@@ -22,10 +22,10 @@
 
 (defn- write-config!
   "Replaces the config atomically, because the node may start at any time."
-  [{:keys [nodes snapshot-blocks]} id]
+  [test id]
   (let [deployed (c/exec :cat deployment/deployed-config)
         new (str deployment/config ".new")]
-    (c/su (cu/write-file! (deployment/test-config deployed nodes snapshot-blocks id) new)
+    (c/su (cu/write-file! (deployment/test-config deployed test id) new)
           (c/exec :chmod "644" new)
           (c/exec :mv :-f new deployment/config))))
 
@@ -65,7 +65,7 @@
   [cluster nodes]
   (->> nodes
        (util/real-pmap (fn [node] [node (chains/status cluster node)]))
-       (filter (fn [[_ status]] (not (contains? #{nil "0.0.0"} (get status "leads")))))
+       (filter (fn [[_ status]] (chains/leads? status)))
        (mapv first)))
 
 (defn- await-leader! [cluster nodes]

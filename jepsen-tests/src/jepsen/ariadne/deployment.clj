@@ -18,14 +18,15 @@
 
 (defn test-config
   "Makes the config of the test from the deployed one. `id` is nil for a first member."
-  [deployed nodes snapshot-blocks id]
+  [deployed {:keys [nodes snapshot-blocks short-log]} id]
   (let [deployed-properties (database/properties deployed)
         line (fn [k v] (str k "=" v "\n"))]
     (str (line "cluster" "jepsen")
          (apply str (map #(line % (deployed-properties %)) ["node" "listen" "admin"]))
          (line "data" (data-directory id))
-         ;; The checker needs the whole chain.
-         (line "log" "keep")
+         ;; Only a whole chain shows that no acknowledged write is missing from it.
+         (line "log" (if short-log "drop" "keep"))
+         (when short-log (line "log.limits" "small"))
          (line "snapshot.blocks" snapshot-blocks)
          (when id (line "id" id))
          (apply str (for [node nodes

@@ -86,7 +86,8 @@
   (cond (= :add-member f) away
         (nil? away)       (rand/nth nodes)))
 
-;; state: :away is the removed member, :change the future of the last change.
+;; state: :away is the removed member, :change the future of the last change, and :failed the result
+;; of the first one that was not done.
 (defrecord Operator [db cluster state]
   nemesis/Reflection
   (fs [_] #{:replace-member :remove-member :add-member :restore-members})
@@ -97,12 +98,15 @@
     (let [start! (fn [f node]
                    (info "operator:" f node)
                    (swap! state assoc
+                          :failed (or (:failed @state)
+                                      (when (:not-done (result @state)) (result @state)))
                           :change (future (change-members! db @cluster test f node))
                           :away (when (= :remove-member f) node)))]
       (if (= :restore-members f)
         (do (result @state)
             (when-let [node (:away @state)] (start! :add-member node))
-            (assoc op :value (or (result @state) :none)))
+            (assoc op :value (let [last-result (result @state)]
+                               (or (:failed @state) last-result :none))))
         (let [{:keys [change away]} @state
               node (when (or (nil? change) (realized? change)) (choose f away (:nodes test)))]
           (when node (start! f node))
@@ -116,9 +120,4 @@
      :generator       (gen/stagger interval
                                    (gen/cycle (map op [:replace-member :remove-member
                                                        :add-member])))
-     :final-generator (gen/once (op :restore-members))
-     :perf            #{{:name  "members"
-                         :fs    #{:replace-member :remove-member :add-member}
-                         :start #{}
-                         :stop  #{}
-                         :color "#C9B3E6"}}}))
+     :final-generator (gen/once (op :restore-members))}))

@@ -10,6 +10,8 @@
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.grudge :as grudge]
             [jepsen.ariadne.members :as members]
+            [jepsen.ariadne.schedule :as schedule]
+            [jepsen.ariadne.targets :as targets]
             [jepsen.control :as c]
             [jepsen.db :as jdb]
             [jepsen.generator :as gen]
@@ -23,55 +25,90 @@
 (def faults #{:partition :kill :pause :clock :membership :packet :damage})
 (def standard [:partition :kill :pause :clock])
 
+(def bands
+  "How charts draw the faults of coverage/plotted."
+  (into #{{:name "offsets", :fs #{:check-clock-offsets}, :start #{}, :stop #{}, :hidden? true}}
+        (for [[kind color] {"partition" "#E9DCA0", "kill" "#E9A4A0", "pause" "#A0B1E9"
+                            "clock" "#A0E9E3", "membership" "#C9B3E6", "packet" "#D1E8A0"
+                            "damage" "#99F2E2"}]
+          {:name kind, :color color
+           :start #{(keyword kind "start")}, :stop #{(keyword kind "stop")}})))
+
+(defn- variant
+  "A variant for the schedule. (value keep-quorum?) returns the operation's value. A fault that may
+  take the quorum is short."
+  [{:keys [quorum-loss interval]} f value]
+  (fn [_]
+    (if (< (rand/long 100) quorum-loss)
+      {:f f, :value (value false), :seconds (/ interval 2.0)}
+      {:f f, :value (value true), :keep-quorum? true})))
+
 ;; Partitions
 
-(defrecord Partitioner [db]
+;; observe: returns the state of targets for a test. current: an atom with the active grudge.
+(defrecord Partitioner [observe current]
   nemesis/Reflection
   (fs [_] #{:start-partition :stop-partition})
 
   nemesis/Nemesis
   (setup! [this test] (net/heal! (:net test) test) this)
-  (invoke! [_ test {:keys [f value] :as op}]
+  (invoke! [_ test {:keys [f value keep-quorum?] :as op}]
     (case f
       :start-partition
       (let [[shape direction] value
-            primaries (when (= :primaries shape) (jdb/primaries db test))
-            grudge (grudge/draw shape direction (:nodes test) primaries
-                                (rand/long Integer/MAX_VALUE))]
-        (net/heal! (:net test) test)
-        (net/drop-all! test grudge)
-        (assoc op :value [shape direction grudge]))
+            state (observe test)
+            draw #(grudge/draw shape direction (:nodes test) (:leaders state)
+                               (rand/long Integer/MAX_VALUE))]
+        (if-let [grudge (targets/partition-grudge state keep-quorum? draw)]
+          (do (when @current (net/heal! (:net test) test))
+              (net/drop-all! test (reset! current grudge))
+              (assoc op :value [shape direction grudge]))
+          (assoc op :value :not-now)))
       :stop-partition (do (net/heal! (:net test) test)
+                          (reset! current nil)
                           (assoc op :value :healed))))
   (teardown! [_ test] (net/heal! (:net test) test)))
 
-(defn- start-partition [_ _]
-  (let [shape (rand/nth (sort grudge/shapes))]
-    {:type :info, :f :start-partition, :value [shape (rand/nth (grudge/directions shape))]}))
-
 (def stop-partition {:type :info, :f :stop-partition, :value nil})
 
-(defn partition-package [{:keys [db interval]}]
-  {:nemesis         (->Partitioner db)
-   :generator       (gen/stagger interval
-                                 (gen/flip-flop start-partition (gen/repeat stop-partition)))
-   :final-generator (gen/once stop-partition)
-   :perf            #{{:name  "partition"
-                       :start #{:start-partition}
-                       :stop  #{:stop-partition}
-                       :color "#E9DCA0"}}})
+(defn partition-package [{:keys [observe current-grudge] :as opts}]
+  (let [of-shape (fn [shape]
+                   (variant opts :start-partition
+                            (fn [_] [shape (rand/nth (grudge/directions shape))])))]
+    {:nemesis         (->Partitioner observe current-grudge)
+     :kinds           {:partition {:variants (mapv of-shape (sort grudge/shapes))
+                                   :stop     (constantly stop-partition)}}
+     :final-generator (gen/once stop-partition)}))
 
 ;; Kill and pause
 
-(defn process-package
-  "Jepsen's package, but kill and pause have separate schedules. In Jepsen's mix nodes stay down
-  too long."
-  [{:keys [faults] :as opts}]
-  (let [targets {:targets [:one :minority :majority :primaries :all]}
-        package #(combined/db-package (assoc opts :faults %, :kill targets, :pause targets))]
-    (assoc (package (set (filter faults [:kill :pause])))
-           :generator (apply gen/any (keep #(when (faults %) (:generator (package #{%})))
-                                           [:kill :pause])))))
+;; Chooses the nodes for `inner`, Jepsen's nemesis.
+(defrecord ProcessNemesis [observe inner]
+  nemesis/Reflection
+  (fs [_] (nemesis/fs inner))
+
+  nemesis/Nemesis
+  (setup! [this _] this)
+  (invoke! [_ test {:keys [f value keep-quorum?] :as op}]
+    (if (#{:start :resume} f)
+      (nemesis/invoke! inner test op)
+      (let [state (observe test)
+            draw #(if (= :primaries value) (:leaders state) (combined/db-nodes test nil value))]
+        (if-let [nodes (targets/victims state keep-quorum? draw)]
+          (nemesis/invoke! inner test (assoc op :value nodes))
+          (assoc op :value :not-now)))))
+  (teardown! [_ _]))
+
+(defn process-package [{:keys [db faults observe] :as opts}]
+  (let [stops (select-keys {:pause {:type :info, :f :resume, :value :all}
+                            :kill  {:type :info, :f :start, :value :all}}
+                           (filter faults [:pause :kill]))
+        of-nodes (fn [f nodes] (variant opts f #(if % nodes (rand/nth [:majority :all]))))]
+    {:nemesis         (->ProcessNemesis observe (combined/db-nemesis db))
+     :kinds           (into {} (for [[f stop] stops]
+                                 [f {:variants (mapv #(of-nodes f %) [:one :minority :primaries])
+                                     :stop     (constantly stop)}]))
+     :final-generator (vals stops)}))
 
 ;; Damage
 
@@ -120,9 +157,7 @@
 (defn damage-package [{:keys [db interval damaged-nodes faults]}]
   {:nemesis         (->Damager db damaged-nodes faults)
    :generator       (gen/stagger (* 3 interval) (gen/repeat {:type :info, :f :damage}))
-   :final-generator nil
-   :perf            #{{:name "damage", :fs #{:damage}, :start #{}, :stop #{}
-                       :color "#99F2E2"}}})
+   :final-generator nil})
 
 ;; Packets
 
@@ -147,7 +182,7 @@
   (let [states (util/real-pmap #(chains/status cluster %) nodes)]
     (and (every? some? states)
          (apply = (map #(get % "applied") states))
-         (some #(not= "0.0.0" (get % "leads")) states))))
+         (some chains/leads? states))))
 
 (defn- settle! [cluster nodes]
   (let [end (+ (System/nanoTime) 60000000000)]
@@ -158,13 +193,21 @@
             :else (do (Thread/sleep 250) (recur))))))
 
 (defn- store-chain!
-  "Writes the chain of a node to the store. Returns the number of its blocks."
-  [cluster test node]
-  (let [{:keys [complete? blocks] :as chain} (chains/read-chain cluster node)]
-    (if complete?
-      (do (chains/write-file chain (store/path! test (name node) "chain.edn"))
-          (count blocks))
+  "Writes the blocks that a node has to the store. Returns the height of the last."
+  [cluster test node status]
+  (let [from (max 1 (parse-long (get status "log-start" "1")))]
+    (if-let [blocks (chains/read-chain cluster node from)]
+      (do (chains/write-file blocks (store/path! test (name node) (chains/file-name (= 1 from))))
+          (+ from (count blocks) -1))
       :unreachable)))
+
+(defn- collect! [cluster test op]
+  (reduce (fn [op node]
+            (let [{:strs [alarm] :as status} (chains/status cluster node 3000)]
+              (cond-> (assoc-in op [:value node] (store-chain! cluster test node status))
+                (seq alarm) (assoc-in [:alarms node] alarm))))
+          (assoc op :value (sorted-map))
+          (:nodes test)))
 
 (defrecord Collector [cluster damaged-nodes]
   nemesis/Reflection
@@ -173,19 +216,15 @@
   nemesis/Nemesis
   (setup! [this _] this)
   (invoke! [_ test {:keys [f] :as op}]
-    (assoc op :value
-           (case f
-             :settle         (settle! @cluster (remove @damaged-nodes (:nodes test)))
-             :collect-chains (into (sorted-map)
-                                   (map (juxt identity #(store-chain! @cluster test %)))
-                                   (:nodes test)))))
+    (case f
+      :settle         (assoc op :value (settle! @cluster (remove @damaged-nodes (:nodes test))))
+      :collect-chains (collect! @cluster test op)))
   (teardown! [_ _]))
 
 (defn collector [cluster damaged-nodes]
   {:nemesis         (->Collector cluster damaged-nodes)
    :generator       nil
-   :final-generator (gen/once {:type :info, :f :settle})
-   :perf            #{}})
+   :final-generator (gen/once {:type :info, :f :settle})})
 
 (def collect-chains "The operation that collects the chains." {:type :info, :f :collect-chains})
 
@@ -193,17 +232,23 @@
 
 (defn package
   "The nemesis of a test: `faults` is a set, `interval` the mean time in seconds from one fault to
-  the next of the same kind."
-  [{:keys [cluster faults] :as opts}]
+  the next of the same kind, and `quorum-loss` the percentage of faults that may leave no quorum."
+  [{:keys [cluster faults interval] :as opts}]
   (let [damaged-nodes (atom #{})
-        opts (assoc opts :damaged-nodes damaged-nodes)]
+        current-grudge (atom nil)
+        opts (assoc opts
+                    :damaged-nodes  damaged-nodes
+                    :current-grudge current-grudge
+                    :observe        #(assoc (targets/observe @cluster (:nodes %))
+                                            :grudge @current-grudge))
+        packages (cond-> []
+                   (:partition faults) (conj (partition-package opts))
+                   (some faults [:kill :pause]) (conj (process-package opts))
+                   (:packet faults) (conj (packet-package opts))
+                   (:damage faults) (conj (damage-package opts))
+                   (:clock faults)  (conj (clock/package cluster opts))
+                   ;; Last, because other faults may prevent a change of the members.
+                   (:membership faults) (conj (members/package (update opts :interval * 2)))
+                   true             (conj (collector cluster damaged-nodes)))]
     (combined/compose-packages
-      (cond-> []
-        (:partition faults) (conj (partition-package opts))
-        (some faults [:kill :pause]) (conj (process-package opts))
-        (:packet faults) (conj (packet-package opts))
-        (:damage faults) (conj (damage-package opts))
-        (:clock faults)  (conj (clock/package cluster opts))
-        ;; Last, because other faults may prevent a change of the members.
-        (:membership faults) (conj (members/package (update opts :interval * 2)))
-        true             (conj (collector cluster damaged-nodes))))))
+      (conj packages {:generator (schedule/generator (into {} (map :kinds) packages) interval)}))))

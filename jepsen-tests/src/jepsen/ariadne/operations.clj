@@ -62,8 +62,11 @@
         key (str prefix "s" k)
         pair (fn [v] (clojure.lang.MapEntry/create k v))]
     (case f
-      :read (let [reply (database/read-key db key)]
-              (outcome/read-completion op reply (pair (set (elements (:value reply))))))
+      :read (let [reply (database/read-key db key)
+                  stored (elements (:value reply))
+                  duplicates (vec (for [[e n] (frequencies stored) :when (< 1 n)] e))]
+              (cond-> (outcome/read-completion op reply (pair (set stored)))
+                (seq duplicates) (assoc :duplicates duplicates)))
       :add  (let [applied? #(boolean (some #{element} (elements %)))]
               (outcome/write-completion
                 op (outcome/update-by-cas db key #(encode (conj (elements %) element)) applied?))))))
@@ -126,7 +129,8 @@
   An absent key stands for the initial balance.
 
   :txn of an operation says what it does to these numbers, as a transaction on registers: transfer 7
-  from 0 to 1 is [[:r 0 nil] [:r 1 nil] [:w 0 7] [:w 1 7]]."
+  from 0 to 1 is [[:r 0 nil] [:r 1 nil] [:w 0 7] [:w 1 7]]. A transfer also records the
+  :balances that it read, even if it is refused because of them."
   [{:keys [prefix accounts total-amount]} db {:keys [f value txn] :as op}]
   (let [key-of #(str prefix "bank" %)
         initial (initial-balances accounts total-amount)
@@ -136,7 +140,7 @@
                                         [(initial a) nil])])))
         with-txn (fn [op {:keys [outcome found]}]
                    (cond-> op
-                     (= :ok outcome)
+                     (#{:ok :unchanged} outcome)
                      (assoc :txn (first (execute txn (update-vals (accounts-in found) second))))))]
     (case f
       :read
@@ -153,7 +157,11 @@
                        (when (<= amount from-balance)
                          {(key-of from) (encode [(- from-balance amount) number])
                           (key-of to)   (encode [(+ to-balance amount) number])})))
-            reply (outcome/update-by-transaction db [(key-of from) (key-of to)] change)]
-        (if (= :unchanged (:outcome reply))
-          (assoc op :type :fail, :error "not enough money", :node (:node reply))
-          (with-txn (outcome/write-completion op reply) reply))))))
+            reply (outcome/update-by-transaction db [(key-of from) (key-of to)] change)
+            balances (update-vals (select-keys (accounts-in (:found reply)) [from to]) first)
+            with-reads #(assoc (with-txn % reply) :balances balances)]
+        (case (:outcome reply)
+          :ok        (with-reads (outcome/write-completion op reply))
+          :unchanged (with-reads (outcome/write-completion
+                                   op (assoc reply :outcome :failed, :why "not enough money")))
+          (outcome/write-completion op reply))))))

@@ -27,6 +27,11 @@
     :default  5
     :parse-fn parse-double
     :validate [#(and % (pos? %)) "Must be a positive number"]]
+   [nil "--quorum-loss PERCENT" "Share of kills, pauses and partitions that may leave no quorum."
+    :default  15
+    :parse-fn parse-long
+    :validate [#(and % (<= 0 % 100)) "Must be an integer from 0 to 100"]]
+   [nil "--short-log" "Drop the log below snapshots, so that a lagging node must fetch a snapshot."]
    [nil "--ops-per-key NUMBER" "Operations per key before the test moves to a new key."
     :default  120
     :parse-fn parse-long
@@ -84,7 +89,7 @@
                 (and (seq machines) (not chosen?)) (assoc :nodes (mapv :name machines)))))))
 
 (defn- with-checks [{:keys [options] :as parsed}]
-  (let [{:keys [no-ssh cluster-file nodes-file nemesis]} options]
+  (let [{:keys [no-ssh cluster-file nodes-file nemesis short-log]} options]
     (cond-> parsed
       (and nodes-file (not (.isFile (io/file nodes-file))))
       (-> (fail (str "--nodes-file " nodes-file ": there is no such file"))
@@ -95,6 +100,8 @@
       (fail "--cluster-file needs --no-ssh; otherwise the machines' config names the cluster")
       (and cluster-file (not (.isFile (io/file cluster-file))))
       (fail (str "--cluster-file " cluster-file ": there is no such file"))
+      (and no-ssh short-log)
+      (fail "--short-log can't change a running cluster; omit it or --no-ssh")
       (and no-ssh (not= #{} nemesis))
       (fail "--no-ssh allows no faults; add --nemesis none"))))
 

@@ -3,8 +3,9 @@
   not happen and never will) or info (nobody knows). What may have happened is info, never fail."
   (:require [jepsen.ariadne.database :as database]))
 
-(defn- with-details [op {:keys [position id node]}]
+(defn- with-details [op {:keys [position id node contradiction?]}]
   (cond-> op
+    contradiction? (assoc :contradiction? true)
     position (assoc :position position)
     id       (assoc :id id)
     node     (assoc :node node)))
@@ -35,7 +36,8 @@
   8)
 
 (defn- give-up [node why] {:outcome :failed, :node node, :why why})
-(def ^:private effect-without-success "executed without effect, but its effect is there")
+(defn- contradiction [node]
+  (assoc (give-up node "executed without effect, but its effect is there") :contradiction? true))
 (def ^:private too-many-changes (str "it changed " max-attempts " times in the meantime"))
 
 (defn update-by-cas
@@ -53,7 +55,7 @@
         (let [{:keys [outcome value node] :as reply} (database/cas-key db key old (change old))]
           (cond
             (not= :mismatch outcome) reply
-            (applied? value) (give-up node effect-without-success)
+            (applied? value) (contradiction node)
             (= 1 attempts) (give-up node too-many-changes)
             :else (recur value (dec attempts))))))))
 
@@ -75,7 +77,7 @@
             (cond
               (not= :mismatch outcome) reply
               (some (fn [[key text]] (= text (get-in found [key :value]))) writes)
-              (give-up node effect-without-success)
+              (contradiction node)
               (= 1 attempts) (give-up node too-many-changes)
               :else (recur reply (dec attempts))))
           (assoc seen :outcome :unchanged))))))

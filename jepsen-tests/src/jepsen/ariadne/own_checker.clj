@@ -18,11 +18,6 @@
 
 (defn- client-op? [op] (integer? (:process op)))
 
-(defn as-transaction
-  "Replaces an operation by the transaction in :txn that says what it did."
-  [{:keys [txn] :as op}]
-  (assoc op :f :txn, :value txn))
-
 (defn with-position
   "Adds the position to an indeterminate operation that is in the chain."
   [positions op]

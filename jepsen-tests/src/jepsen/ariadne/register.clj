@@ -5,11 +5,11 @@
   (:require [jepsen.ariadne.operations :as operations]
             [jepsen.ariadne.checker :as ariadne]
             [jepsen.ariadne.client :as client]
+            [jepsen.ariadne.knossos :as knossos]
             [jepsen.checker :as checker]
             [jepsen.checker.timeline :as timeline]
             [jepsen.generator :as gen]
-            [jepsen.independent :as independent]
-            [knossos.model :as model]))
+            [jepsen.independent :as independent]))
 
 (def max-crashes-per-key
   "A key is replaced when this many more processes than nodes have used it."
@@ -43,7 +43,6 @@
      :last-reads #(for [k (sort @used-keys)] {:f :read, :value (independent/tuple k nil)})
      :checker   {:knossos (independent/checker
                             (checker/compose
-                              {:linearizable (checker/linearizable
-                                               {:model (model/cas-register)})
+                              {:linearizable knossos/register
                                :timeline     (timeline/html)}))
                  :ariadne (ariadne/witness :register)}}))

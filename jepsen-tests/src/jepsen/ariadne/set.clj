@@ -4,6 +4,7 @@
   (:require [jepsen.ariadne.operations :as operations]
             [jepsen.ariadne.checker :as ariadne]
             [jepsen.ariadne.client :as client]
+            [jepsen.ariadne.knossos :as knossos]
             [jepsen.checker :as checker]
             [jepsen.generator :as gen]
             [jepsen.independent :as independent]))
@@ -40,4 +41,6 @@
                       (gen/until-ok (gen/repeat read)))))
      :last-reads #(for [k (sort @used-keys)] {:f :read, :value (independent/tuple k nil)})
      :checker   {:set     (independent/checker (set-checker))
+                 :knossos (ariadne/in-directory "knossos"
+                                                (independent/checker knossos/set-of-elements))
                  :ariadne (ariadne/witness :set)}}))

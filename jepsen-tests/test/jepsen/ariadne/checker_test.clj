@@ -91,14 +91,20 @@
     (is (= :unknown (check [(end nil) (end false)])))
     (is (= :unknown (check [])))))
 
-(deftest a-test-whose-faults-failed-does-not-pass
-  (let [check #(checker/check (ariadne/caused) {} (apply history %) {})
-        kill {:process :nemesis, :type :info, :f :kill, :value :one}]
-    (is (true? (:valid? (check [kill (assoc kill :value {"n1" :killed})]))))
-    (is (= {:valid? :unknown, :why "kill failed: SIGKILL was not sent"}
-           (check [kill (assoc kill :exception {}, :error "SIGKILL was not sent")])))))
+(deftest a-run-without-a-successful-cas-is-unknown
+  (let [check #(checker/check (ariadne/stats) {}
+                              (history {:process 0, :type :invoke, :f :cas}
+                                       {:process 0, :type %, :f :cas})
+                              {})]
+    (is (true? (:valid? (check :ok))))
+    (is (= [:unknown "no cas succeeded"] ((juxt :valid? :why) (check :fail))))))
 
-(deftest the-log-shows-that-a-node-stopped-by-itself
-  (is (re-find core/crash-pattern "12:00:00.123 FATAL [node] n1 stops: a broken invariant"))
-  (is (re-find core/crash-pattern "Exception in thread \"main\" java.lang.Error"))
-  (is (not (re-find core/crash-pattern "12:00:00.123 INFO [node] n1 leads under 0.3.1"))))
+(deftest a-failed-assertion-of-a-checker-is-unknown
+  (let [failing (ariadne/catching-assertions (ariadne/plain (fn [_ _] (assert false))))]
+    (is (= :unknown (:valid? (checker/check failing {} (history) {}))))))
+
+(deftest a-stored-test-of-test-all-keeps-its-workload-and-faults
+  (let [stored {:workload :bank, :title [:calm], :nodes ["n1"], :ops-per-key 5}
+        checkers (core/checkers stored #{:partition})]
+    (is (contains? checkers :bank))
+    (is (= {} (:by-fault (checker/check (:coverage checkers) stored (history) {}))))))

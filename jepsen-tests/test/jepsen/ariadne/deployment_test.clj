@@ -11,8 +11,16 @@
        "rejoin=never\nmember.n1=10.0.0.1:7001\nmember.n2=10.0.0.2:7001\n"
        "member.n3=10.0.0.3:7001\nmember.n4=10.0.0.4:7001\n"))
 
+(def options {:nodes ["n1" "n2" "n3"], :snapshot-blocks 50})
+
+(deftest a-short-log-is-dropped-early
+  (is (= {"log" "drop", "log.limits" "small"}
+         (-> (deployment/test-config deployed (assoc options :short-log true) nil)
+             database/properties
+             (select-keys ["log" "log.limits"])))))
+
 (deftest a-test-has-its-own-cluster
-  (let [own #(database/properties (deployment/test-config deployed ["n1" "n2" "n3"] 50 %))]
+  (let [own #(database/properties (deployment/test-config deployed options %))]
     (is (= {"cluster" "jepsen", "node" "n2", "listen" "10.0.0.2:7001", "admin" "10.0.0.2:7101"
             "data" "/var/lib/ariadne/jepsen/data", "log" "keep", "snapshot.blocks" "50"
             "member.n1" "10.0.0.1:7001", "member.n2" "10.0.0.2:7001", "member.n3" "10.0.0.3:7001"}

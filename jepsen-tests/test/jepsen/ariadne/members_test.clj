@@ -46,4 +46,8 @@
     (let [operator (members/->Operator nil (atom {}) (atom {}))]
       (is (= :none (invoke operator :restore-members)))
       (invoke operator :replace-member)
-      (is (= {:not-done "not done within 120 s"} (invoke operator :restore-members))))))
+      (is (= {:not-done "not done within 120 s"} (invoke operator :restore-members)))
+      (testing "also after a later change succeeded"
+        (with-redefs [members/change-members! (constantly {"n1" 1})]
+          (invoke operator :replace-member)
+          (is (:not-done (invoke operator :restore-members))))))))

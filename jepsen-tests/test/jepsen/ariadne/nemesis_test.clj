@@ -15,7 +15,7 @@
 (defn- package [faults]
   (let [cluster (atom {})]
     (nemesis/package {:db (db/ariadne cluster {:faults faults}), :cluster cluster
-                      :faults faults, :interval 1})))
+                      :faults faults, :interval 1, :quorum-loss 10})))
 
 (defn- simulated
   "The first n operations of a generator."
@@ -54,6 +54,23 @@
          (map :f (simulated 20 (:final-generator (package nemesis/faults))))))
   (is (= [:settle] (map :f (simulated 20 (:final-generator (package #{})))))))
 
+(deftest a-leader-whose-clock-was-set-back-is-isolated-next
+  (let [ops (simulated 300 (:generator (package #{:partition :clock :kill})))
+        sequences (for [[op & later] (partition 8 1 ops)
+                        :when (= [:bump-clock :primaries] [(:f op) (:value op)])]
+                    (take-while #(not= :stop-partition (:f %)) later))]
+    (is (= #{[:start-partition [:primaries :symmetric]]}
+           (set (map (comp (juxt :f :value) first) sequences))))
+    (is (not-any? #(= :kill (:f %)) (apply concat sequences)))))
+
+(deftest most-faults-must-leave-a-quorum
+  (let [ops (simulated 600 (:generator (package #{:kill})))
+        {keeping true, others nil} (group-by :keep-quorum? (take-nth 2 ops))]
+    (is (= (take 600 (cycle [:kill :start])) (map :f ops)))
+    (is (= #{:one :minority :primaries} (set (map :value keeping))))
+    (is (= #{:majority :all} (set (map :value others))))
+    (is (< (* 4 (count others)) (count keeping)))))
+
 (deftest jepsen-finds-kill-and-pause
   (testing "only if the record itself implements the protocols"
     (let [db (db/ariadne (atom nil) {:faults #{}})]
@@ -78,17 +95,15 @@
 (deftest a-partition-cuts-the-links-of-its-grudge
   (let [calls (atom [])
         test {:nodes nodes, :net (recording-net calls)}
-        leader (reify jdb/Primary
-                 (primaries [_ _] ["n4"])
-                 (setup-primary! [_ _ _]))
-        partitioner (n/setup! (nemesis/->Partitioner leader) test)
+        state {:nodes nodes, :up (set nodes), :voters (set nodes), :leaders ["n4"]}
+        partitioner (n/setup! (nemesis/->Partitioner (constantly state) (atom nil)) test)
         op (n/invoke! partitioner test {:type :info, :f :start-partition
                                         :value [:primaries :hears-nobody]})]
     (is (= [:primaries :hears-nobody {"n4" #{"n1" "n2" "n3" "n5"}}] (:value op)))
-    (is (= [:heal :heal {"n4" #{"n1" "n2" "n3" "n5"}}] @calls))
+    (is (= [:heal {"n4" #{"n1" "n2" "n3" "n5"}}] @calls))
     (is (= :healed (:value (n/invoke! partitioner test {:type :info, :f :stop-partition}))))
     (n/teardown! partitioner test)
-    (is (= [:heal :heal] (drop 3 @calls)))))
+    (is (= [:heal :heal] (drop 2 @calls)))))
 
 (deftest a-majority-is-never-damaged
   (doseq [[n faults most] [[3 #{} 1] [5 #{} 2] [7 #{} 3] [5 #{:membership} 1]]]

@@ -2,6 +2,7 @@
   (:require [clojure.java.io :as io]
             [clojure.test :refer [deftest is testing]]
             [jepsen.ariadne.chains :as chains]
+            [jepsen.ariadne.conversions :as conversions]
             [jepsen.ariadne.own-checker :as own-checker]))
 
 (defn- history
@@ -73,9 +74,9 @@
         numbers #(vector [:r 0 %1] [:r 1 %2])
         check (fn [read]
                 (own-checker/report
-                  (map own-checker/as-transaction
-                       (history [0 :transfer {} :ok {} {:txn transfer, :position [3 0], :id [2 1]}]
-                                [1 :read nil :ok {0 1, 1 9} {:txn read, :position [3]}]))
+                  (conversions/bank
+                    (history [0 :transfer {} :ok {} {:txn transfer, :position [3 0], :id [2 1]}]
+                             [1 :read nil :ok {0 1, 1 9} {:txn read, :position [3]}]))
                   :rw-register {"n1" chain}))
         report (check (numbers 7 7))]
     (is (true? (:valid? report)) (:why report))
@@ -97,7 +98,7 @@
 (deftest a-written-chain-can-be-read-again
   (let [file (java.io.File/createTempFile "chain" ".edn")]
     (try
-      (chains/write-file {:blocks chain} file)
+      (chains/write-file chain file)
       (is (= chain (chains/read-file (io/file file))))
       (finally (.delete file)))))
 

@@ -5,9 +5,10 @@
             [clojure.string :as str]
             [clojure.test :as test]))
 
-(def without-jepsen '[database deployment grudge inventory operations own-checker])
-(def with-jepsen '[checker client clock generator last-reads members nemesis options preflight
-                   transactions])
+(def without-jepsen '[anomalies conversions coverage database deployment grudge inventory logs
+                      operations own-checker targets])
+(def with-jepsen '[checker client clock generator last-reads members nemesis options outside
+                   preflight transactions])
 
 (defn- namespaces [names]
   (map #(symbol (str "jepsen.ariadne." % "-test")) names))

@@ -45,7 +45,7 @@
            h/ensure-pair-index))))
 
 (defn- verdicts
-  "The verdicts of Elle and Ariadne's checker."
+  "The verdicts of Elle, Knossos and Ariadne's checker."
   [workload db]
   (let [{:keys [test] :as workload} (workload {:cluster (atom nil), :prefix "", :ops-per-key 20})
         history (history workload db)
@@ -54,7 +54,7 @@
     (with-redefs [store/base-dir directory]
       (try
         (mapv #(:valid? (checker/check (get-in workload [:checker %]) test history {}))
-              [:elle :ariadne])
+              (filter (:checker workload) [:elle :knossos :ariadne]))
         (finally (run! #(.delete ^java.io.File %)
                        (reverse (file-seq (java.io.File. directory)))))))))
 
@@ -62,5 +62,5 @@
   (doseq [[title workload] {"append" transactions/append, "wr" transactions/wr
                             "bank" bank/workload}]
     (testing title
-      (is (= [true true] (verdicts workload (memory/database))))
-      (is (= [false false] (verdicts workload (stale-reads (memory/database))))))))
+      (is (every? true? (verdicts workload (memory/database))))
+      (is (every? false? (verdicts workload (stale-reads (memory/database))))))))
