@@ -18,7 +18,8 @@ permissions:
   contents: read
 
 jobs:
-  # A change is one job. The other tiers get a job for each step.
+  # A change is one job. The other tiers get a job for each step. Knossos always gets one:
+  # a step that is run by name fails if it skips a check.
   plan:
     runs-on: ubuntu-24.04
     outputs:
@@ -39,7 +40,8 @@ jobs:
           elif git cat-file -e "$BASE^{commit}"; then
             jobs="--base $BASE"
           fi
-          echo "jobs=$(jq -cRn '[inputs]' <<<"${jobs:-}")" >>"$GITHUB_OUTPUT"
+          jobs=$(jq -cRn '[inputs] - ["knossos"] + ["knossos"]' <<<"${jobs:-}")
+          echo "jobs=$jobs" >>"$GITHUB_OUTPUT"
 
   run:
     needs: plan
@@ -48,15 +50,25 @@ jobs:
     container:
       image: debian:12
       options: --privileged --init
+      volumes:
+        - /tmp # Tests mount overlays there, which can't be done on the container's own overlay.
+      env:
+        LANG: C.UTF-8
     strategy:
       fail-fast: false
       matrix:
         arguments: ${{ fromJSON(needs.plan.outputs.jobs) }}
     steps:
-      - run: |
+      - name: Install what the steps expect of any Linux host
+        run: |
           apt-get update -qq
-          apt-get install -y -qq bzip2 ca-certificates curl git npm procps python3
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          apt-get install -y -qq binutils bzip2 ca-certificates curl git iproute2 libc6-dev npm \
+            procps python3 xz-utils zstd
+      - name: Trust the checkout, which belongs to the runner's user
+        # "git clone ." checks another path than the workspace's.
+        run: git config --system --add safe.directory '*'
+      - name: Allow user namespaces for the tests that run as an ordinary user
+        run: sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
@@ -67,7 +79,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - env:
           ARGUMENTS: ${{ matrix.arguments }}
-        run: echo "$ARGUMENTS" | xargs .ci/run
+        # The runner sets HOME to /github/home, but Java and Maven use the home in /etc/passwd.
+        run: echo "$ARGUMENTS" | HOME=/root xargs .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
