@@ -20,6 +20,8 @@ public interface FileSystem {
   /** Writes through {@link #openForDirectWrites} begin and end at multiples of this. */
   int DISK_BLOCK_BYTES = 4096;
 
+  int REWRITE_BUFFER_BYTES = 256 * 1024;
+
   /**
    * Creates an empty file. It replaces a file of that name, which an interrupted run may have left.
    */
@@ -101,6 +103,18 @@ public interface FileSystem {
       return bytes;
     } catch (DiskFullException e) {
       return sizeBytes(path);
+    }
+  }
+
+  /**
+   * Writes a part of a file again that an earlier process may have failed to fsync. Linux keeps
+   * such data in the page cache but marks it clean, so a later fsync alone would not save it.
+   */
+  default void rewrite(DataFile file, long from, long end) throws IOException {
+    ByteBuffer bytes = buffer(Math.clamp(end - from, 0, REWRITE_BUFFER_BYTES));
+    for (long offset = from; offset < end; offset += bytes.limit()) {
+      file.read(bytes.clear().limit((int) Math.min(bytes.capacity(), end - offset)), offset);
+      file.write(bytes.flip(), offset);
     }
   }
 

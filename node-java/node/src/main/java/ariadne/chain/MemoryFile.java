@@ -65,7 +65,7 @@ public final class MemoryFile {
   }
 
   /** As Linux after a failed fsync: the page cache keeps the bytes, but never writes them. */
-  void markClean() {
+  public void markClean() {
     dirty.clear();
   }
 

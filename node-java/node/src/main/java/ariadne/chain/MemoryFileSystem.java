@@ -52,6 +52,11 @@ public class MemoryFileSystem implements FileSystem {
    */
   protected void beforeChange(boolean forces) throws IOException {}
 
+  /** Before each fsync of a file. An exception makes it fail. */
+  protected void beforeForce(MemoryFile file) throws IOException {
+    beforeChange(true);
+  }
+
   /** Before each read. An exception makes it fail. */
   protected void beforeRead() throws IOException {}
 
@@ -112,13 +117,18 @@ public class MemoryFileSystem implements FileSystem {
   /** Cuts the power. Returns whether unforced data was lost. */
   public boolean powerCut() {
     locked.clear();
-    boolean lost = false;
     int kept = changes.isEmpty() ? 0 : random.nextInt(changes.size() + 1);
     for (NameChange change : changes.subList(0, kept)) {
       apply(durable, change);
     }
     changes.clear();
     names = new TreeMap<>(durable);
+    return dropPageCache();
+  }
+
+  /** As a power cut, but all names stay. Returns whether unsynced data was lost. */
+  public boolean dropPageCache() {
+    boolean lost = false;
     for (MemoryFile file : names.values()) {
       lost |= file.loseUnforced(random);
     }
@@ -256,14 +266,14 @@ public class MemoryFileSystem implements FileSystem {
 
     @Override
     public void force() throws IOException {
-      beforeChange(true);
+      beforeForce(file);
       forces++;
       file.force();
     }
 
     @Override
     public void truncate(long size) throws IOException {
-      beforeChange(true);
+      beforeForce(file);
       file.truncate(Math.toIntExact(size));
     }
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 /** Writes the first bytes of a segment, and the seal behind its end. */
 final class SegmentFile {
   static final String DRAFT = ".new";
-  private static final int REWRITE_BYTES = 256 * 1024;
 
   private SegmentFile() {}
 
@@ -24,20 +23,13 @@ final class SegmentFile {
     }
   }
 
-  /**
-   * Writes the last segment again from this position in the log on. After a failed fsync, Linux
-   * keeps the data in the page cache but marks it clean, so a later fsync alone would not save it.
-   */
+  /** Rewrites the last segment from this position in the log on: {@link FileSystem#rewrite}. */
   static void rewriteTail(FileSystem fileSystem, Segments segments, long from) throws IOException {
     long base = segments.base(segments.last());
     long end = segments.end() - base;
     long offset = Math.max(from - base, LogLayout.START_BYTES);
-    ByteBuffer bytes = fileSystem.buffer(Math.clamp(end - offset, 0, REWRITE_BYTES));
     try (DataFile file = fileSystem.openForWriting(segments.path(segments.last()))) {
-      for (; offset < end; offset += bytes.limit()) {
-        file.read(bytes.clear().limit((int) Math.min(bytes.capacity(), end - offset)), offset);
-        file.write(bytes.flip(), offset);
-      }
+      fileSystem.rewrite(file, offset, end);
     }
   }
 

@@ -40,6 +40,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     if (resumed) {
       this.received = intactBytes();
       file.truncate(received);
+      fileSystem.rewrite(file, 0, received);
     }
   }
 
