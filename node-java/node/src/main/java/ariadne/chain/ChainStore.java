@@ -181,7 +181,7 @@ public final class ChainStore implements AutoCloseable {
    * Opens a formatted directory with reserved space for a full disk.
    *
    * @param onDiskFull called when the reserve is used up
-   * @param onLoss may refuse a log that has lost blocks
+   * @param onLoss may refuse a log that has lost blocks which no snapshot covers
    */
   public static ChainStore open(
       FileSystem fileSystem,
@@ -192,47 +192,6 @@ public final class ChainStore implements AutoCloseable {
       long reserveBytes,
       DiskReserve.DiskFullHandler onDiskFull,
       LossCheck onLoss)
-      throws ChainException {
-    return open(
-        fileSystem,
-        directory,
-        cluster,
-        member,
-        segmentBytes,
-        reserveBytes,
-        onDiskFull,
-        onLoss,
-        false);
-  }
-
-  /**
-   * Opens a directory to take its state over into another cluster. It may be a copy, even an old
-   * one.
-   */
-  public static ChainStore openAnyCopy(Path directory, Identity identity, LossCheck onLoss)
-      throws ChainException {
-    return open(
-        new LocalFileSystem(),
-        directory,
-        identity.cluster(),
-        identity.member(),
-        SEGMENT_BYTES,
-        0,
-        NO_WAITING,
-        onLoss,
-        true);
-  }
-
-  private static ChainStore open(
-      FileSystem fileSystem,
-      Path directory,
-      String cluster,
-      int member,
-      long segmentBytes,
-      long reserveBytes,
-      DiskReserve.DiskFullHandler onDiskFull,
-      LossCheck onLoss,
-      boolean anyCopy)
       throws ChainException {
     Identity identity = DataDirectory.identity(fileSystem, directory);
     if (!identity.cluster().equals(cluster)) {
@@ -255,9 +214,7 @@ public final class ChainStore implements AutoCloseable {
     Closeable lock = DataDirectory.lock(fileSystem, directory);
     boolean started = false;
     try {
-      if (!anyCopy) {
-        StartFile.requireOriginal(fileSystem, directory);
-      }
+      StartFile.requireOriginal(fileSystem, directory);
       DiskReserve reserve = new DiskReserve(fileSystem, directory, reserveBytes);
       DirectoryContents contents =
           DirectoryContents.of(
@@ -266,7 +223,7 @@ public final class ChainStore implements AutoCloseable {
               identity,
               Snapshots.of(reserve.snapshotFileSystem(), directory, identity));
       ChainStore store = new ChainStore(reserve, contents, lock, segmentBytes);
-      if (!contents.repair.isComplete() || store.recovering()) {
+      if (!contents.repair.hasState() || store.recovering()) {
         onLoss.check(store);
       }
       store.begin();
@@ -313,6 +270,11 @@ public final class ChainStore implements AutoCloseable {
     return isComplete() ? List.of() : contents.repair.lostBlocks();
   }
 
+  /** The {@link #lostBlocks} that the newest snapshot covers. The node can run without them. */
+  public List<LostBlock> lostHistory() {
+    return contents.repair.lostHistory();
+  }
+
   /** Height that a snapshot must have at least, since the log begins above it; 0 for none. */
   public long requiredSnapshotHeight() {
     return isComplete() ? 0 : contents.repair.requiredSnapshotHeight();
@@ -332,12 +294,13 @@ public final class ChainStore implements AutoCloseable {
   }
 
   /**
-   * Tries again to repair the log after a snapshot was received.
+   * Lets the newest snapshot replace the {@link #lostHistory}. The log then begins above it, so all
+   * earlier blocks leave the log too.
    *
    * @throws ChainException when the disk fails
    */
   public void repairFromSnapshot() throws ChainException {
-    contents.repair.useSnapshot();
+    contents.repair.giveUpHistory();
     endRepair();
   }
 

@@ -31,39 +31,61 @@ final class LogRepair {
     this.scan = scan;
     this.log = scan.log;
     this.snapshots = snapshots;
-    useSnapshot();
+    splitAtSnapshot();
   }
 
-  /** Whether each block is in the log or in a snapshot. */
+  /** Whether no block of the log is lost, and a snapshot covers all below it. */
   boolean isComplete() {
     return log.lostTips.isEmpty() && requiredSnapshotHeight() == 0;
   }
 
   /** Least height of a snapshot that the log needs, since it begins above it; 0 for none. */
   long requiredSnapshotHeight() {
-    Snapshot newest = snapshots.newest();
     long below = log.firstHeight - 1;
-    return below > (newest == null ? 0 : newest.height()) ? below : 0;
+    return below > snapshots.newestHeight() ? below : 0;
   }
 
   /** All damage of the log. */
   List<CorruptRange> corruptRanges() {
     List<CorruptRange> ranges = new ArrayList<>(log.corruptRanges());
     if (requiredSnapshotHeight() > 0) {
-      Snapshot newest = snapshots.newest();
       ranges.add(
           new CorruptRange(
               scan.directory,
               0,
               "no snapshot reaches up to the log",
-              newest == null ? 1 : newest.height() + 1,
+              snapshots.newestHeight() + 1,
               log.firstHeight - 1));
     }
     return ranges;
   }
 
-  /** What is lost up to the newest snapshot is not needed: the log then begins above it. */
-  void useSnapshot() throws ChainException {
+  /** Whether the state can be restored as it is: the newest snapshot covers all lost blocks. */
+  boolean hasState() {
+    return log.lostTips.higherKey(snapshots.newestHeight()) == null
+        && requiredSnapshotHeight() == 0;
+  }
+
+  /** The lost blocks that the newest snapshot covers, lowest first. */
+  List<LostBlock> lostHistory() {
+    return lostBlocks().stream().filter(lost -> lost.height() <= snapshots.newestHeight()).toList();
+  }
+
+  /** Ensures that each range of lost blocks is within the log, and on one side of the snapshot. */
+  private void splitAtSnapshot() throws ChainException {
+    ScannedLog.LostTip parent = log.lostTips.get(log.firstHeight - 1);
+    if (parent != null) {
+      log.startAbove(parent.height(), parent.hash());
+    }
+    long height = snapshots.newestHeight();
+    Map.Entry<Long, ScannedLog.LostTip> above = log.lostTips.higherEntry(height);
+    if (above != null && height >= log.firstHeight && hash(height) == null) {
+      log.setLost(height, snapshots.newest().hash(), above.getValue().gap());
+    }
+  }
+
+  /** Starts the log above the lost blocks that the newest snapshot covers. */
+  void giveUpHistory() throws ChainException {
     Snapshot newest = snapshots.newest();
     if (newest == null || isComplete()) {
       return;
@@ -71,12 +93,10 @@ final class LogRepair {
       log.install(newest.height(), newest.hash());
       return;
     }
+    splitAtSnapshot();
     Map.Entry<Long, ScannedLog.LostTip> lost = log.lostTips.floorEntry(newest.height());
     if (lost != null) {
       log.startAbove(lost.getKey(), lost.getValue().hash());
-    }
-    if (newest.height() >= log.firstHeight && hash(newest.height()) == null) {
-      log.startAbove(newest.height(), newest.hash());
     }
   }
 
@@ -111,7 +131,7 @@ final class LogRepair {
     if (!block.parent().equals(hash(height - 1))) {
       fetched.remove(height - 1);
       log.setLost(height - 1, block.parent(), lost.gap());
-      useSnapshot();
+      splitAtSnapshot();
     }
     return true;
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Reads a log without changing it, and finds a torn tail and all damage. A corrupt part is a torn
@@ -23,6 +24,9 @@ final class LogScan {
 
   /** Files of a damaged log that this one replaced. */
   final List<Path> replacedFiles = new ArrayList<>();
+
+  /** Segments with lower numbers are read from the archive. */
+  private final int firstUnarchived;
 
   long tornBytes;
 
@@ -43,27 +47,29 @@ final class LogScan {
    */
   private record UnreadSegment(int number, SegmentHeader header, long size, String problem) {}
 
-  private LogScan(FileSystem fileSystem, Path directory, Identity identity) {
+  private LogScan(FileSystem fileSystem, Path directory, Identity identity, int firstUnarchived) {
     this.fileSystem = fileSystem;
     this.directory = directory;
     this.identity = identity;
     this.genesis = Sha256Hasher.genesis(identity.cluster());
-    this.segments = new Segments(fileSystem, directory);
+    this.firstUnarchived = firstUnarchived;
+    Path archive = directory.resolve(LogLayout.ARCHIVE);
+    this.segments =
+        new Segments(
+            fileSystem,
+            number -> LogLayout.segment(number < firstUnarchived ? archive : directory, number));
     this.log = new ScannedLog(genesis);
   }
 
   /** Reads the log of a directory. */
   static LogScan of(FileSystem fileSystem, Path directory, Identity identity)
       throws ChainException {
-    LogScan scan = new LogScan(fileSystem, directory, identity);
     try {
-      List<UnreadSegment> unread = scan.unreadSegments();
-      boolean fits = true;
-      for (int i = 0; i < unread.size() && fits; i++) {
-        fits = scan.read(unread.get(i), i + 1 < unread.size() ? unread.get(i + 1) : null);
-      }
-      scan.log.end();
-      scan.segments.close();
+      List<Integer> numbers = LogLayout.segments(fileSystem, directory);
+      LogScan scan = new LogScan(fileSystem, directory, identity, 0);
+      return numbers.isEmpty()
+          ? scan.readAll(1, 1)
+          : scan.readAll(numbers.getFirst(), numbers.getLast());
     } catch (IOException e) {
       throw new ChainException(
           "can't read "
@@ -73,14 +79,30 @@ final class LogScan {
               + "; look at the disk, then start the node again",
           e);
     }
-    return scan;
   }
 
-  private List<UnreadSegment> unreadSegments() throws IOException, ChainException {
+  /**
+   * Reads other segments of this directory as one log; those below this log are in the archive. If
+   * a repair began a new log among them, the result starts there.
+   */
+  LogScan withArchive(int first, int last) throws IOException, ChainException {
+    return new LogScan(fileSystem, directory, identity, segments.first()).readAll(first, last);
+  }
+
+  private LogScan readAll(int first, int last) throws IOException, ChainException {
+    List<UnreadSegment> unread = unreadSegments(first, last);
+    boolean fits = true;
+    for (int i = 0; i < unread.size() && fits; i++) {
+      fits = read(unread.get(i), i + 1 < unread.size() ? unread.get(i + 1) : null);
+    }
+    log.end();
+    segments.close();
+    return this;
+  }
+
+  private List<UnreadSegment> unreadSegments(int first, int last)
+      throws IOException, ChainException {
     List<UnreadSegment> unread = new ArrayList<>();
-    List<Integer> numbers = LogLayout.segments(fileSystem, directory);
-    int first = numbers.isEmpty() ? 1 : numbers.getFirst();
-    int last = numbers.isEmpty() ? 1 : numbers.getLast();
     for (int number = first; number <= last; number++) {
       UnreadSegment segment = unreadSegment(number);
       if (number > first && segment.header != null && segment.header.base() == 0) {
@@ -139,7 +161,11 @@ final class LogScan {
     }
     boolean nextKnown = next != null && next.header != null;
     long wanted = nextKnown ? next.header.base() - header.base() : LogLayout.START_BYTES;
-    long size = nextKnown ? Math.min(segment.size, wanted) : segment.size;
+    boolean archived = segment.number < firstUnarchived;
+    if (archived && !nextKnown) {
+      wanted = Math.max(wanted, segment.size - LogLayout.RECORD_HEADER_BYTES); // Up to the seal.
+    }
+    long size = nextKnown || archived ? Math.min(segment.size, wanted) : segment.size;
     segments.setEnd(header.base() + size);
     if (next != null) {
       unsealed = segment.size < wanted + LogLayout.RECORD_HEADER_BYTES;
@@ -147,7 +173,7 @@ final class LogScan {
     try (DataFile file = fileSystem.openForReading(path)) {
       int bufferBytes = (int) Math.max(LogLayout.COPY_DISTANCE, Math.min(size, BUFFER_BYTES));
       ReadBuffer buffer = new ReadBuffer(fileSystem, file, bufferBytes).tolerateReadErrors();
-      return new SegmentScan(this, header, buffer, size, next == null).run(wanted);
+      return new SegmentScan(this, header, buffer, size, next == null && !archived).run(wanted);
     } finally {
       segments.close();
     }
@@ -178,5 +204,20 @@ final class LogScan {
       }
     }
     return null;
+  }
+
+  /** Reads blocks one at a time, lowest first. Throws at the first that is lost. */
+  void forEach(HeightRange heights, Consumer<Block> use) throws ChainException {
+    try (Segments open = segments) {
+      for (long height = heights.first(); height <= heights.last(); height++) {
+        long position = log.index.get(height);
+        if (position == 0) {
+          throw new ChainException("block " + height + " in " + directory + " is missing");
+        }
+        use.accept(open.block(height, position));
+      }
+    } catch (IOException e) {
+      throw DataDirectory.failed("read", directory, e);
+    }
   }
 }

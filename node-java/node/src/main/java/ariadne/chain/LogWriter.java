@@ -381,6 +381,7 @@ final class LogWriter implements AutoCloseable {
     log.startAbove(height - 1, hash(height - 1));
     segments.close();
     segments.removeBelow(first);
+    log.replacedBySnapshots.clear();
   }
 
   private Path path() {

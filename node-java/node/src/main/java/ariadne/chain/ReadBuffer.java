@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.TreeSet;
 
-/**
- * Reads one file through a buffer. The bytes it has read must not change, and those of a log never
- * do.
- */
+/** Reads one file through a buffer. Bytes that may have changed since need a {@link #discard}. */
 final class ReadBuffer {
   private static final int PAGE_BYTES = 4096;
 
@@ -33,6 +30,11 @@ final class ReadBuffer {
   ReadBuffer tolerateReadErrors() {
     toleratesReadErrors = true;
     return this;
+  }
+
+  /** The next read goes to the file. */
+  void discard() {
+    loaded = 0;
   }
 
   /** Whether the disk failed to read a part of this range. */

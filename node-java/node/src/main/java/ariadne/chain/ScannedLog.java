@@ -28,6 +28,9 @@ final class ScannedLog {
 
   final HeightIndex index = new HeightIndex();
 
+  /** Decided blocks that were in the log when a snapshot replaced it, lowest first. */
+  final List<HeightRange> replacedBySnapshots = new ArrayList<>();
+
   /** In their order. */
   private final List<Gap> gaps = new ArrayList<>();
 
@@ -150,6 +153,7 @@ final class ScannedLog {
 
   /** Replaces the whole chain by a snapshot. The next block is the one above it. */
   void install(long height, Hash hash) {
+    replacedBySnapshots.add(new HeightRange(firstHeight, Math.min(height, Math.min(decided, tip))));
     begin(height, hash);
     decided = height;
     decidedByOwnAccepts = Math.min(decidedByOwnAccepts, height);

@@ -67,6 +67,8 @@ final class SegmentScan {
         scan.tornBytes = endOfData(offset) - offset;
         scan.segments.setEnd(base + offset);
         return true;
+      } else if (last && !buffer.hasUnreadable(offset, end) && isIntactNow(offset)) {
+        continue;
       } else if (state == RecordState.CORRUPT) {
         log.addGap(path, offset, "no record can be read here", mayHideVote(after));
       } else {
@@ -79,6 +81,12 @@ final class SegmentScan {
       log.addGap(path, Math.min(offset, end), "the file is cut short", mayHideVote(wanted));
     }
     return true;
+  }
+
+  /** A running node may have written this record between our reads of it and of the later ones. */
+  private boolean isIntactNow(long offset) throws IOException {
+    buffer.discard();
+    return lookahead.read(buffer, offset, end) == RecordState.INTACT;
   }
 
   /** Whether both copies of a ballot may have been between the last intact record and here. */
@@ -152,6 +160,7 @@ final class SegmentScan {
   }
 
   private String endAt(long height, Hash hash) throws ChainException {
+    scan.segments.discardBuffer(); // It may have read ahead of a running node.
     return log.endAt(height, hash, scan.hash(height));
   }
 

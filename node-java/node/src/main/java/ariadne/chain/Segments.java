@@ -5,6 +5,7 @@ import ariadne.paxos.Hash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /**
  * The segment files of a log, and the position where each begins. Keeps the last file that was read
@@ -15,7 +16,7 @@ final class Segments implements AutoCloseable {
   private static final int BUFFER_BYTES = 32 * 1024;
 
   private final FileSystem fileSystem;
-  private final Path directory;
+  private final IntFunction<Path> paths;
   private long[] bases = new long[16];
   private int count;
 
@@ -31,9 +32,9 @@ final class Segments implements AutoCloseable {
   private ReadBuffer buffer;
   private RecordView view;
 
-  Segments(FileSystem fileSystem, Path directory) {
+  Segments(FileSystem fileSystem, IntFunction<Path> paths) {
     this.fileSystem = fileSystem;
-    this.directory = directory;
+    this.paths = paths;
   }
 
   /** Adds the next segment. */
@@ -88,7 +89,7 @@ final class Segments implements AutoCloseable {
   }
 
   Path path(int number) {
-    return LogLayout.segment(directory, number);
+    return paths.apply(number);
   }
 
   /** Number of the segment that holds a position. */
@@ -152,6 +153,13 @@ final class Segments implements AutoCloseable {
             + e.getMessage()
             + "; look at the disk, then start the node again",
         e);
+  }
+
+  /** The next read goes to the file. */
+  void discardBuffer() {
+    if (buffer != null) {
+      buffer.discard();
+    }
   }
 
   long segmentEnd(int number) {

@@ -114,6 +114,12 @@ public final class Snapshots {
     return all.isEmpty() ? null : all.getFirst();
   }
 
+  /** Height of the newest intact snapshot; 0 when there is none. */
+  long newestHeight() {
+    Snapshot newest = newest();
+    return newest == null ? 0 : newest.height();
+  }
+
   /** The damage that was found when the directory was opened. The files stay as they are. */
   public List<CorruptRange> corruptRanges() {
     return List.copyOf(corruptRanges);
@@ -173,7 +179,9 @@ public final class Snapshots {
     try (DataFile open = fileSystem.openForReading(file)) {
       long left = Math.max(0, snapshot.sizeBytes() - offset);
       ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(maxBytes, left));
-      open.read(bytes, offset);
+      if (bytes.hasRemaining()) {
+        open.read(bytes, offset);
+      }
       return bytes.array();
     } catch (IOException e) {
       throw failed("read", file, e);

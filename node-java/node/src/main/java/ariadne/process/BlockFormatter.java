@@ -5,16 +5,20 @@ import ariadne.kv.Bytes;
 import ariadne.kv.Command;
 import ariadne.kv.Compare;
 import ariadne.kv.KeyRange;
+import ariadne.kv.Position;
+import ariadne.kv.Result;
 import ariadne.kv.Transaction;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
 import ariadne.paxos.Block;
+import ariadne.server.RecentResults;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireException;
 import ariadne.wire.WireLimits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Prints a block in one line. */
@@ -40,31 +44,67 @@ final class BlockFormatter {
     this.maxValueBytes = shownBytes;
   }
 
+  /** The requests alone. */
   String format(Block block) {
+    return format(block, (command, at) -> "");
+  }
+
+  /** The requests, with a note on each that failed or may have failed. */
+  String format(Block block, RecentResults results) {
+    return format(
+        block,
+        (command, at) ->
+            results
+                .at(at)
+                .map(BlockFormatter::failure)
+                .orElse(isConditional(command) ? " (outcome unknown)" : ""));
+  }
+
+  private static boolean isConditional(Command command) {
+    return command instanceof Command.Cas
+        || command instanceof Command.Transact transact && !transact.txn().comparisons().isEmpty();
+  }
+
+  private static String failure(Result result) {
+    return switch (result) {
+      case Result.Mismatch mismatch -> " (failed: the key had another value)";
+      case Result.Committed txn -> txn.succeeded() ? "" : " (the comparison failed)";
+      case Result.Aborted aborted -> " (aborted: " + words(aborted.reason()) + ")";
+      case Result.Rejected rejected -> " (rejected: " + words(rejected.reason()) + ")";
+      case Result.Absent absent -> " (not found)";
+      case Result.Done done -> "";
+      case Result.Reconfigured reconfigured -> "";
+    };
+  }
+
+  private static String words(Enum<?> reason) {
+    return reason.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  private String format(Block block, BiFunction<Command, Position, String> note) {
     StringBuilder line =
         new StringBuilder(
             String.format("%6d %s <- %s ", block.height(), block.hash(), block.parent()));
     if (block.transactions().isEmpty()) {
       return line.append("(a new leader's empty block)").toString();
     }
-    String separator = "";
     int count = block.transactions().size();
-    for (byte[] transaction : block.transactions().subList(0, Math.min(count, maxTransactions))) {
-      line.append(separator).append(formatTransaction(transaction));
-      separator = "; ";
+    for (int i = 0; i < Math.min(count, maxTransactions); i++) {
+      line.append(i == 0 ? "" : "; ");
+      try {
+        Transaction decoded = transactions.decode(block.transactions().get(i));
+        line.append(formatTransaction(decoded))
+            .append(note.apply(decoded.command(), new Position(block.height(), i)));
+      } catch (WireException e) {
+        line.append("?? ").append(e.getMessage());
+      }
     }
     return count <= maxTransactions
         ? line.toString()
         : line + "; and " + (count - maxTransactions) + " more";
   }
 
-  private String formatTransaction(byte[] transaction) {
-    Transaction decoded;
-    try {
-      decoded = transactions.decode(transaction);
-    } catch (WireException e) {
-      return "?? " + e.getMessage();
-    }
+  private String formatTransaction(Transaction decoded) {
     String id = " [" + decoded.id() + "]";
     return switch (decoded.command()) {
       case Command.Close close -> "close session " + close.session();

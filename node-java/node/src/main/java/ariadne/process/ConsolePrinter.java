@@ -1,18 +1,18 @@
 package ariadne.process;
 
+import ariadne.chain.ChainException;
 import ariadne.command.BadInput;
 import ariadne.kv.Item;
 import ariadne.kv.KeyRange;
 import ariadne.kv.KeyTable;
 import ariadne.server.Node;
+import ariadne.server.RecentResults;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** The pages of the console: chain, store, queue, links and status. */
 final class ConsolePrinter {
-  private static final int MAX_BLOCKS = 50;
-  private static final int MAX_TRANSACTIONS = 20;
   private static final int MAX_KEYS = 1000;
   private static final int MAX_VALUE_BYTES = 100;
 
@@ -22,7 +22,8 @@ final class ConsolePrinter {
   ConsolePrinter(Node node) {
     this.node = node;
     this.formatter =
-        new BlockFormatter(node.environment.limits().wire(), MAX_TRANSACTIONS, MAX_VALUE_BYTES);
+        new BlockFormatter(
+            node.environment.limits().wire(), RecentResults.TRANSACTIONS_OF_BLOCK, MAX_VALUE_BYTES);
   }
 
   String print(List<String> path) {
@@ -46,17 +47,21 @@ final class ConsolePrinter {
 
   private String blockchain() {
     long tip = node.stateMachine.applied();
-    long first = Math.max(1, tip - MAX_BLOCKS + 1);
+    long first = Math.max(node.stateMachine.replica.firstHeight(), tip - RecentResults.BLOCKS + 1);
     StringBuilder text = new StringBuilder();
     if (first > 1) {
       text.append("... ")
           .append(first - 1)
           .append(" older blocks: ./ariadne verify --print ")
           .append(node.config.data())
-          .append(" shows all\n");
+          .append(" shows those that this node has\n");
     }
     for (long height = first; height <= tip; height++) {
-      text.append(formatter.format(node.stateMachine.replica.block(height))).append('\n');
+      try {
+        text.append(formatter.format(node.block(height), node.recentResults)).append('\n');
+      } catch (ChainException e) {
+        text.append(String.format("%6d (unreadable: restart this node to repair it)%n", height));
+      }
     }
     return text.isEmpty() ? "the chain is empty\n" : text.toString();
   }

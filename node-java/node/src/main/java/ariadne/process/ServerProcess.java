@@ -3,15 +3,13 @@ package ariadne.process;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.ChainVerification;
-import ariadne.chain.CorruptRange;
+import ariadne.chain.DirectoryReader;
 import ariadne.chain.DiskFullException;
-import ariadne.chain.Identity;
 import ariadne.chain.LocalFileSystem;
-import ariadne.chain.LostBlock;
 import ariadne.chain.LostVotesException;
 import ariadne.chain.Sha256Hasher;
-import ariadne.chain.Snapshot;
 import ariadne.chain.StartCounter;
+import ariadne.chain.UnreadableBlockException;
 import ariadne.command.BadInput;
 import ariadne.kv.NewerRulesException;
 import ariadne.paxos.BrokenInvariant;
@@ -145,7 +143,7 @@ public final class ServerProcess {
           return FAILED;
         }
         LOG.error("stopped: {}", e.getMessage());
-      } catch (NewerRulesException e) {
+      } catch (NewerRulesException | UnreadableBlockException e) {
         LOG.error("stopped: {}", e.getMessage());
         return FAILED;
       } catch (ChainException | IOException e) {
@@ -348,61 +346,20 @@ public final class ServerProcess {
   /**
    * Checks all files of a node and prints the result.
    *
-   * @param print whether to print every decided block; the node must not be running then
+   * @param print whether to print every decided block
    * @return whether the chain is sound
    */
   public static boolean verify(Path dir, boolean print, PrintStream out) {
-    try {
-      ChainVerification found =
-          ChainVerification.of(dir, new LogReplay(NodeLimits.STANDARD.wire())::check);
-      Identity identity = found.identity();
-      out.printf(
-          "%s of cluster %s: %d segments, %d bytes%n",
-          identity.name(), identity.cluster(), found.segments(), found.sizeBytes());
-      out.printf(
-          "height %d, decided %d, tip %s%n", found.tip(), found.decided(), found.tipHash().hex());
-      if (found.firstHeight() > 1) {
-        out.printf("blocks from height %d on%n", found.firstHeight());
-      }
-      out.printf("promised %s, accepted %s%n", found.promised(), found.accepted());
-      for (Snapshot snapshot : found.snapshots()) {
-        out.printf(
-            "snapshot of height %d, %d bytes, block %s%n",
-            snapshot.height(), snapshot.sizeBytes(), snapshot.hash().hex());
-      }
-      if (found.archived() > 0) {
-        out.printf("%d segments in the archive, not read%n", found.archived());
-      }
-      if (found.tornBytes() > 0) {
-        out.printf(
-            "a tail of %d bytes was never acknowledged; the next start truncates it%n",
-            found.tornBytes());
-      }
-      for (CorruptRange damage : found.corruptRanges()) {
-        out.println("damaged: " + damage);
-      }
-      for (LostBlock missing : found.lostBlocks()) {
-        out.println("missing, to be fetched from a peer: block " + missing);
-      }
-      if (found.votesLost()) {
-        out.println("this node's promises may be lost: it must rejoin as a new member");
-      } else if (found.recovering()) {
-        out.println("recovering: this node votes again once a leader has synced it");
-      }
-      out.println(found.isIntact() ? "sound" : "not sound: this node must not vote");
+    try (DirectoryReader reader = DirectoryReader.open(new LocalFileSystem(), dir)) {
+      ChainVerification found = reader.verify(new LogReplay(NodeLimits.STANDARD.wire())::check);
+      VerificationText.print(found, out);
       if (print && found.isIntact()) {
-        print(dir, identity, out);
+        BlockFormatter formatter = new BlockFormatter(NodeLimits.STANDARD.wire());
+        reader.forEachDecided(block -> out.println(formatter.format(block)));
       }
       return found.isIntact();
     } catch (ChainException | NewerRulesException e) {
       throw new BadInput(e.getMessage());
-    }
-  }
-
-  private static void print(Path dir, Identity identity, PrintStream out) throws ChainException {
-    BlockFormatter formatter = new BlockFormatter(NodeLimits.STANDARD.wire());
-    try (ChainStore chain = ChainStore.open(dir, identity.cluster(), identity.member())) {
-      chain.forEachDecided(block -> out.println(formatter.format(block)));
     }
   }
 }

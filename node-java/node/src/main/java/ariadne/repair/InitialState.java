@@ -2,9 +2,10 @@ package ariadne.repair;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
-import ariadne.chain.Identity;
-import ariadne.chain.LossCheck;
+import ariadne.chain.DirectoryReader;
+import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Sha256Hasher;
+import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotWriter;
 import ariadne.command.BadInput;
 import ariadne.kv.ClusterConfig;
@@ -71,31 +72,24 @@ public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> 
   }
 
   /**
-   * Everything that a stopped node has. That includes its last blocks, though it does not know
-   * whether they were decided: clients may have been told so by other nodes.
+   * Everything that a node's directory has, which stays unchanged. That includes its last blocks,
+   * though it does not know whether they were decided: clients may have been told so by other
+   * nodes.
    *
    * @throws BadInput when the directory can't be read as a whole
    */
   public static InitialState ofNode(Path directory) {
-    try {
+    try (DirectoryReader reader = DirectoryReader.open(new LocalFileSystem(), directory)) {
       LogReplay.requireKnownFormats(directory);
-      Identity identity = ChainStore.identity(directory);
-      // A log that an earlier start has cut is whole again, as far as it goes.
-      LossCheck refuseDamage =
-          lossy ->
-              BadInput.require(
-                  lossy.startReport().corruptRanges().isEmpty(),
-                  directory
-                      + " is damaged: ./ariadne verify says where; take that of another node");
-      try (ChainStore chain = ChainStore.openAnyCopy(directory, identity, refuseDamage)) {
-        Store store = new Store(NodeLimits.STANDARD.sessions(), RepairPeers.firstMembers(identity));
-        LogReplay replay = new LogReplay(NodeLimits.STANDARD.wire());
-        replay.replay(store, chain);
-        for (long height = chain.decided() + 1; height <= chain.tip(); height++) {
-          replay.apply(store, chain.block(height));
-        }
-        return of(store);
+      Store store =
+          new Store(NodeLimits.STANDARD.sessions(), RepairPeers.firstMembers(reader.identity()));
+      LogReplay replay = new LogReplay(NodeLimits.STANDARD.wire());
+      Snapshot snapshot = reader.snapshots().newest();
+      if (snapshot != null) {
+        store.restore(replay.readImage(reader.snapshots(), snapshot));
       }
+      reader.forEachAboveSnapshot(block -> replay.apply(store, block));
+      return of(store);
     } catch (ChainException | NewerRulesException e) {
       throw new BadInput(e.getMessage());
     }

@@ -2,6 +2,7 @@ package ariadne.repair;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.HeightRange;
 import ariadne.chain.LostBlock;
 import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotReceiver;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,8 @@ import org.apache.logging.log4j.Logger;
  * is truncated there, and the node is recovering until a leader has synced it. It does not wait for
  * all nodes, because one may never come back. What another damaged node lacks does not count:
  * otherwise two damaged nodes could truncate a decided block.
+ *
+ * <p>A snapshot replaces lost blocks only after the {@link HistorySearch} has ended.
  */
 public class LogRepairLoop implements AutoCloseable {
   private static final long RESPONSE_TIMEOUT_MILLIS = 1500;
@@ -64,6 +68,11 @@ public class LogRepairLoop implements AutoCloseable {
 
   private final List<Endpoint> sources;
   private final int requiredLacking;
+  private final HistorySearch search;
+  private final long firstHeightBefore;
+
+  /** Why history was given up, if it was. */
+  private String lossReason = "a snapshot replaced the log";
 
   /** Undamaged members that lack the missing blocks. */
   private final Set<String> lacking = new HashSet<>();
@@ -78,7 +87,7 @@ public class LogRepairLoop implements AutoCloseable {
 
   private CompletableFuture<? extends Outcome<? extends ClientResponse>> pendingResponse;
   private String sourceName;
-  private int nextSource;
+  private int source = -1;
   private long pausedNanos;
   private long progressLoggedNanos;
   private long repairedBlocks;
@@ -102,7 +111,10 @@ public class LogRepairLoop implements AutoCloseable {
         new MemberDirectory(config, RepairPeers.knownMembers(chain, limits.wire()));
     directory.others().forEach(member -> members.add(member.name()));
     this.sources = directory.blockSources();
-    if (members.isEmpty()) {
+    this.search = new HistorySearch(config, members.isEmpty() ? 0 : sources.size());
+    this.firstHeightBefore = chain.firstHeight();
+    giveUpHistoryIfSearchEnded();
+    if (members.isEmpty() && !chain.isComplete()) {
       throw RepairPeers.noOtherMember(chain);
     }
     this.requiredLacking = Math.min(members.size(), directory.members().size() / 2 + 1);
@@ -115,9 +127,11 @@ public class LogRepairLoop implements AutoCloseable {
             codec,
             new PeerAuthentication(config, codec, environment.random()),
             new BlockExchange(config.self().name() + " is repairing its log; ask another node"));
-    LOG.warn(
-        "repairing the log before this node votes: fetching {} from the other nodes",
-        describeMissing());
+    if (!chain.isComplete()) {
+      LOG.warn(
+          "repairing the log before this node votes: fetching {} from the other nodes",
+          describeMissing());
+    }
   }
 
   private String describeMissing() {
@@ -134,7 +148,7 @@ public class LogRepairLoop implements AutoCloseable {
 
   /** Runs until the repair is done, without a time limit. */
   public void run() throws ChainException, IOException {
-    boolean done = chain.isComplete();
+    boolean done = false;
     while (!done) {
       done = turn(WAIT_MILLIS);
     }
@@ -148,10 +162,39 @@ public class LogRepairLoop implements AutoCloseable {
    * @throws ChainException when the disk fails
    */
   public boolean turn(long waitMillis) throws ChainException, IOException {
+    if (!chain.isComplete()) {
+      fetch(waitMillis);
+    }
+    if (chain.isComplete()) {
+      logResult();
+    }
+    return chain.isComplete();
+  }
+
+  private void logResult() {
+    HeightRange lost = new HeightRange(firstHeightBefore, chain.firstHeight() - 1);
+    if (!lost.isEmpty()) {
+      LOG.warn(
+          "history lost: the repair removed {} from the log, because {}; no key is lost, and the"
+              + " old files are kept in damaged/",
+          lost,
+          lossReason);
+    }
+    if (chain.recovering()) {
+      LOG.warn(
+          "a majority lacks the missing blocks: the log is truncated, its old files are kept"
+              + " in damaged/, and this node is recovering until the next sync");
+    } else if (lost.isEmpty()) {
+      LOG.warn("the chain is whole again");
+    }
+  }
+
+  private void fetch(long waitMillis) throws ChainException, IOException {
     long now = environment.clock().nanoTime();
     serverPort.tick(now);
     if (client == null && now - pausedNanos >= PAUSE_NANOS) {
-      requestFrom(sources.get(nextSource++ % sources.size()));
+      source = (source + 1) % sources.size();
+      requestFrom(sources.get(source));
     }
     environment.network().poll(environment.clock().timeoutMillis(waitMillis));
     clients.tick();
@@ -164,19 +207,12 @@ public class LogRepairLoop implements AutoCloseable {
       lacking.clear();
       chain.truncateAtFirstLostBlock();
     }
-    if (chain.isComplete()) {
-      LOG.warn(
-          chain.recovering()
-              ? "a majority lacks the missing blocks: the log is truncated, its old files are kept"
-                  + " in damaged/, and this node is recovering until the next sync"
-              : "the chain is whole again");
-    } else if (repairedBlocks > loggedBlocks && now - progressLoggedNanos > PROGRESS_LOG_NANOS) {
+    if (repairedBlocks > loggedBlocks && now - progressLoggedNanos > PROGRESS_LOG_NANOS) {
       progressLoggedNanos = now;
       loggedBlocks = repairedBlocks;
       LOG.info(
           "{} blocks repaired so far; known to be missing: {}", repairedBlocks, describeMissing());
     }
-    return chain.isComplete();
   }
 
   private void requestFrom(Endpoint node) {
@@ -185,10 +221,13 @@ public class LogRepairLoop implements AutoCloseable {
     requestBlocks();
   }
 
+  /** History comes first, from the top: a block that stays lost makes all below it useless. */
   private void requestBlocks() {
+    List<LostBlock> history = chain.lostHistory();
+    List<LostBlock> wanted = history.isEmpty() ? chain.lostBlocks() : history.reversed();
     pendingResponse =
         client.blocksByHash(
-            chain.lostBlocks().stream()
+            wanted.stream()
                 .limit(limits.wire().maxRanges())
                 .map(
                     missing ->
@@ -215,19 +254,46 @@ public class LogRepairLoop implements AutoCloseable {
       case ClientResponse.BlocksFound part -> {
         if (repairWith(part.blocks())) {
           onProgress();
-        } else if (snapshotHelps(part.snapshotHeight())) {
-          pendingResponse = client.snapshot(0, 0, (int) limits.messageBytes());
-        } else if (countsAsLacking(part)) {
-          if (members.contains(sourceName)) {
-            lacking.add(sourceName);
-          }
-          onNoHelp("does not have them either");
         } else {
-          onNoHelp("is damaged, too");
+          onBlocksNotFound(part);
         }
       }
       case ClientResponse.SnapshotPart part -> onSnapshotPart(part);
       default -> throw new IllegalStateException("unrequested response: " + response);
+    }
+  }
+
+  private void onBlocksNotFound(ClientResponse.BlocksFound answer) throws ChainException {
+    search.onLacking(source, environment.clock().nanoTime());
+    if (!chain.lostHistory().isEmpty()) {
+      onNoHelp("does not have them either");
+    } else if (snapshotHelps(answer.snapshotHeight())) {
+      if (chain.lostBlocks().isEmpty() || hasSearchEnded()) {
+        pendingResponse = client.snapshot(0, 0, (int) limits.messageBytes());
+      } else {
+        onNoHelp("has only a snapshot");
+      }
+    } else if (countsAsLacking(answer)) {
+      if (members.contains(sourceName)) {
+        lacking.add(sourceName);
+      }
+      onNoHelp("does not have them either");
+    } else {
+      onNoHelp("is damaged, too");
+    }
+  }
+
+  private boolean hasSearchEnded() {
+    Optional<String> reason = search.endReason(environment.clock().nanoTime());
+    lossReason = reason.orElse(lossReason);
+    return reason.isPresent();
+  }
+
+  private void giveUpHistoryIfSearchEnded() throws ChainException {
+    if (!chain.lostHistory().isEmpty() && hasSearchEnded()) {
+      chain.repairFromSnapshot();
+      search.restart();
+      failureReasons.clear();
     }
   }
 
@@ -243,6 +309,7 @@ public class LogRepairLoop implements AutoCloseable {
         blocks.stream().sorted(Comparator.comparingLong(Block::height).reversed()).toList()) {
       if (chain.repair(block)) {
         repairedBlocks++;
+        search.onFetched(block);
       }
     }
     return repairedBlocks > repairedBefore;
@@ -260,6 +327,8 @@ public class LogRepairLoop implements AutoCloseable {
   private void onProgress() throws ChainException {
     lacking.clear();
     failureReasons.clear();
+    search.restart();
+    giveUpHistoryIfSearchEnded();
     if (chain.isComplete()) {
       closeClient();
     } else {
@@ -270,6 +339,8 @@ public class LogRepairLoop implements AutoCloseable {
   private void onNoHelp(String reason) throws ChainException {
     closeClient();
     failureReasons.put(sourceName, reason);
+    search.onNoAnswer(source);
+    giveUpHistoryIfSearchEnded();
     pauseIfAllFailed();
   }
 
@@ -293,7 +364,12 @@ public class LogRepairLoop implements AutoCloseable {
                 .toList());
     if (!said.equals(loggedReasons)) {
       loggedReasons = said;
-      LOG.warn("the repair waits because no node can help now: {}", said);
+      LOG.warn(
+          "the repair waits because no node can help now: {}{}",
+          said,
+          chain.lostHistory().isEmpty()
+              ? ""
+              : "; with log=drop, this node would give up the blocks below its snapshot");
     }
   }
 

@@ -5,6 +5,7 @@ import ariadne.chain.ChainStore;
 import ariadne.chain.NewerStateException;
 import ariadne.chain.Snapshot;
 import ariadne.chain.Snapshots;
+import ariadne.kv.ExecutedRequest;
 import ariadne.kv.Position;
 import ariadne.kv.StateImage;
 import ariadne.kv.Store;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Restores a state machine from the disk: the newest snapshot, then the blocks above it. */
 public final class LogReplay {
@@ -27,8 +29,15 @@ public final class LogReplay {
 
   private final WireLimits limits;
   private final TransactionCodec transactions;
+  private final Consumer<ExecutedRequest> onExecuted;
 
   public LogReplay(WireLimits limits) {
+    this(limits, executed -> {});
+  }
+
+  /** A replay that reports the result of each transaction. */
+  public LogReplay(WireLimits limits, Consumer<ExecutedRequest> onExecuted) {
+    this.onExecuted = onExecuted;
     this.limits = limits;
     this.transactions = new TransactionCodec(limits);
   }
@@ -51,7 +60,8 @@ public final class LogReplay {
     int index = 0;
     for (byte[] transaction : block.transactions()) {
       try {
-        store.apply(new Position(block.height(), index++), transactions.decode(transaction));
+        onExecuted.accept(
+            store.apply(new Position(block.height(), index++), transactions.decode(transaction)));
       } catch (WireException e) {
         throw new IllegalStateException(
             "a decided transaction can't be decoded: " + e.getMessage(), e);

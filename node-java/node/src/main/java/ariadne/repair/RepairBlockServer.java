@@ -22,6 +22,10 @@ public final class RepairBlockServer {
   private static final int BLOCK_HEADER_BYTES = 48;
 
   private static final int TRANSACTION_HEADER_BYTES = 4;
+
+  /** Each block takes a read of its own, during which the node does nothing else. */
+  static final int MAX_BLOCKS = 1024;
+
   private static final Logger LOG = LogManager.getLogger(RepairBlockServer.class);
 
   private RepairBlockServer() {}
@@ -57,7 +61,9 @@ public final class RepairBlockServer {
     long left = leftBytes;
     Hash hash = range.hash();
     long least = Math.max(1, range.from());
-    for (long height = range.height(); height >= least && left > 0; height--) {
+    for (long height = range.height();
+        height >= least && left > 0 && found.size() < MAX_BLOCKS;
+        height--) {
       Block block = chain.find(height, hash);
       if (block == null) {
         return left;

@@ -9,31 +9,44 @@ import java.util.Map;
  * The blocks and snapshots that other nodes fetch from this one. Compaction keeps the log above
  * them. Otherwise a node that is far behind would find the log compacted again after each snapshot
  * that it installs, and under load it would never catch up.
+ *
+ * <p>A joining node looks like any client. It counts once it fetches a snapshot, until it
+ * disconnects, and never takes the place of a member.
  */
 final class ActiveFetches {
   /** A log longer than this is compacted all the same. */
   static final long MAX_LOG_BYTES = 4L << 30;
 
-  /** More fetches at one time are ignored. */
+  /** More fetches at one time are ignored. Members and others each have this limit. */
   static final int MAX_FETCHES = NodeConfig.MAX_NODES;
 
   /** Long, because a node requests nothing while it installs a large snapshot. */
   static final long EXPIRY_NANOS = 60_000_000_000L;
 
-  private record Fetch(long height, long nanos) {}
+  private record Fetch(boolean member, long height, long nanos) {}
 
   private final Map<Connection, Fetch> fetches = new HashMap<>();
 
   /** A connection requests blocks from this height on, or the snapshot right below it. */
-  void recordFetch(Connection connection, long height, long nowNanos) {
+  void recordFetch(Connection connection, boolean member, long height, long nowNanos) {
     removeExpired(nowNanos);
-    if (fetches.size() < MAX_FETCHES || fetches.containsKey(connection)) {
-      fetches.put(connection, new Fetch(height, nowNanos));
+    long active = fetches.values().stream().filter(fetch -> fetch.member == member).count();
+    if (active < MAX_FETCHES || fetches.containsKey(connection)) {
+      fetches.put(connection, new Fetch(member, height, nowNanos));
     }
+  }
+
+  boolean contains(Connection connection) {
+    return fetches.containsKey(connection);
   }
 
   private void removeExpired(long nowNanos) {
     fetches.values().removeIf(fetch -> nowNanos - fetch.nanos > EXPIRY_NANOS);
+    removeDisconnected();
+  }
+
+  private void removeDisconnected() {
+    fetches.entrySet().removeIf(each -> !each.getValue().member && !each.getKey().isOpen());
   }
 
   /** Lowest height that the log must keep; {@code Long.MAX_VALUE} when there is none. */
@@ -45,6 +58,7 @@ final class ActiveFetches {
   }
 
   boolean isFetchingSnapshot(long height) {
+    removeDisconnected();
     return fetches.values().stream().anyMatch(fetch -> fetch.height == height + 1);
   }
 }

@@ -31,6 +31,10 @@ final class CatchUp {
   private static final long RESPONSE_TIMEOUT_MILLIS = 3000;
   private static final long JOINING_PAUSE_NANOS = 100_000_000L;
   private static final long MEMBER_PAUSE_NANOS = 2_000_000_000L;
+
+  /** Refusals of one block, per peer, after which a snapshot may replace it. */
+  private static final int REFUSALS_BEFORE_SNAPSHOT = 2;
+
   private static final Logger LOG = LogManager.getLogger(CatchUp.class);
 
   private final ReplicatedStateMachine stateMachine;
@@ -46,11 +50,19 @@ final class CatchUp {
   private AriadneClient client;
 
   private CompletableFuture<? extends Outcome<? extends ClientResponse>> pendingResponse;
+  private boolean wantsSnapshot;
   private SnapshotReceiver receiver;
   private Snapshot receivedSnapshot;
   private long lastAttemptNanos;
   private int nextSource;
   private long lastFailureNanos;
+
+  /**
+   * How often peers refused the block above {@link #refusedAbove}, perhaps because it is damaged.
+   */
+  private int refusals;
+
+  private long refusedAbove = -1;
 
   CatchUp(
       ReplicatedStateMachine stateMachine,
@@ -79,6 +91,10 @@ final class CatchUp {
         || clock.nanoTime() - lastFailureNanos < MEMBER_PAUSE_NANOS) {
       return;
     }
+    if (isNextBlockRefused()) {
+      fetchFromNextSource();
+      return;
+    }
     LOG.info(
         "catching up from {}; this node has decided height {}", member.name(), decidedHeight());
     fetchFrom(Endpoint.parse(member.name(), member.address()));
@@ -98,6 +114,10 @@ final class CatchUp {
       return;
     }
     lastAttemptNanos = nowNanos;
+    fetchFromNextSource();
+  }
+
+  private void fetchFromNextSource() {
     List<Endpoint> sources = directory.blockSources();
     if (!sources.isEmpty()) {
       fetchFrom(sources.get(Math.floorMod(nextSource++, sources.size())));
@@ -114,6 +134,7 @@ final class CatchUp {
   }
 
   private void requestBlocks() {
+    wantsSnapshot = false;
     pendingResponse = client.blocks(decidedHeight() + 1, messageBytes);
   }
 
@@ -127,6 +148,9 @@ final class CatchUp {
     try {
       if (outcome instanceof Outcome.Ok<? extends ClientResponse> ok) {
         onResponse(ok.node(), ok.value());
+      } else if (outcome instanceof Outcome.Failed<?> failed
+          && failed.reason() == Outcome.FailureReason.UNAVAILABLE) {
+        onRefused(failed.why());
       } else {
         finish(outcome.why());
       }
@@ -137,6 +161,25 @@ final class CatchUp {
       lastFailureNanos = clock.nanoTime(); // The snapshot resumes where it ends now.
       finish(e.getMessage());
     }
+  }
+
+  private boolean isNextBlockRefused() {
+    return refusedAbove == decidedHeight();
+  }
+
+  private void onRefused(String reason) throws ChainException {
+    refusals = isNextBlockRefused() ? refusals + 1 : 1;
+    refusedAbove = decidedHeight();
+    if (!wantsSnapshot && refusals > REFUSALS_BEFORE_SNAPSHOT * directory.blockSources().size()) {
+      requestSnapshot();
+    } else {
+      finish(reason);
+    }
+  }
+
+  private void requestSnapshot() {
+    wantsSnapshot = true;
+    pendingResponse = client.snapshot(0, 0, messageBytes);
   }
 
   private void onResponse(String name, ClientResponse response) throws ChainException {
@@ -155,11 +198,14 @@ final class CatchUp {
       }
       case ClientResponse.ChainPart part -> {
         if (part.decided() > decidedHeight()) {
-          pendingResponse = client.snapshot(0, 0, messageBytes);
+          requestSnapshot();
         } else {
           finish("caught up");
         }
       }
+      case ClientResponse.SnapshotPart part
+          when isNextBlockRefused() && part.height() <= decidedHeight() ->
+          finish("its snapshot does not cover the refused block");
       case ClientResponse.SnapshotPart part -> onSnapshotPart(part);
       default -> throw new IllegalStateException("unrequested response: " + response);
     }
@@ -197,6 +243,12 @@ final class CatchUp {
   private void install(SnapshotReceiver complete) throws ChainException {
     AtomicReference<StateImage> image = new AtomicReference<>();
     Snapshot snapshot = complete.publish(body -> image.set(replay.readImage(body)));
+    if (isNextBlockRefused()) {
+      LOG.warn(
+          "history lost: no peer sent block {}, so {} replaces the log",
+          refusedAbove + 1,
+          snapshot);
+    }
     stateMachine.installSnapshot(snapshot.height(), snapshot.hash(), image.get());
     snapshotter.onReceived(snapshot);
     LOG.info("installed {}", snapshot);

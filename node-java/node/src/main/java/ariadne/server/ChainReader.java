@@ -3,7 +3,10 @@ package ariadne.server;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Snapshot;
+import ariadne.chain.UnreadableBlockException;
 import ariadne.paxos.Block;
+import ariadne.port.InboundConnections;
+import ariadne.port.MemberDirectory;
 import ariadne.repair.RepairBlockServer;
 import ariadne.settings.Clock;
 import ariadne.settings.Environment;
@@ -12,6 +15,8 @@ import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** Serves blocks and snapshots to clients and to nodes that catch up. */
 final class ChainReader {
@@ -21,19 +26,25 @@ final class ChainReader {
   /** Time to read the blocks of a response, in which all others wait. At least one is read. */
   private static final long READ_NANOS = 1_000_000;
 
+  private static final Logger LOG = LogManager.getLogger(ChainReader.class);
+
   private final ReplicatedStateMachine stateMachine;
   private final ChainStore chain;
+  private final MemberDirectory directory;
   private final ActiveFetches fetches;
   private final Clock clock;
   private final long messageBytes;
+  private String warning = "";
 
   ChainReader(
       ReplicatedStateMachine stateMachine,
       ChainStore chain,
+      MemberDirectory directory,
       ActiveFetches fetches,
       Environment environment) {
     this.stateMachine = stateMachine;
     this.chain = chain;
+    this.directory = directory;
     this.fetches = fetches;
     this.clock = environment.clock();
     this.messageBytes = environment.limits().messageBytes();
@@ -42,7 +53,7 @@ final class ChainReader {
   /**
    * Serves a request for blocks or a snapshot.
    *
-   * @throws ChainException when there is no such snapshot or it can't be read
+   * @throws ChainException when there is no such snapshot, or it or the first block can't be read
    */
   ClientResponse responseTo(Connection client, ClientRequest request) throws ChainException {
     return switch (request) {
@@ -53,18 +64,27 @@ final class ChainReader {
     };
   }
 
-  private ClientResponse blocks(Connection client, ClientRequest.Blocks request) {
+  private ClientResponse blocks(Connection client, ClientRequest.Blocks request)
+      throws ChainException {
     List<Block> part = new ArrayList<>();
     long decided = stateMachine.applied();
     long size = 0;
     long began = clock.nanoTime();
     long from = Math.max(1, request.fromHeight());
     long start = stateMachine.replica.firstHeight();
-    if (from >= start) {
-      fetches.recordFetch(client, from, began);
+    if (from >= start && (isMember(client) || fetches.contains(client))) {
+      fetches.recordFetch(client, isMember(client), from, began);
     }
     for (long height = from; height <= decided && from >= start; height++) {
-      Block block = stateMachine.replica.block(height);
+      Block block;
+      try {
+        block = block(height);
+      } catch (ChainException e) {
+        if (part.isEmpty()) {
+          throw e;
+        }
+        break;
+      }
       size += block.sizeBytes() + BLOCK_HEADER_BYTES;
       if (!part.isEmpty()
           && (size > Math.min(request.maxBytes(), messageBytes)
@@ -76,6 +96,29 @@ final class ChainReader {
     return new ClientResponse.ChainPart(decided, part);
   }
 
+  /** Nodes are clients under their own names. */
+  private boolean isMember(Connection client) {
+    return directory.idOf(InboundConnections.dialerOf(client).name()) != 0;
+  }
+
+  /** Reads a block outside a step of the protocol, where damage need not stop the node. */
+  Block block(long height) throws ChainException {
+    try {
+      return stateMachine.replica.block(height);
+    } catch (UnreadableBlockException e) {
+      if (warning.isEmpty()) {
+        warning = "block " + height + " is unreadable; restart this node to repair its log";
+        LOG.warn("{} ({})", warning, e.getMessage());
+      }
+      throw new ChainException("block " + height + " is unreadable here; ask another node", e);
+    }
+  }
+
+  /** Names the first block that was unreadable; empty if there was none. */
+  String warning() {
+    return warning;
+  }
+
   private ClientResponse snapshot(Connection client, ClientRequest.FetchSnapshot request)
       throws ChainException {
     Snapshot found =
@@ -83,7 +126,7 @@ final class ChainReader {
             .filter(s -> request.height() == 0 || s.height() == request.height())
             .findFirst()
             .orElseThrow(() -> new ChainException("there is no such snapshot"));
-    fetches.recordFetch(client, found.height() + 1, clock.nanoTime());
+    fetches.recordFetch(client, isMember(client), found.height() + 1, clock.nanoTime());
     byte[] bytes =
         chain
             .snapshots()

@@ -3,6 +3,7 @@ package ariadne.server;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.StartCounter;
+import ariadne.chain.UnreadableBlockException;
 import ariadne.kv.Member;
 import ariadne.paxos.Hash;
 import ariadne.paxos.Replica;
@@ -167,7 +168,12 @@ final class DecidedHashes {
   }
 
   void onMemberState(int member, Frame.MemberState state) {
-    compare(blocks, member, new HeightHash<>(state.decided(), state.hash()));
+    try {
+      compare(blocks, member, new HeightHash<>(state.decided(), state.hash()));
+    } catch (UnreadableBlockException e) {
+      // A member that is far behind must not stop this node. Its later blocks are compared.
+      LOG.debug("can't compare block {}: {}", state.decided(), e.getMessage());
+    }
     compare(states, member, new HeightHash<>(state.applied(), state.stateHash()));
   }
 

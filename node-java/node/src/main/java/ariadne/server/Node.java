@@ -13,6 +13,7 @@ import ariadne.kv.Store;
 import ariadne.kv.Transaction;
 import ariadne.paxos.AcceptorState;
 import ariadne.paxos.Ballot;
+import ariadne.paxos.Block;
 import ariadne.paxos.Envelope;
 import ariadne.paxos.Hasher;
 import ariadne.paxos.Incarnation;
@@ -52,6 +53,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -90,6 +92,7 @@ public final class Node implements AutoCloseable {
   public final ReplicatedStateMachine stateMachine;
   public final ChainStore chain;
   public final MemberDirectory directory;
+  public final RecentResults recentResults = new RecentResults();
   final DirectoryCopyDetector copyDetector;
   final MemoryQuota memory;
   final Snapshotter snapshotter;
@@ -165,7 +168,7 @@ public final class Node implements AutoCloseable {
     this.clientRequests =
         new ClientRequests(
             stateMachine, directory, links, serverPort, space, lessor, environment, firstRequestId);
-    this.chainReader = new ChainReader(stateMachine, chain, fetches, environment);
+    this.chainReader = new ChainReader(stateMachine, chain, directory, fetches, environment);
     this.snapshotter =
         new Snapshotter(
             stateMachine, chain, fetches, config.retention(), environment, this::execute);
@@ -186,7 +189,7 @@ public final class Node implements AutoCloseable {
   private Store restoreStore(NodeFactory factory) throws ChainException {
     NodeLimits limits = environment.limits();
     Store store = factory.store(limits.sessions(), RepairPeers.firstMembers(chain.identity()));
-    new LogReplay(limits.wire()).replay(store, chain);
+    new LogReplay(limits.wire(), recentResults::add).replay(store, chain);
     return store;
   }
 
@@ -398,6 +401,15 @@ public final class Node implements AutoCloseable {
       LOG.warn("can't close the network: {}", e.getMessage());
     }
     disk.close();
+  }
+
+  /**
+   * Reads a block from the start of the log up to the applied height, on the node's thread.
+   *
+   * @throws ChainException when it is damaged; the node keeps running
+   */
+  public Block block(long height) throws ChainException {
+    return chainReader.block(height);
   }
 
   /** Why the last snapshot failed; empty when it succeeded. */
@@ -625,6 +637,7 @@ public final class Node implements AutoCloseable {
 
     @Override
     public void onApplied(Transaction transaction, ExecutedRequest executed) {
+      recentResults.add(executed);
       clientRequests.onApplied(transaction, executed);
       lessor.onApplied(transaction.command());
       watchers.onApplied();
@@ -712,8 +725,7 @@ public final class Node implements AutoCloseable {
     status.put("quota-bytes", Long.toString(config.quotaBytes()));
     status.put(
         "full", space.hasRoom(environment.limits().wire().transactionBytes()) ? "no" : "yes");
-    status.put(
-        "warning", space.diskFullMessage().isEmpty() ? memory.warning() : space.diskFullMessage());
+    status.put("warning", warning());
     status.put("alarm", decidedHashes.alarm());
     status.put(
         "votes",
@@ -735,6 +747,13 @@ public final class Node implements AutoCloseable {
     status.put("links", links.states());
     status.put("client-urls", config.clientUrls());
     return status;
+  }
+
+  private String warning() {
+    return Stream.of(space.diskFullMessage(), memory.warning(), chainReader.warning())
+        .filter(warning -> !warning.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** Lets this node campaign. Returns why it can't, or an empty text. */

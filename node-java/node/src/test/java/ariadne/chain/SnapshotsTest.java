@@ -400,6 +400,8 @@ class SnapshotsTest extends ChainTestBase {
     content[(int) scan.log.index.get(4)] ^= 1;
     Files.write(segment(directory, 1), content);
     try (ChainStore store = open(directory)) {
+      assertThat(store.lostHistory()).extracting(LostBlock::height).containsExactly(4L);
+      store.repairFromSnapshot();
       assertThat(store.isComplete()).isTrue();
       assertThat(store.firstHeight()).isEqualTo(5);
       assertThat(store.tip()).isEqualTo(9);

@@ -7,8 +7,6 @@ import ariadne.client.AriadneClient;
 import ariadne.client.ClientSettings;
 import ariadne.kv.Entry;
 import ariadne.server.MemoryCluster;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +29,7 @@ class AllNodesRepairTest {
       cluster.settled();
       for (String name : ALL) {
         cluster.stop(name);
-        flip(cluster.config(name, 0).data(), "value" + (2 * ALL.indexOf(name) + 2));
+        cluster.damage(name, "value" + (2 * ALL.indexOf(name) + 2));
       }
       for (String name : ALL) {
         cluster.start(name, 0);
@@ -45,15 +43,5 @@ class AllNodesRepairTest {
         assertThat(entry.value()).isEqualTo(bytes("value" + i));
       }
     }
-  }
-
-  /** Flips a bit of the first occurrence of a text in the log. */
-  private static void flip(Path data, String text) throws Exception {
-    Path segment = data.resolve("00000001.seg");
-    byte[] content = Files.readAllBytes(segment);
-    int at = new String(content, StandardCharsets.ISO_8859_1).indexOf(text);
-    assertThat(at).isPositive();
-    content[at] ^= 1;
-    Files.write(segment, content);
   }
 }

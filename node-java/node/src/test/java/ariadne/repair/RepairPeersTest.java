@@ -7,11 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.client.AriadneClient;
+import ariadne.kv.KeyValue;
 import ariadne.server.MemoryCluster;
 import ariadne.server.ThreeNodeFixture;
 import ariadne.settings.NodeConfig;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,10 +33,7 @@ class RepairPeersTest extends ThreeNodeFixture {
     cluster.settled();
     NodeConfig config = cluster.nodes.get("n1").config;
     cluster.stop("n1");
-    Path segment = config.data().resolve("00000001.seg");
-    byte[] content = Files.readAllBytes(segment);
-    content[new String(content, StandardCharsets.ISO_8859_1).indexOf("to be damaged")] ^= 1;
-    Files.write(segment, content);
+    cluster.damage("n1", "to be damaged");
     return config;
   }
 
@@ -58,5 +54,18 @@ class RepairPeersTest extends ThreeNodeFixture {
     try (ChainStore chain = open(stopAndDamageABlock())) {
       assertThat(chain.lostBlocks()).hasSize(1);
     }
+  }
+
+  @Test
+  void theOnlyMemberStartsIfASnapshotCoversTheDamage() throws Exception {
+    cluster.settings.put("snapshot.blocks", "1");
+    cluster.restartAll();
+    NodeConfig config = stopAndDamageABlock();
+    assertThat(InitialState.ofNode(config.data()).keyValues())
+        .extracting(KeyValue::value)
+        .containsExactly(bytes("later"));
+    open(config).close();
+    cluster.start("n1", 0);
+    assertThat(cluster.leader()).isEqualTo("n1");
   }
 }

@@ -25,6 +25,8 @@ import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,7 +60,10 @@ public final class MemoryCluster implements AutoCloseable {
   List<String> known = List.of();
 
   /** More settings of nodes that start later. */
-  final Map<String, String> settings = new HashMap<>();
+  public final Map<String, String> settings = new HashMap<>();
+
+  /** Of nodes that start later. */
+  public NodeLimits limits = NodeLimits.STANDARD;
 
   NodeFactory factory = new NodeFactory();
 
@@ -133,7 +138,10 @@ public final class MemoryCluster implements AutoCloseable {
 
   public void start(String name, int id) throws Exception {
     NodeConfig config = config(name, id);
-    start(name, config, ChainStore.open(config.data(), NAME, config.self().id()));
+    start(
+        name,
+        config,
+        ChainStore.open(config.data(), NAME, config.self().id(), limits.segmentBytes()));
   }
 
   void start(String name, NodeConfig config, ChainStore chain) throws Exception {
@@ -171,13 +179,30 @@ public final class MemoryCluster implements AutoCloseable {
 
   private Environment ports() {
     return new Environment(
-        NodeLimits.STANDARD,
+        limits,
         network.clock(),
         network.transport(),
         background,
         () -> {},
         new Random(random.nextLong()),
         1);
+  }
+
+  /** Restarts the first members, with the current settings and limits. */
+  public void restartAll() throws Exception {
+    for (int i = 1; i <= first; i++) {
+      stop("n" + i);
+      start("n" + i, 0);
+    }
+    leader();
+  }
+
+  /** Flips a bit where a text first occurs in the first segment of a first member. */
+  public void damage(String name, String text) throws IOException {
+    Path segment = config(name, 0).data().resolve("00000001.seg");
+    byte[] content = Files.readAllBytes(segment);
+    content[new String(content, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
+    Files.write(segment, content);
   }
 
   /** Stops a node as a kill would. */
@@ -235,7 +260,7 @@ public final class MemoryCluster implements AutoCloseable {
         .isTrue();
   }
 
-  void rounds(int rounds) throws IOException, ChainException {
+  public void rounds(int rounds) throws IOException, ChainException {
     for (int i = 0; i < rounds; i++) {
       round();
     }

@@ -79,7 +79,7 @@ final class BlockCopies {
       if (damage.lastHeight() == CorruptRange.UNKNOWN) {
         return false;
       }
-      for (long height = Math.max(damage.firstHeight(), disk.firstHeight());
+      for (long height = Math.max(damage.firstHeight(), Math.max(below, snapshot(disk)) + 1);
           height <= damage.lastHeight();
           height++) {
         if (!hasCopyElsewhere(node, height)) {

@@ -1,0 +1,173 @@
+package ariadne.chain;
+
+import ariadne.paxos.Block;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Reads a data directory without a lock or a write. It may be a copy or read-only, and a node may
+ * be running on it: the reader sees it as it was when it was opened. Blocks are streamed; the index
+ * takes eight bytes a height. Single-threaded, and every method blocks on the disk.
+ */
+public final class DirectoryReader implements AutoCloseable {
+  /** The node's directory within the {@code --data-dir} of {@code ariadne etcd}. */
+  public static final String ETCD_SUBDIRECTORY = "ariadne";
+
+  private final PinnedFiles files;
+  private final Snapshots snapshots;
+  private final LogScan scan;
+
+  /** Null until the archive is needed. */
+  private StoredHistory history;
+
+  private DirectoryReader(PinnedFiles files, Path directory, Identity identity)
+      throws ChainException {
+    this.files = files;
+    this.snapshots = Snapshots.of(files, directory, identity);
+    this.scan = LogScan.of(files, directory, identity);
+  }
+
+  /**
+   * Scans the log and the snapshots. Damage in them is no failure here.
+   *
+   * @param given a data directory, or the {@code --data-dir} of {@code ariadne etcd}
+   * @throws ChainException when it is neither, has an unknown format, or can't be read at all
+   */
+  public static DirectoryReader open(FileSystem disk, Path given) throws ChainException {
+    try {
+      Path nested = given.resolve(ETCD_SUBDIRECTORY);
+      Path directory = !hasIdentity(disk, given) && hasIdentity(disk, nested) ? nested : given;
+      Identity identity = DataDirectory.identity(disk, directory);
+      PinnedFiles files = new PinnedFiles(disk, directory);
+      try {
+        files.pin();
+        return new DirectoryReader(files, directory, identity);
+      } catch (IOException | ChainException | RuntimeException e) {
+        files.close();
+        throw e;
+      }
+    } catch (UnformattedException e) {
+      throw new ChainException(
+          given
+              + " is not a data directory: it has no "
+              + IdentityFile.NAME
+              + "; name a node's data= directory, or the --data-dir of ./ariadne etcd",
+          e);
+    } catch (IOException e) {
+      throw DataDirectory.failed("read", given, e);
+    }
+  }
+
+  private static boolean hasIdentity(FileSystem disk, Path directory) throws IOException {
+    return disk.exists(directory.resolve(IdentityFile.NAME))
+        || disk.exists(directory.resolve(IdentityFile.COPY));
+  }
+
+  public Identity identity() {
+    return scan.identity;
+  }
+
+  /** The snapshots, for reading only. */
+  public Snapshots snapshots() {
+    return snapshots;
+  }
+
+  /**
+   * Reports all damage, including that in the archive.
+   *
+   * @param check whether a state can be restored from a snapshot
+   */
+  public ChainVerification verify(SnapshotCheck check) throws ChainException {
+    snapshots.check(check);
+    LogRepair repair = new LogRepair(scan, snapshots);
+    List<CorruptRange> corruptRanges = new ArrayList<>(snapshots.corruptRanges());
+    corruptRanges.addAll(repair.corruptRanges());
+    ScannedLog log = scan.log;
+    return new ChainVerification(
+        scan.identity,
+        scan.segments.count(),
+        history().archivedSegments,
+        snapshots.intact(),
+        scan.fileBytes,
+        log.firstHeight,
+        log.tip,
+        log.tipHash,
+        log.decided,
+        log.promised,
+        log.accepted,
+        log.recovering,
+        scan.tornBytes,
+        corruptRanges,
+        List.copyOf(history().corruptRanges),
+        history().gaps(Math.max(log.decided, snapshots.newestHeight())),
+        repair.lostBlocks(),
+        !log.hasAllVotes());
+  }
+
+  /**
+   * Streams the decided blocks of the archive and the log, lowest first. It skips the {@link
+   * ChainVerification#gaps}.
+   *
+   * @throws ChainException before the first block, if a segment is damaged: a lost record may have
+   *     truncated blocks that are still readable
+   */
+  public void forEachDecided(Consumer<Block> use) throws ChainException {
+    if (scan.log.isDamaged() || !history().corruptRanges.isEmpty()) {
+      throw damaged();
+    }
+    history().forEach(use);
+  }
+
+  /**
+   * Streams the blocks above the newest snapshot, including those not known to be decided.
+   *
+   * @throws ChainException before the first block, if damage may have taken one of them
+   */
+  public void forEachAboveSnapshot(Consumer<Block> use) throws ChainException {
+    // A log that an earlier start has cut is recovering but undamaged: whole, as far as it goes.
+    if (!new LogRepair(scan, snapshots).hasState()
+        || !scan.log.hasAllVotes()
+        || scan.log.recovering && scan.log.isDamaged()) {
+      throw damaged();
+    }
+    if (logContinuesSnapshot()) {
+      scan.forEach(new HeightRange(snapshots.newestHeight() + 1, scan.log.tip), use);
+    }
+  }
+
+  private ChainException damaged() {
+    return new ChainException(
+        scan.directory + " is damaged: ./ariadne verify says where; take that of another node");
+  }
+
+  /** False if the node received a snapshot and has not yet replaced its log. */
+  private boolean logContinuesSnapshot() throws ChainException {
+    Snapshot newest = snapshots.newest();
+    return newest == null || newest.hash().equals(scan.hash(newest.height()));
+  }
+
+  private StoredHistory history() throws ChainException {
+    if (history == null) {
+      long decided =
+          Math.max(scan.log.decided, logContinuesSnapshot() ? snapshots.newestHeight() : 0);
+      try {
+        history = new StoredHistory(scan, decided);
+      } catch (IOException e) {
+        throw DataDirectory.failed("read", scan.directory.resolve(LogLayout.ARCHIVE), e);
+      }
+    }
+    return history;
+  }
+
+  @Override
+  public void close() throws ChainException {
+    try (PinnedFiles pinned = files) {
+      scan.segments.close();
+    } catch (IOException e) {
+      throw DataDirectory.failed("close", scan.directory, e);
+    }
+  }
+}

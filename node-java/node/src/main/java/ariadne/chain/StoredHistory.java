@@ -1,0 +1,119 @@
+package ariadne.chain;
+
+import ariadne.paxos.Block;
+import ariadne.paxos.Hash;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The decided blocks in a directory's log and archive. They can have gaps: a snapshot may have
+ * replaced the log, and an operator may move archived segments away.
+ */
+final class StoredHistory {
+  private record HistoryPart(LogScan scan, HeightRange heights) {}
+
+  /** Damage that a scan of the log alone does not find. */
+  final List<CorruptRange> corruptRanges = new ArrayList<>();
+
+  final int archivedSegments;
+
+  /** Lowest first. None is empty. */
+  private final Deque<HistoryPart> parts = new ArrayDeque<>();
+
+  /** The block below those collected so far, with its hash if a later block names it. */
+  private long below;
+
+  private Hash belowHash;
+
+  /** Scans the archive, from the newest run of consecutive segments to the oldest. */
+  StoredHistory(LogScan live, long decided) throws IOException, ChainException {
+    Path archive = live.directory.resolve(LogLayout.ARCHIVE);
+    TreeSet<Integer> numbers = new TreeSet<>();
+    if (live.fileSystem.exists(archive)) {
+      numbers.addAll(LogLayout.segments(live.fileSystem, archive));
+    }
+    archivedSegments = numbers.headSet(live.segments.first()).size();
+    below = decided;
+    // The log is read again with its predecessors, since it may truncate their last blocks.
+    int first = startOfRun(numbers, live.segments.first());
+    LogScan scan =
+        first == live.segments.first() ? live : live.withArchive(first, live.segments.last());
+    add(scan, Math.min(decided, scan.log.tip));
+    for (Integer last = numbers.lower(scan.segments.first());
+        last != null;
+        last = numbers.lower(scan.segments.first())) {
+      scan = live.withArchive(startOfRun(numbers, last), last);
+      add(scan, decidedIn(scan));
+    }
+    for (CorruptRange known : live.log.corruptRanges()) {
+      corruptRanges.removeIf(
+          range -> range.file().equals(known.file()) && range.offsetBytes() == known.offsetBytes());
+    }
+  }
+
+  private static int startOfRun(Set<Integer> numbers, int last) {
+    int first = last;
+    while (numbers.contains(first - 1)) {
+      first--;
+    }
+    return first;
+  }
+
+  /** The parent of a decided block is decided, even if its own log ended before it learned that. */
+  private long decidedIn(LogScan older) throws ChainException {
+    Hash hash = belowHash == null ? null : older.hash(below);
+    if (hash != null && hash.equals(belowHash)) {
+      return below;
+    } else if (hash != null && below <= older.log.decided) {
+      corruptRanges.add(
+          new CorruptRange(
+              older.segments.path(older.segments.last()),
+              0,
+              "the next block has another parent",
+              below,
+              below));
+    }
+    return older.log.decided;
+  }
+
+  private void add(LogScan scan, long decided) throws IOException {
+    corruptRanges.addAll(0, scan.log.corruptRanges());
+    addPart(scan, new HeightRange(scan.log.firstHeight, decided));
+    scan.log.replacedBySnapshots.reversed().forEach(heights -> addPart(scan, heights));
+    belowHash = below == scan.log.firstHeight - 1 && below <= decided ? scan.log.firstParent : null;
+    scan.segments.close();
+  }
+
+  private void addPart(LogScan scan, HeightRange heights) {
+    HeightRange added = new HeightRange(heights.first(), Math.min(heights.last(), below));
+    if (!added.isEmpty()) {
+      parts.addFirst(new HistoryPart(scan, added));
+      below = added.first() - 1;
+    }
+  }
+
+  /** The heights from 1 to {@code decided} that are not stored, lowest first. */
+  List<HeightRange> gaps(long decided) {
+    List<HeightRange> gaps = new ArrayList<>();
+    long next = 1;
+    for (HistoryPart part : parts) {
+      gaps.add(new HeightRange(next, part.heights.first() - 1));
+      next = part.heights.last() + 1;
+    }
+    gaps.add(new HeightRange(next, decided));
+    return gaps.stream().filter(gap -> !gap.isEmpty()).toList();
+  }
+
+  void forEach(Consumer<Block> use) throws ChainException {
+    for (HistoryPart part : parts) {
+      part.scan.forEach(part.heights, use);
+    }
+  }
+}
