@@ -286,7 +286,7 @@ enum Mutant {
   HASTY_RENEWAL(
       "a lease is renewed though its end is proposed",
       LabResult.NEEDS_ETCD,
-      135,
+      237,
       MutantFactory.leases(LeaseMutants::renewingWhileEnding)),
   SNAPSHOT_BLIND(
       "watchers miss the changes that came in a snapshot",
@@ -413,7 +413,7 @@ enum Mutant {
   GIVEN_UP_REPAIR(
       "the repair of a log ends before the log is whole",
       LabResult.TOO_RARE,
-      32,
+      37,
       MutantFactory.givesUpRepairs()),
   ENDLESS_WAIT(
       "a node whose disk was full once never writes again",

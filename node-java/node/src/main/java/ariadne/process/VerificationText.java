@@ -57,7 +57,7 @@ final class VerificationText {
         found.isIntact()
             ? "sound"
             : found.corruptRanges().isEmpty()
-                ? "not sound: the node can run, but its archive is damaged; restore it from a backup"
+                ? "not sound: the node can run, but its archive is damaged; restore the file"
                 : "not sound: this node must not vote");
   }
 }

@@ -35,6 +35,7 @@ enum SimulatedFault {
   SESSION_EXPIRED("sessions that expired"),
   IMPERSONATED("connections that impersonated a node"),
   FLOODED("floods of a hostile client"),
+  INSPECTED("rounds of read-only requests"),
   CLIENT_CLOSED("clients closed"),
   LEASE_ENDED("leases expired or revoked"),
   WATCHER_MOVED("watchers that changed nodes"),

@@ -1,5 +1,6 @@
 package ariadne.simulator.cluster;
 
+import ariadne.chain.MemoryFile;
 import ariadne.chain.MemoryFileSystem;
 import ariadne.simulator.SeededRandom;
 import java.io.IOException;
@@ -13,6 +14,7 @@ final class SimulatedFileSystem extends MemoryFileSystem {
   private final SeededRandom latencyRandom;
   private SimulationPlan plan;
   private long delayMicros;
+  private long changes;
   private boolean failNextForce;
   private boolean failNextRead;
   private boolean writeFailed;
@@ -42,6 +44,11 @@ final class SimulatedFileSystem extends MemoryFileSystem {
   /** The next force fails. */
   void failForce() {
     failNextForce = true;
+  }
+
+  /** Number of writes, fsyncs and changes of names so far. */
+  long changes() {
+    return changes;
   }
 
   /** Ends all faults. */
@@ -100,6 +107,7 @@ final class SimulatedFileSystem extends MemoryFileSystem {
 
   @Override
   protected void beforeChange(boolean forces) throws IOException {
+    changes++;
     if (!forces) {
       return;
     }
@@ -113,6 +121,25 @@ final class SimulatedFileSystem extends MemoryFileSystem {
       writeFailed = true;
       throw new IOException("Input/output error");
     }
+  }
+
+  /** A failed fsync loses its data, as on Linux: it stays readable until the power is cut. */
+  @Override
+  protected void beforeForce(MemoryFile file) throws IOException {
+    try {
+      beforeChange(true);
+    } catch (IOException e) {
+      file.markClean();
+      throw e;
+    }
+  }
+
+  /** Runs reads that must not use up a read error which is meant for the node's own work. */
+  void withoutReadError(Runnable reads) {
+    boolean pending = failNextRead;
+    failNextRead = false;
+    reads.run();
+    failNextRead = pending;
   }
 
   @Override

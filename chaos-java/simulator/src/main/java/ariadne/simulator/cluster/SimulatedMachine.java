@@ -3,7 +3,9 @@ package ariadne.simulator.cluster;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.ChainVerification;
+import ariadne.chain.CorruptRange;
 import ariadne.chain.DirectoryOrigin;
+import ariadne.chain.DirectoryReader;
 import ariadne.chain.DiskFullException;
 import ariadne.chain.Identity;
 import ariadne.chain.LossCheck;
@@ -50,6 +52,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
   private final SimulatedCluster cluster;
   private NodeConfig config;
   private final NodeFactory nodeFactory;
+  private final NodeInspector inspector;
   private Node node;
 
   /** Serves etcd's API while the node serves; null in runs without it. */
@@ -98,6 +101,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
     this.config = config;
     this.nodeFactory = nodeFactory;
     this.fileSystem = new SimulatedFileSystem(cluster.seed(), cluster.plan(), host);
+    this.inspector = new NodeInspector(cluster, this);
     this.enabled = config.firstMembers().containsKey(host.id);
     this.firstRelease = enabled && cluster.plan().upgrade();
     try {
@@ -240,6 +244,37 @@ final class SimulatedMachine implements SimulatedHost.Program {
     return ChainVerification.of(fileSystem, config.data());
   }
 
+  /**
+   * Drops the page cache after the run. Unless a fault damaged it, the disk has the decided chain.
+   */
+  void auditDisk() {
+    if (fileSystem.badSectors.hasDamage() || hasOtherBlock) {
+      return;
+    }
+    fileSystem.endFaults();
+    fileSystem.dropPageCache();
+    Oracle oracle = cluster.oracle();
+    try (DirectoryReader reader = DirectoryReader.open(fileSystem, config.data())) {
+      ChainVerification found = reader.verify(body -> {});
+      checkUndamaged(found.corruptRanges());
+      checkUndamaged(found.archiveDamage());
+      reader.forEachDecided(
+          block ->
+              Violation.check(
+                  block.height() <= oracle.height()
+                      && block.hash().equals(oracle.hash(block.height())),
+                  "the disk of node %d has %s as decided",
+                  host.id,
+                  block));
+    } catch (ChainException e) {
+      throw new Violation("the disk of node " + host.id + " can't be read: " + e.getMessage(), e);
+    }
+  }
+
+  private void checkUndamaged(List<CorruptRange> damage) {
+    Violation.check(damage.isEmpty(), "node %d has corrupted its own files: %s", host.id, damage);
+  }
+
   /** Lets the oracle compare the whole state of the node. */
   void compare() {
     cluster.oracle().compare(host.id, appliedHeight(), instruments.applied());
@@ -297,6 +332,9 @@ final class SimulatedMachine implements SimulatedHost.Program {
                 throw e;
               },
               LossCheck.NONE);
+      if (!fileSystem.badSectors.hasDamage() && !fileSystem.readFailed()) {
+        checkUndamaged(chain.startReport().corruptRanges());
+      }
       if (origin != null) {
         chain.startCounter().mark(origin);
         origin = null;
@@ -437,6 +475,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
     try {
       if (logRepair != null) {
         repairLog();
+        inspector.afterTurn(transport.listener());
         return;
       }
       node.turn(0);
@@ -468,6 +507,9 @@ final class SimulatedMachine implements SimulatedHost.Program {
       checkExclusion();
     } else {
       checkTurn(began);
+    }
+    if (isRunning()) {
+      inspector.afterTurn(transport.listener());
     }
     if (stopping && node.mayStop()) {
       cluster.trace().event(host.id, "has stopped");
@@ -534,7 +576,8 @@ final class SimulatedMachine implements SimulatedHost.Program {
 
   private void repairLog() throws ChainException, IOException {
     boolean wasRecovering = chain.recovering();
-    LostBlock lowest = chain.lostBlocks().isEmpty() ? null : chain.lostBlocks().getFirst();
+    LostBlock lowest =
+        chain.lostBlocks().stream().skip(chain.lostHistory().size()).findFirst().orElse(null);
     if (logRepair.turn(0)) {
       if (!wasRecovering && chain.recovering() && lowest != null) {
         cluster.oracle().onTruncated(host.id, lowest.height(), lowest.hash());

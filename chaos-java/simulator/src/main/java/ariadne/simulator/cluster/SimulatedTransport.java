@@ -158,4 +158,9 @@ final class SimulatedTransport implements Transport {
     arrive(() -> listener.onAccepted(connection));
     return connection;
   }
+
+  /** The handler of accepted connections. */
+  ConnectionHandler listener() {
+    return listener;
+  }
 }

@@ -242,4 +242,18 @@ class SimulatedFileSystemTest {
       throw new AssertionError(e);
     }
   }
+
+  @Test
+  void aLaterFsyncDoesNotSaveTheDataOfAFailedOne() throws IOException {
+    SimulatedFileSystem fileSystem = fileSystem(1);
+    DataFile file = fileSystem.create(Path.of("/f"));
+    file.write(bytes("ab"), 0);
+    fileSystem.failForce();
+    assertThatThrownBy(file::force).isInstanceOf(IOException.class);
+    file.write(bytes("cd"), 2);
+    file.force();
+    assertThat(text(file)).isEqualTo("abcd");
+    fileSystem.dropPageCache();
+    assertThat(text(file)).isEqualTo("\0\0cd");
+  }
 }
