@@ -55,11 +55,11 @@ final class DependencyRulesTest {
           entry("clock", List.of()),
           entry("json", List.of(JSON)),
           entry("tested", List.of()),
-          entry("evidence", List.of(EDN, FAULTS, DISK)),
-          entry("verdict", uses("evidence", EDN, FAULTS, DISK)),
+          entry("evidence", List.of(EDN, FAULTS, DISK, "ariadne.command")),
+          entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
           entry("logs", List.of()),
-          entry("terminal", List.of()),
-          entry("shrink", List.of(FAULTS)),
+          entry("terminal", uses("report")),
+          entry("shrink", uses("evidence results verdict", FAULTS)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, "org.jline.utils..")),
           entry("network", uses("lab process", FAULTS, LOG)),
@@ -125,13 +125,17 @@ final class DependencyRulesTest {
                   DISK)),
           entry(
               "hunt",
-              uses("process report terminal verdict", CHECKER, FAULTS, "com.sun.management")),
+              uses(
+                  "evidence process report results shrink terminal verdict workload",
+                  CHECKER,
+                  FAULTS,
+                  "com.sun.management")),
           entry(
               "cli",
               uses(
                   "analysis clients cluster crash evidence hunt lab local maelstrom"
-                      + " network page plan process runner shrink ssh targets terminal verdict"
-                      + " workload",
+                      + " network page plan process results runner shrink ssh targets terminal"
+                      + " verdict workload",
                   CHECKER,
                   FAULTS,
                   "picocli..",

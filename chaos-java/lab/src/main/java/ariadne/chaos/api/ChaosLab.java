@@ -25,6 +25,7 @@ public final class ChaosLab {
   private long seed = TestOptions.newSeed();
   private Path store = Path.of("target", "chaos");
   private String options = "";
+  private double minCoveragePercent;
 
   private ChaosLab(String target) {
     this.target = target;
@@ -56,6 +57,14 @@ public final class ChaosLab {
   /** Repeats the random choices of an earlier test. Its message has the seed. */
   public ChaosLab seed(long number) {
     seed = number;
+    return this;
+  }
+
+  /**
+   * Makes {@link #crashTest} fail unless it judges this percentage of the groups of crash points.
+   */
+  public ChaosLab minCoverage(double percent) {
+    minCoveragePercent = percent;
     return this;
   }
 
@@ -97,7 +106,11 @@ public final class ChaosLab {
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public CrashResult crashTest() {
-    String all = "--time-limit " + seconds + options;
+    String all =
+        "--time-limit "
+            + seconds
+            + (minCoveragePercent == 0 ? "" : " --min-coverage " + minCoveragePercent)
+            + options;
     try {
       TestResult result = TestProcess.runCrashTest(target, all, store);
       System.out.printf("crash test, %d s: %s%n", result.seconds(), result.sentence());
@@ -112,13 +125,13 @@ public final class ChaosLab {
 
   /** The verdict of a crash test. */
   public record CrashResult(TestResult result) {
-    /** Whether states were judged, and no bug was proved. */
+    /** Whether enough states were judged, and no bug was proved. */
     public boolean isCrashSafe() {
       return result.exitCode() == 0;
     }
 
     /**
-     * @throws AssertionError if a bug was proved or nothing was judged. The message has the
+     * @throws AssertionError if a bug was proved or too little was judged. The message has the
      *     findings, and the path of the report
      */
     public void assertCrashSafe() {

@@ -9,6 +9,7 @@ import ariadne.chaos.crash.CrashTestRun;
 import ariadne.chaos.crash.CrashWorker;
 import ariadne.chaos.crash.KeptState;
 import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.network.NetworkNamespaces;
@@ -20,6 +21,7 @@ import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.process.FreeMemory;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
@@ -57,7 +59,8 @@ public final class CrashTestCommand implements Subcommand {
   /** They say how much is tried and where results go, not what the program is. */
   private static final Set<String> NOT_FOR_REPLAY =
       Set.of(
-          "--time-limit --store --junit-xml --part --workers --writes --worker --replay"
+          ("--time-limit --store --junit-xml --part --workers --writes --worker --replay"
+                  + " --min-coverage")
               .split(" "));
 
   /** A recovery may hold up the first request, and all cores are busy. */
@@ -103,6 +106,14 @@ public final class CrashTestCommand implements Subcommand {
       defaultValue = "120",
       description = "After this time nothing new is tried (default: ${DEFAULT-VALUE}).")
   private int seconds;
+
+  @Option(
+      names = "--min-coverage",
+      paramLabel = "PERCENT",
+      description =
+          "Exit with 2 instead of 0 unless this percentage of the groups of crash points has a"
+              + " judged state.")
+  private double minCoverage;
 
   @Option(
       names = "--start-seconds",
@@ -234,6 +245,7 @@ public final class CrashTestCommand implements Subcommand {
         nodes == 1 || run == null, "--nodes " + nodes + ": --run tests one program, not a cluster");
     require(nodes == 1 || (nodes >= 3 && nodes <= 9), "--nodes " + nodes + ": 1, or 3 to 9");
     SpecRules.requireTimeLimit(seconds);
+    require(minCoverage >= 0 && minCoverage <= 100, "--min-coverage " + minCoverage + ": 0 to 100");
     require(
         writes == null || writes >= 1 && writes <= 10_000, "--writes " + writes + ": 1 to 10000");
     require(
@@ -288,7 +300,8 @@ public final class CrashTestCommand implements Subcommand {
         timeoutSeconds,
         worker == null
             ? share
-            : share.divided(Integer.parseInt(worker.get(1)), Integer.parseInt(worker.get(2))));
+            : share.divided(Integer.parseInt(worker.get(1)), Integer.parseInt(worker.get(2))),
+        minCoverage);
   }
 
   private int test(CrashPlan plan) throws IOException, InterruptedException {
@@ -298,7 +311,7 @@ public final class CrashTestCommand implements Subcommand {
     int count = workers == null ? FreeMemory.now().fitting(wanted, WORKER_BYTES) : workers;
     long began = System.nanoTime();
     try (TestOutput output = TestOutput.ofSystem()) {
-      CrashTestRun.CrashTestResult result =
+      RunResult result =
           new CrashTestRun(plan, output)
               .run(
                   store,
@@ -306,7 +319,7 @@ public final class CrashTestCommand implements Subcommand {
                   (directory, number, end) -> workerCommand(directory, number, count, end),
                   Launcher.named("./ariadne crash-test")
                       + ShellQuotes.words(OptionWords.of(spec, NOT_FOR_REPLAY)));
-      int exitCode = TestCommand.exitCode(result.validity());
+      int exitCode = result.validity().exitCode();
       report.add(
           new JunitReport.JunitCase(
               "part " + part,
@@ -351,7 +364,7 @@ public final class CrashTestCommand implements Subcommand {
           symptom
               .map(it -> FindingText.plain("On this state, " + CrashText.symptom(it) + "."))
               .orElse("The program recovers from this state."));
-      return symptom.isEmpty() ? Main.DONE : Main.NOT_DONE;
+      return (symptom.isEmpty() ? Validity.VALID : Validity.INVALID).exitCode();
     }
   }
 }

@@ -14,6 +14,7 @@ import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.Subcommand;
@@ -252,29 +253,16 @@ public final class HuntCommand implements Subcommand {
     }
 
     @Override
-    public Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
+    public MinimalFaults shrink(Path directory, int finding, Path output, ShrinkingTurns turns)
         throws IOException, InterruptedException {
       StoredTest test = StoredTest.read(directory);
-      String cause = StoredTest.cause(directory);
+
       Files.createDirectories(output);
       try (PrintStream log =
           new PrintStream(output.resolve("shrink.log").toFile(), StandardCharsets.UTF_8)) {
-        ShrunkTest.FewestFaults found =
-            new ShrunkTest(
-                    test,
-                    directory,
-                    output,
-                    smaller -> runInTurn(turns, smaller),
-                    new ShrinkLog(log),
-                    it -> cause.equals(StoredTest.cause(it.directory())))
-                .shrink(EFFORT);
-        return new Fewest(
-            found.faults().kinds().stream().map(FaultKind::label).toList(),
-            found.faults().text(test.nodes(), List.of()).replaceFirst(".*\n", ""),
-            found.with(),
-            found.without(),
-            found.of(),
-            found.withKills());
+        return new ShrunkTest(
+                test, output, smaller -> runInTurn(turns, smaller), new ShrinkLog(log), finding)
+            .shrink(EFFORT);
       }
     }
 

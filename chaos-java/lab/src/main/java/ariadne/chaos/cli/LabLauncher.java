@@ -90,7 +90,7 @@ final class LabLauncher {
       WholeTest whole = new WholeTest(test, output);
       Validity validity = whole.run(labs, new TargetNodes(test.target()).connector());
       listener.accept(whole.directory());
-      return TestCommand.exitCode(validity);
+      return validity.exitCode();
     } catch (FileSystemException e) {
       throw e;
     } catch (IOException e) { // "No space left on device" does not say on which.

@@ -2,9 +2,13 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -42,6 +46,13 @@ public final class ShrinkCommand implements Subcommand {
   private int tries;
 
   @Option(
+      names = "--finding",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Which finding of the test to reproduce (default: ${DEFAULT-VALUE}).")
+  private int finding;
+
+  @Option(
       names = "--output",
       paramLabel = "DIR",
       description =
@@ -53,22 +64,22 @@ public final class ShrinkCommand implements Subcommand {
   public Integer call() throws Exception {
     require(minutes >= 1, "--budget " + minutes + ": at least 1");
     require(tries >= 1, "--tries " + tries + ": at least 1");
+    if (Files.exists(directory)) {
+      directory = directory.toRealPath(); // Other tests may change where latest leads.
+    }
     StoredTest test = StoredTest.read(directory);
-    require(test.failed() || test.suspected(), "the test in " + directory + " did not fail");
-    directory = directory.toRealPath(); // Other tests may change where latest leads.
-    output = output == null ? directory.resolve("shrunk") : output;
+    int failures =
+        Math.max(
+            test.result().failures().size(), test.result().validity() == Validity.INVALID ? 1 : 0);
+    require(failures > 0, "the test in " + shown(directory) + " did not fail");
+    require(finding >= 1 && finding <= failures, "--finding " + finding + ": 1 to " + failures);
+    output = output == null ? directory.resolve(ShrinkGoal.folder(finding - 1)) : output;
     int faults = test.schedule().faults().size();
     System.out.println(
         "shrinking " + faults + (faults == 1 ? " fault" : " faults") + " of " + shown(directory));
-    String cause = StoredTest.cause(directory);
-    ShrunkTest.FewestFaults found =
-        new ShrunkTest(
-                test,
-                directory,
-                output,
-                TestProcess::run,
-                new DottedLines(),
-                result -> test.failed() || cause.equals(StoredTest.cause(result.directory())))
+
+    MinimalFaults found =
+        new ShrunkTest(test, output, TestProcess::run, new DottedLines(), finding - 1)
             .shrink(new ShrunkTest.Effort(minutes, tries, CONFIRMATIONS, 1));
     System.out.println("again        " + shown(output).resolve("run"));
     return found.with() > 0 ? Main.DONE : Main.UNKNOWN;

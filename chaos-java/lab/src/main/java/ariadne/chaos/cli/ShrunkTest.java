@@ -1,13 +1,15 @@
 package ariadne.chaos.cli;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
-import ariadne.chaos.hunt.ShrunkFailure;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.shrink.FaultReducer;
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ParallelTests;
+import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.targets.DatabaseCache;
-import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Repeats a failed test with ever fewer faults, and writes a program that shows the failure. */
@@ -36,7 +37,7 @@ final class ShrunkTest {
   private final Path output;
   private final TestProcess.TestStarter starter;
   private final TestListener listener;
-  private final Predicate<TestResult> isWanted;
+  private final ShrinkGoal goal;
   private long deadlineNanos;
   private final AtomicInteger count = new AtomicInteger();
   private volatile String sentence = "";
@@ -64,63 +65,39 @@ final class ShrunkTest {
   record Effort(int minutes, int tries, int confirmations, int parallel) {}
 
   /**
-   * What was found.
-   *
-   * @param faults the fewest with which it fails
-   * @param with how many of the last tests failed with them
-   * @param without how many failed without any; all, if it does not depend on faults
-   * @param of how many tests there were of each
-   * @param withKills how many failed with kills in place of the power cuts; empty if not tried
-   */
-  record FewestFaults(
-      FaultSchedule faults, int with, int without, int of, Optional<Integer> withKills) {}
-
-  /**
-   * @param directory of the test
    * @param output gets the program
-   * @param isWanted whether a failed test fails as this one did
+   * @param finding the index of the failure to reproduce, among those of the test
    */
   ShrunkTest(
       StoredTest test,
-      Path directory,
       Path output,
       TestProcess.TestStarter starter,
       TestListener listener,
-      Predicate<TestResult> isWanted) {
+      int finding) {
     this.test = test;
     this.spec =
         TestOptions.parse(test.options())
             .target(test.target())
             .nemesis("none")
             .seed(test.seed())
-            .store(directory.resolve("shrink-tests"))
+            .store(test.result().directory().resolve("shrink-tests"))
             .resolve();
     this.output = output;
     this.starter = starter;
     this.listener = listener;
-    this.isWanted = isWanted;
+    this.goal = new ShrinkGoal(test.result(), finding, test.schedule().kinds());
   }
 
   /** Looks for the fewest faults, and writes them. */
-  FewestFaults shrink(Effort effort) throws IOException, InterruptedException {
+  MinimalFaults shrink(Effort effort) throws IOException, InterruptedException {
     deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(effort.minutes());
     FaultSchedule none = new FaultSchedule(List.of());
-    if (test.suspected() && !repeats(effort.tries())) { // It may have come from the machine.
-      String never =
-          "The failure did not reproduce in "
-              + effort.tries()
-              + (effort.tries() == 1 ? " more test." : " more tests.");
-      write(test.schedule(), test.seconds(), never);
-      listener.found(never);
-      return new FewestFaults(test.schedule(), 0, 0, effort.tries(), Optional.empty());
+    if (goal.isSuspected() && !repeats(effort.tries())) { // It may have come from the machine.
+      return write(test.schedule(), test.seconds(), 0, 0, effort.tries(), Optional.empty());
     }
     // A race may need longer than the few seconds around one fault.
     if (runTest(none, test.seconds())) {
-      String always =
-          "The test fails without any fault, so the failure does not depend on the faults.";
-      write(none, test.seconds(), always);
-      listener.found(always);
-      return new FewestFaults(none, 1, 1, 1, Optional.empty());
+      return write(none, test.seconds(), 1, 1, 1, Optional.empty());
     }
     FaultSchedule fewest =
         new FaultReducer(this::fails, effort.tries(), effort.parallel()).reduce(test.schedule());
@@ -133,35 +110,17 @@ final class ShrunkTest {
       Optional<FaultSchedule> kills = fewest.withKillsForPowerCuts(test.nodes());
       // Only if it fails most of the time does it mean something that it does not with kills.
       if (kills.isPresent() && 2 * with > effort.confirmations() && without == 0) {
+        goal.acceptRelatedUnder(kills.orElseThrow().kinds());
         withKills =
             Optional.of(
                 tests.count(
                     effort.confirmations(), i -> runTest(kills.orElseThrow(), seconds(fewest))));
       }
     }
-    FewestFaults found = new FewestFaults(fewest, with, without, effort.confirmations(), withKills);
-    write(fewest, seconds(fewest), counts(found));
+
     listener.found("");
     text(fewest).lines().skip(1).forEach(listener::found);
-    listener.found(counts(found));
-    return found;
-  }
-
-  private static String counts(FewestFaults found) {
-    return String.format(
-            "%d of %d tests failed with %s, %d of %d without.%s",
-            found.with(),
-            found.of(),
-            found.faults().faults().size() == 1
-                ? "this fault"
-                : "these " + found.faults().faults().size() + " faults",
-            found.without(),
-            found.of(),
-            found.without() > 0 ? " The test also fails without faults." : "")
-        + found
-            .withKills()
-            .map(failed -> " " + ShrunkFailure.killExperiment(failed, found.of()))
-            .orElse("");
+    return write(fewest, seconds(fewest), with, without, effort.confirmations(), withKills);
   }
 
   /** Whether the whole test ends the same way again. */
@@ -191,9 +150,7 @@ final class ShrunkTest {
           starter.run(
               spec.with(it -> it.schedule = file.toString())
                   .with(it -> it.timeLimitSeconds = seconds));
-      boolean failed =
-          result.exitCode() == (test.failed() ? Main.NOT_DONE : Main.UNKNOWN)
-              && isWanted.test(result);
+      boolean failed = goal.isMetBy(RunResult.read(result.directory()), schedule.kinds());
       listener.ends(number, summary(schedule), failed);
       sentence = failed ? result.sentence() : sentence;
       return failed;
@@ -231,6 +188,17 @@ final class ShrunkTest {
       case 1 -> schedule.faults().getFirst().text(test.nodes(), List.of());
       default -> schedule.faults().size() + " faults";
     };
+  }
+
+  private MinimalFaults write(
+      FaultSchedule faults, int seconds, int with, int without, int of, Optional<Integer> withKills)
+      throws IOException {
+    List<String> kinds = faults.kinds().stream().map(FaultKind::label).toList();
+    String lines = text(faults).replaceFirst(".*\n", "");
+    MinimalFaults found = new MinimalFaults(kinds, lines, with, without, of, withKills);
+    write(faults, seconds, found.sentence());
+    listener.found(found.sentence());
+    return found;
   }
 
   /** Writes a folder that repeats the test wherever it lies. */

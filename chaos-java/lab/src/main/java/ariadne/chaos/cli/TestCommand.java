@@ -2,9 +2,7 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
-import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -51,13 +49,5 @@ public final class TestCommand implements Subcommand {
       return new RepeatedTest(test).run(budget == null ? 0 : budget, junitXml);
     }
     return LabLauncher.run(test, TestProcess::tell);
-  }
-
-  static int exitCode(Validity validity) {
-    return switch (validity) {
-      case VALID -> Main.DONE;
-      case INVALID -> Main.NOT_DONE;
-      case UNKNOWN -> Main.UNKNOWN;
-    };
   }
 }

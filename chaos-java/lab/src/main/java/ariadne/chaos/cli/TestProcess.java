@@ -1,9 +1,9 @@
 package ariadne.chaos.cli;
 
-import ariadne.chaos.crash.CrashTestRun;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.RunResult;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public final class TestProcess {
 
   static TestResult run(TestSpec test, ProcessBuilder child)
       throws IOException, InterruptedException {
-    return run(child, test.command(), test.store(), StoredTest::sentence);
+    return run(child, test.command(), test.store());
   }
 
   /** Runs a crash test of a target, with a user's options as a shell reads them. */
@@ -64,17 +64,10 @@ public final class TestProcess {
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(OptionWords.split(options));
     arguments.addAll(0, List.of("crash-test", "--target=" + target, "--store=" + store));
-    return run(
-        LabLauncher.child(arguments), "a crash test of " + target, store, CrashTestRun::summary);
+    return run(LabLauncher.child(arguments), "a crash test of " + target, store);
   }
 
-  /** Reads the verdict from the folder of a test. */
-  private interface VerdictReader {
-    String sentence(Path directory) throws IOException;
-  }
-
-  private static TestResult run(
-      ProcessBuilder builder, String description, Path store, VerdictReader verdict)
+  private static TestResult run(ProcessBuilder builder, String description, Path store)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     Files.createDirectories(store);
@@ -111,7 +104,7 @@ public final class TestProcess {
     }
     return new TestResult(
         exitCode,
-        verdict.sentence(Path.of(directory)),
+        RunResult.read(Path.of(directory)).sentence(),
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos),
         Path.of(directory));
   }

@@ -127,6 +127,11 @@ public final class ServingCluster {
         .toList();
   }
 
+  /** The requested workloads that the database supports. */
+  public List<String> workloads() {
+    return workloads;
+  }
+
   /** One of the workloads that were asked for, as the plan names it. */
   public String workload(long seed) {
     return workloads.get(new SplittableRandom(seed).nextInt(workloads.size()));

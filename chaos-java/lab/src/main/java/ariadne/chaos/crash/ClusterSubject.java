@@ -5,6 +5,7 @@ import ariadne.chaos.crash.Workspace.FileListing;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Database;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -35,16 +37,15 @@ final class ClusterSubject implements CrashSubject {
   /** Written while one node is late. No recorded run writes it. */
   private static final String MAJORITY_KEY = "majority";
 
-  /** For so long a replica may be behind when the cluster accepts writes. */
-  private static final long SCREEN_LAG_MILLIS = 2000;
-
-  private static final long CONFIRM_LAG_MILLIS = 10_000;
+  /** Maximum replica lag once the cluster accepts writes. A write that takes longer is lost. */
+  private static final long MAX_LAG_MILLIS = 10_000;
 
   private final DatabaseLab lab;
   private final List<DatabaseNode> nodes;
   private final Workspace workspace;
   private final long startMillis;
   private final boolean reopens;
+  private final Optional<Integer> declaredQuorum;
   private CrashWorkload workload;
   private long patienceMillis;
 
@@ -65,8 +66,10 @@ final class ClusterSubject implements CrashSubject {
   /**
    * @param startMillis how long a start may take before that is a finding
    */
-  ClusterSubject(CrashPlan.DatabaseProgram database, Workspace workspace, long startMillis)
+  ClusterSubject(
+      CrashPlan.DatabaseProgram database, Workspace workspace, long startMillis, Contract contract)
       throws IOException {
+    declaredQuorum = contract.quorum(database.nodes());
     lab = new DatabaseLab(database, workspace);
     nodes = lab.nodes();
     writer = nodes.getFirst();
@@ -97,7 +100,9 @@ final class ClusterSubject implements CrashSubject {
             });
     DatabaseNode late = writer;
     lab.kill();
-    majorityServes = succeeds(() -> startAndFindWriter(without(late), patienceMillis));
+    majorityServes =
+        quorum() < nodes.size()
+            && succeeds(() -> startAndFindWriter(without(late), patienceMillis));
     lab.kill();
     return workload;
   }
@@ -168,16 +173,20 @@ final class ClusterSubject implements CrashSubject {
     }
   }
 
+  private int quorum() {
+    return declaredQuorum.orElse(nodes.size() / 2 + 1);
+  }
+
   /** During a run, a node may have exited on a failed call. */
-  private void findWriterAmongRunning() throws SubjectFailure, InterruptedException {
+  private void findWriterAmongRunning(long millis) throws SubjectFailure, InterruptedException {
     List<DatabaseNode> running = nodes.stream().filter(DatabaseNode::isRunning).toList();
     try {
-      findWriter(running.size() > nodes.size() / 2 ? running : nodes, patienceMillis);
+      findWriter(running.size() >= quorum() ? running : nodes, millis);
     } catch (SubjectFailure e) {
-      if (e.symptom().kind() != SymptomKind.EXITS || running.size() <= nodes.size() / 2 + 1) {
+      if (e.symptom().kind() != SymptomKind.EXITS || running.size() <= quorum()) {
         throw e;
       }
-      findWriterAmongRunning(); // One more has exited meanwhile.
+      findWriterAmongRunning(millis); // One more has exited meanwhile.
     }
   }
 
@@ -190,22 +199,28 @@ final class ClusterSubject implements CrashSubject {
     killedNodes = 0;
     try {
       startAndListen(nodes, patience(scrutiny));
-      if (isFirst) {
-        lab.setUp(startMillis);
-      }
     } catch (LabException e) {
       throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);
+    }
+    if (isFirst) {
+      lab.setUp(startMillis);
     }
     findWriter(nodes, patience(scrutiny));
   }
 
   @Override
-  public void killNode() throws SubjectFailure, InterruptedException {
+  public void killNode(Scrutiny scrutiny) throws SubjectFailure, InterruptedException {
     nodes.get(killedNodes++ % nodes.size()).kill();
-    if (!majorityServes) {
+    if (!mustServe()) {
       throw new SubjectFailure(SymptomKind.NOT_AVAILABLE, "", 0);
+    } else if (declaredQuorum.isEmpty()) {
+      findWriterAmongRunning(patienceMillis);
+    } else if (!succeeds(() -> findWriterAmongRunning(patience(scrutiny)))) {
+      throw new SubjectFailure(
+          mustServe() ? SymptomKind.STALLS : SymptomKind.NOT_AVAILABLE,
+          "",
+          patience(scrutiny) / 1000);
     }
-    findWriterAmongRunning();
   }
 
   @Override
@@ -215,7 +230,7 @@ final class ClusterSubject implements CrashSubject {
     if (allNodesRead) {
       node.awaitAvailable(patienceMillis);
     }
-    findWriterAmongRunning();
+    findWriterAmongRunning(patienceMillis);
   }
 
   @Override
@@ -250,8 +265,8 @@ final class ClusterSubject implements CrashSubject {
       DatabaseNode node, WriteLedger ledger, Set<String> newKeys, Scrutiny scrutiny)
       throws SubjectFailure, InterruptedException {
     WorkloadRequests requests = new WorkloadRequests(workload, node);
-    long lag = scrutiny == Scrutiny.SCREEN ? SCREEN_LAG_MILLIS : CONFIRM_LAG_MILLIS;
-    for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(lag); ; ) {
+
+    for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_LAG_MILLIS); ; ) {
       try {
         Map<String, String> values = requests.verified(ledger, patience(scrutiny));
         requests.requirePresent(newKeys, patience(scrutiny));
@@ -276,16 +291,27 @@ final class ClusterSubject implements CrashSubject {
     if (new WorkloadRequests(workload, writer).write(ledger)) {
       return WriteOutcome.ACKNOWLEDGED;
     }
-    boolean serves = succeeds(this::findWriterAmongRunning);
+    return stalls(patienceMillis) ? WriteOutcome.UNANSWERED : WriteOutcome.FAILED;
+  }
+
+  @Override
+  public boolean staysUnavailable(WriteOutcome last) throws InterruptedException {
+    return stalls(startMillis);
+  }
+
+  private boolean stalls(long millis) throws InterruptedException {
+    return !succeeds(() -> findWriterAmongRunning(millis)) && mustServe();
+  }
+
+  private boolean mustServe() {
     long running = nodes.stream().filter(DatabaseNode::isRunning).count();
-    return !serves && mustServe(majorityServes, running, nodes.size())
-        ? WriteOutcome.UNANSWERED
-        : WriteOutcome.FAILED;
+    return mustServe(declaredQuorum, majorityServes, running, nodes.size());
   }
 
   /** A node may exit on a failed call while the lab has killed another. That is no stall. */
-  static boolean mustServe(boolean majorityServes, long running, int all) {
-    return majorityServes && running > all / 2;
+  static boolean mustServe(
+      Optional<Integer> quorum, boolean majorityServes, long running, int all) {
+    return quorum.map(it -> running >= it).orElse(majorityServes && running > all / 2);
   }
 
   @Override

@@ -150,6 +150,11 @@ final class CommandSubject implements CrashSubject {
   }
 
   @Override
+  public boolean staysUnavailable(WriteOutcome last) {
+    return last == WriteOutcome.UNANSWERED; // The command has had the whole timeout.
+  }
+
+  @Override
   public void stop() {}
 
   @Override

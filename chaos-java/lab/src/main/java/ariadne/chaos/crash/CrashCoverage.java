@@ -19,6 +19,11 @@ public final class CrashCoverage {
     STEPS_FAILED(true),
     /** Of similar moments. */
     GROUPS(false),
+    /** With at least one judged state. */
+    GROUPS_JUDGED(false),
+    /** Of a first start that has failed before. They cannot fail the test, and are not judged. */
+    GROUPS_EXEMPT(false),
+    /** With all kinds of power losses. */
     GROUPS_TRIED(false),
     MOMENTS(false),
     MOMENTS_TRIED(false),
@@ -66,5 +71,30 @@ public final class CrashCoverage {
     return counts.entrySet().stream()
         .map(it -> new CoverageEntry(it.getKey(), it.getValue()))
         .toList();
+  }
+
+  long groups() {
+    return get(CoverageCount.GROUPS) - get(CoverageCount.GROUPS_EXEMPT);
+  }
+
+  long failedCalls() {
+    return get(CoverageCount.FAULTS_TRIED) - get(CoverageCount.FAULTS_NOT_HIT);
+  }
+
+  /** Whether this percentage of the groups has a judged state. */
+  boolean reaches(double percent) {
+    return 100.0 * get(CoverageCount.GROUPS_JUDGED) >= percent * groups();
+  }
+
+  boolean isComplete() {
+    return reaches(100) && doneShare() >= 1 && get(CoverageCount.FAULTS_NOT_HIT) == 0;
+  }
+
+  /** Of the known groups and failing calls. A group with a judged state is half done. */
+  double doneShare() {
+    long tried = get(CoverageCount.GROUPS_TRIED);
+    double groups = (tried + Math.max(tried, get(CoverageCount.GROUPS_JUDGED))) / 2.0;
+    return (groups + get(CoverageCount.FAULTS_TRIED))
+        / Math.max(1, get(CoverageCount.GROUPS) + get(CoverageCount.FAULTS));
   }
 }

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +58,7 @@ final class CrashExplorer {
   private final JobLanes lanes;
   private final Set<String> events = new HashSet<>();
   private final WorkClaims groups;
+  private final Set<String> begunGroups = new HashSet<>();
   private final Set<String> triedGroups = new HashSet<>();
   private final WorkClaims faultGroups;
   private final WorkClaims begunFaults;
@@ -193,44 +195,27 @@ final class CrashExplorer {
     boolean isFirst = tier <= 1; // The first moments of the groups are in these tiers.
     byStage.forEach(
         (stage, own) -> {
+          Function<Set<CrashKind>, MomentSweep> sweep =
+              kinds -> new MomentSweep(run, own, kinds, plan, examiner, this::tried);
           if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
             JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
-            lanes.add(
-                lane,
-                tier,
-                isFirst,
-                new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
-            lanes.add(
-                lane,
-                tier + 2,
-                isFirst,
-                new MomentSweep(run, own, PARTIAL_LOSS, plan, examiner, this::tried));
+            lanes.add(lane, tier, isFirst, sweep.apply(TOTAL_LOSS));
+            lanes.add(lane, tier + 2, isFirst, sweep.apply(PARTIAL_LOSS));
             return;
           }
-          lanes.add(
-              JobLane.CRASHES,
-              tier,
-              isFirst,
-              new MomentSweep(run, own, TOTAL_LOSS, plan, examiner, it -> {}));
-          lanes.add(
-              JobLane.PARTIAL_CRASHES,
-              tier,
-              isFirst,
-              new MomentSweep(run, own, PARTIAL_LOSS, plan, examiner, this::tried));
+          lanes.add(JobLane.CRASHES, tier, isFirst, sweep.apply(TOTAL_LOSS));
+          lanes.add(JobLane.PARTIAL_CRASHES, tier, isFirst, sweep.apply(PARTIAL_LOSS));
           for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
-            lanes.add(
-                JobLane.NOTES,
-                tier + 1,
-                false,
-                new MomentSweep(run, own, kinds, plan, examiner, it -> {}));
+            lanes.add(JobLane.NOTES, tier + 1, false, sweep.apply(kinds));
           }
         });
   }
 
-  private void tried(CrashMoment moment) {
-    coverage.add(CoverageCount.MOMENTS_TRIED, 1);
-    if (groups.isOwn(moment.group()) && triedGroups.add(moment.group())) {
-      coverage.add(CoverageCount.GROUPS_TRIED, 1);
+  private void tried(CrashMoment moment, CoverageCount count) {
+    boolean isDone = count == CoverageCount.GROUPS_TRIED;
+    coverage.add(CoverageCount.MOMENTS_TRIED, isDone ? 1 : 0);
+    if (groups.isOwn(moment.group()) && (isDone ? triedGroups : begunGroups).add(moment.group())) {
+      coverage.add(count, 1);
     }
   }
 

@@ -1,11 +1,12 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashCoverage.CoverageCount;
-import ariadne.chaos.evidence.CrashEvidence.Confirmation;
+import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.CrashFinding;
 import ariadne.chaos.verdict.CrashJudge;
+import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +26,17 @@ record CrashOutcome(
   static CrashOutcome of(List<WorkerReport> reports, Contract contract) {
     CrashCoverage coverage = new CrashCoverage();
     reports.forEach(report -> coverage.merge(report.coverage()));
+    // Files outside $LAB_DATA are shared by all runs and workers, so their contents prove nothing.
+    List<CrashEvidence> evidence =
+        reports.stream()
+            .flatMap(it -> it.evidence().stream())
+            .filter(it -> coverage.get(CoverageCount.CALLS) > 0 || !it.symptom().isWrongData())
+            .toList();
     return new CrashOutcome(
         reports.stream().flatMap(report -> report.workload().stream()).findFirst(),
         coverage,
         reports.stream().flatMap(report -> report.files().stream()).distinct().sorted().toList(),
-        CrashJudge.findings(
-            reports.stream().flatMap(it -> it.evidence().stream()).toList(), contract),
+        CrashJudge.findings(evidence, contract),
         reports.stream().flatMap(report -> report.timelines().stream()).toList());
   }
 
@@ -43,18 +49,11 @@ record CrashOutcome(
     return coverage.get(CoverageCount.CALLS) > 0 && coverage.get(CoverageCount.WRITES) > 0;
   }
 
-  /** Whether a state failed whose control failed too, which leaves open what the test shows. */
-  boolean hasFailedControl() {
-    return findings.stream()
-        .anyMatch(it -> it.example().confirmation() == Confirmation.CONTROL_FAILED);
-  }
-
-  Validity validity() {
-    if (count(Standing.PROVED) > 0) {
-      return Validity.INVALID;
-    }
-    return hasRecordedWrite() && coverage.get(CoverageCount.STATES) > 0 && !hasFailedControl()
-        ? Validity.VALID
-        : Validity.UNKNOWN;
+  Validity validity(double minCoveragePercent) {
+    return RunFinding.verdict(
+        findings,
+        hasRecordedWrite()
+            && coverage.get(CoverageCount.STATES) > 0
+            && coverage.reaches(minCoveragePercent));
   }
 }

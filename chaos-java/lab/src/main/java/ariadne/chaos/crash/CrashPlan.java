@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
  * @param writes of the recorded run; if empty, a database writes until its files roll over
  * @param startSeconds how long a start or a command may take
  * @param share of the work that this machine does
+ * @param minCoveragePercent of the groups of crash points, for a pass
  */
 public record CrashPlan(
     String name,
@@ -28,7 +29,8 @@ public record CrashPlan(
     int seconds,
     OptionalInt writes,
     int startSeconds,
-    WorkShare share) {
+    WorkShare share,
+    double minCoveragePercent) {
 
   /** What is tested. */
   public sealed interface CrashProgram {}
@@ -97,7 +99,7 @@ public record CrashPlan(
       case DatabaseProgram database ->
           database.nodes() == 1
               ? new DatabaseSubject(database, workspace, millis)
-              : new ClusterSubject(database, workspace, millis);
+              : new ClusterSubject(database, workspace, millis, contract);
       case FileCommands commands -> new CommandSubject(commands, workspace, millis);
     };
   }

@@ -68,8 +68,13 @@ interface CrashSubject extends AutoCloseable {
   /** Sends the write after those of the ledger. */
   WriteOutcome write(WriteLedger ledger) throws IOException, InterruptedException;
 
+  /**
+   * After a failed write: whether it runs, but accepts no write. Blocks up to the start timeout.
+   */
+  boolean staysUnavailable(WriteOutcome last) throws InterruptedException;
+
   /** Of a cluster: kills the node whose turn it is, and waits until the others accept writes. */
-  default void killNode() throws SubjectFailure, InterruptedException {}
+  default void killNode(Scrutiny scrutiny) throws SubjectFailure, InterruptedException {}
 
   /** Of a cluster: starts that node again, and waits until it is available. */
   default void startNode(Scrutiny scrutiny) throws SubjectFailure, InterruptedException {}

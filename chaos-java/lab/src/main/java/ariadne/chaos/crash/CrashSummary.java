@@ -5,18 +5,22 @@ import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.CallTimeline;
-import ariadne.chaos.report.CrashPage;
+import ariadne.chaos.report.CrashFigures;
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
-import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.verdict.CrashFinding;
-import ariadne.chaos.verdict.CrashFinding.CrashCategory;
 import ariadne.chaos.verdict.CrashText;
+import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.command.ShellQuotes;
-import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -30,41 +34,23 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/** The results of a crash test for people and programs: on the terminal, as a page, and as EDN. */
-final class CrashSummary {
-  private static final int CALLS_ON_TERMINAL = 5;
-  private static final int CALLS_ON_PAGE = 12;
-  private static final int FILES_ON_PAGE = 50;
+/**
+ * The results of a crash test, as a report for people and as EDN for programs.
+ *
+ * @param command that starts the same program, to which {@code --replay} can be added
+ */
+record CrashSummary(
+    CrashPlan plan, CrashOutcome outcome, Path directory, String command, double seconds) {
+
+  private static final int LAST_CALLS = 8;
+
   private static final long FORMAT = 1;
-
-  private final CrashPlan plan;
-  private final CrashOutcome outcome;
-  private final Path directory;
-  private final String command;
-  private final double seconds;
-
-  /**
-   * @param command that starts the same program, to which {@code --replay} can be added
-   */
-  CrashSummary(
-      CrashPlan plan, CrashOutcome outcome, Path directory, String command, double seconds) {
-    this.plan = plan;
-    this.outcome = outcome;
-    this.directory = directory;
-    this.command = command;
-    this.seconds = seconds;
-  }
 
   /** The name of the folder of a finding, which is counted from 0. */
   static String folder(int finding) {
     return "finding-" + (finding + 1);
-  }
-
-  private String replay(int finding) {
-    String option = " --replay " + ShellQuotes.quote(directory.resolve(folder(finding)).toString());
-    return command + option;
   }
 
   private long count(CoverageCount count) {
@@ -76,15 +62,11 @@ final class CrashSummary {
     return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? noun : plural);
   }
 
-  private String headline() {
-    return switch (outcome.validity()) {
-      case VALID -> "Valid";
-      case INVALID -> "Invalid";
-      case UNKNOWN -> "Unknown";
-    };
+  private Validity validity() {
+    return outcome.validity(plan.minCoveragePercent());
   }
 
-  String sentence() {
+  ReportVerdict verdict() {
     long suspected = outcome.count(Standing.SUSPECTED);
     String more =
         suspected == 0
@@ -93,87 +75,99 @@ final class CrashSummary {
                 + counted(suspected, "finding")
                 + (suspected == 1 ? " is" : " are")
                 + " only suspected.";
-    String states = counted(count(CoverageCount.STATES), "crash state");
-    return switch (outcome.validity()) {
-      case VALID -> "No bug was proved in " + states + "." + more;
+    String proved =
+        " proved in " + counted(count(CoverageCount.STATES), "crash state") + "." + more + extent();
+    return switch (validity()) {
+      case VALID ->
+          new ReportVerdict(
+              isPartial() ? VerdictKind.PARTIAL : VerdictKind.VALID,
+              "Valid",
+              "No bug was" + proved);
       case INVALID ->
-          counted(outcome.count(Standing.PROVED), "cause") + " proved in " + states + "." + more;
-      case UNKNOWN -> whyUnknown();
+          new ReportVerdict(
+              VerdictKind.INVALID,
+              "Invalid",
+              counted(outcome.count(Standing.PROVED), "cause") + proved);
+      case UNKNOWN -> new ReportVerdict(VerdictKind.UNKNOWN, "Unknown", whyUnknown());
     };
   }
 
+  private boolean isPartial() {
+    return !outcome.coverage().isComplete() || plan.share().count() > 1;
+  }
+
+  private String extent() {
+    CrashCoverage coverage = outcome.coverage();
+    double done = coverage.doneShare();
+    long minutes = (long) Math.ceil(seconds / done / 60);
+    return String.format(
+        Locale.ROOT,
+        " %s coverage%s: %,d of %s of crash points, %,d of %s%s.",
+        isPartial() ? "Partial" : "Full",
+        plan.share().count() > 1 ? ", in one of " + plan.share().count() + " parts" : "",
+        count(CoverageCount.GROUPS_JUDGED),
+        counted(coverage.groups(), "group"),
+        coverage.failedCalls(),
+        counted(count(CoverageCount.FAULTS), "failing call"),
+        done > 0 && done < 1 ? "; about " + counted(minutes, "minute") + " for all" : "");
+  }
+
+  private static String decimal(double number) {
+    return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+  }
+
   private String whyUnknown() {
-    if (outcome.hasFailedControl()) {
+    if (outcome.findings().stream().anyMatch(CrashFinding::affectsVerdict)) {
       return "States failed, but so did their controls.";
     } else if (count(CoverageCount.WRITES) == 0) {
       return "No write was acknowledged within the time limit.";
     } else if (!outcome.hasRecordedWrite()) {
       return "No write reached $LAB_DATA, so there was nothing to crash. The program must keep its"
           + " files there.";
+    } else if (count(CoverageCount.STATES) == 0) {
+      return "No state was judged. Raise --time-limit, or use fewer parts.";
     }
-    return "No state was judged. Raise --time-limit, or use fewer parts.";
+    return "No bug was proved, but --min-coverage requires "
+        + decimal(plan.minCoveragePercent())
+        + " % of the groups. Raise --time-limit."
+        + extent();
   }
 
   /** What was tried, assumed and left out. */
-  private List<Map.Entry<String, String>> coverage() {
-    List<Map.Entry<String, String>> lines = new ArrayList<>();
+  private List<CoverageNote> coverage() {
     boolean isDatabase = plan.program() instanceof CrashPlan.DatabaseProgram;
     long rollovers = count(CoverageCount.ROLLOVERS);
-    lines.add(
-        Map.entry(
-            "recorded",
-            String.format(
-                Locale.ROOT,
-                "%s, %s, %.1f MB%s",
-                counted(count(CoverageCount.WRITES), isDatabase ? "write" : "run"),
-                counted(count(CoverageCount.CALLS), "call"),
-                count(CoverageCount.BYTES) / 1e6,
-                rollovers > 0
-                    ? "; " + counted(rollovers, "rollover") + " or checkpoints"
-                    : isDatabase
-                        ? "; no rollover or checkpoint was seen (--writes N writes more)"
-                        : "")));
-    lines.add(
-        Map.entry(
-            "tried",
-            String.format(
-                Locale.ROOT,
-                "%s in %.0f s (%.1f a second), from %s in %s, %s and %s",
-                counted(count(CoverageCount.STATES), "state"),
-                seconds,
-                count(CoverageCount.STATES) / seconds,
-                counted(count(CoverageCount.MOMENTS_TRIED), "moment"),
-                counted(count(CoverageCount.GROUPS_TRIED), "group"),
-                counted(count(CoverageCount.RECOVERIES), "recorded recovery"),
-                counted(
-                    count(CoverageCount.FAULTS_TRIED) - count(CoverageCount.FAULTS_NOT_HIT),
-                    "failed call"))));
-    if (count(CoverageCount.STATES_REPAIRED) > 0) {
-      lines.add(
-          Map.entry(
-              "repaired",
-              "on "
-                  + counted(count(CoverageCount.STATES_REPAIRED), "state")
-                  + " it started only after its repair program"));
-    }
-    List<String> gaps = gaps();
-    if (!gaps.isEmpty()) {
-      lines.add(Map.entry("not tried", String.join("; ", gaps)));
-    }
-    lines.add(Map.entry("assumed", String.join("; ", assumptions())));
-    return lines;
-  }
-
-  /** The files show whether the recording reached a snapshot or a compaction. */
-  private List<Map.Entry<String, String>> coverageOnPage() {
-    List<Map.Entry<String, String>> lines = coverage();
-    List<String> files = outcome.files();
-    if (!files.isEmpty()) {
-      String shown = files.stream().limit(FILES_ON_PAGE).collect(Collectors.joining(", "));
-      String more = files.size() > FILES_ON_PAGE ? "; more in " + CrashTestRun.RESULTS : "";
-      lines.add(Map.entry("files written", shown + more));
-    }
-    return lines;
+    String recorded =
+        String.format(
+            Locale.ROOT,
+            "%s, %s, %.1f MB%s",
+            counted(count(CoverageCount.WRITES), isDatabase ? "write" : "run"),
+            counted(count(CoverageCount.CALLS), "call"),
+            count(CoverageCount.BYTES) / 1e6,
+            rollovers > 0
+                ? "; " + counted(rollovers, "rollover") + " or checkpoints"
+                : isDatabase
+                    ? "; no rollover or checkpoint was seen (--writes N writes more)"
+                    : "");
+    String tried =
+        String.format(
+            Locale.ROOT,
+            "%s in %.0f s (%.1f a second), from %s of crash points, %s and %s",
+            counted(count(CoverageCount.STATES), "state"),
+            seconds,
+            count(CoverageCount.STATES) / seconds,
+            counted(count(CoverageCount.GROUPS_JUDGED), "group"),
+            counted(count(CoverageCount.RECOVERIES), "recorded recovery"),
+            counted(outcome.coverage().failedCalls(), "failed call"));
+    long repairs = count(CoverageCount.STATES_REPAIRED);
+    String repaired =
+        "on " + counted(repairs, "state") + " it started only after its repair program";
+    return List.of(
+        new CoverageNote("recorded", recorded),
+        new CoverageNote("tried", tried),
+        new CoverageNote("repaired", repairs == 0 ? "" : repaired),
+        new CoverageNote("not tried", String.join("; ", gaps())),
+        new CoverageNote("assumed", String.join("; ", assumptions())));
   }
 
   private List<String> gaps() {
@@ -186,9 +180,10 @@ final class CrashSummary {
         };
     gap.accept(
         count(CoverageCount.GROUPS) - count(CoverageCount.GROUPS_TRIED),
-        "%s of the groups of moments");
+        "some or all states of %s of the groups");
     gap.accept(
-        count(CoverageCount.MOMENTS) - count(CoverageCount.MOMENTS_TRIED), "%s of the moments");
+        count(CoverageCount.MOMENTS) - count(CoverageCount.MOMENTS_TRIED),
+        "%s of the crash points");
     gap.accept(
         count(CoverageCount.FAULTS) - count(CoverageCount.FAULTS_TRIED),
         "%s of the calls that could fail");
@@ -216,10 +211,7 @@ final class CrashSummary {
               + (plan.clusterNodes().isEmpty() ? "" : " of all nodes")
               + " was tried");
     } else if (mayLose > 0) {
-      assumed.add(
-          "a power loss may take the last "
-              + BigDecimal.valueOf(mayLose).stripTrailingZeros().toPlainString()
-              + " s of writes (may-lose)");
+      assumed.add("a power loss may take the last " + decimal(mayLose) + " s of writes (may-lose)");
     }
     if (plan.program() instanceof CrashPlan.DatabaseProgram) {
       outcome
@@ -234,80 +226,42 @@ final class CrashSummary {
     return assumed;
   }
 
-  private static String word(Standing standing) {
-    return EdnRecords.keyword(standing).name();
+  private FindingCard card(int index) {
+    CrashFinding finding = outcome.findings().get(index);
+    List<String> calls = finding.example().lastCalls().stream().map(CrashText::line).toList();
+    String folder = folder(index);
+    return new FindingCard(
+        finding.standing().label(),
+        "",
+        CrashText.sentence(finding),
+        CrashText.support(finding),
+        new CardEvidence(
+            "last calls",
+            calls.subList(Math.max(0, calls.size() - LAST_CALLS), calls.size()),
+            List.of(),
+            timelines(finding.example().folder())),
+        command + " --replay " + ShellQuotes.quote(directory.resolve(folder).toString()),
+        List.of(
+            new FileLink(folder + "/" + KeptState.STATE + "/", "state"),
+            new FileLink(folder + "/output.log", "the program's output"),
+            new FileLink(folder + "/calls.txt", "all calls")));
   }
 
-  private static List<String> lastCalls(CrashFinding finding, int count) {
-    List<TracedCall> calls = finding.example().lastCalls();
-    return calls.subList(Math.max(0, calls.size() - count), calls.size()).stream()
-        .map(CrashText::line)
-        .toList();
-  }
-
-  void print(TestOutput output) {
-    output.out().println();
-    for (int i = 0; i < outcome.findings().size(); i++) {
-      CrashFinding finding = outcome.findings().get(i);
-      if (finding.category() != CrashCategory.ORDINARY) {
-        output.print(
-            word(finding.standing()), CrashText.sentence(finding) + " (" + folder(i) + ")");
-        continue;
-      }
-      output.print(
-          word(finding.standing()), CrashText.sentence(finding) + " " + CrashText.support(finding));
-      String label = "  last calls";
-      for (String call : lastCalls(finding, CALLS_ON_TERMINAL)) {
-        output.printWhole(label, call);
-        label = "";
-      }
-      output.printWhole(
-          "  state", directory.resolve(folder(i)).resolve(KeptState.STATE).toString());
-      output.printWhole("  replay", replay(i));
-      output.out().println();
-    }
-    coverage().forEach(line -> output.print(line.getKey(), line.getValue()));
-    output.printWhole("report", directory.resolve("index.html").toString());
-    output.out().println();
-    output.print(
-        switch (outcome.validity()) {
-          case VALID -> TestOutput.Colour.GREEN;
-          case INVALID -> TestOutput.Colour.RED;
-          case UNKNOWN -> TestOutput.Colour.YELLOW;
-        },
-        headline() + ".");
-    output.print("", sentence());
-  }
-
-  void writePage() throws IOException {
-    List<CrashPage.CrashCard> cards = new ArrayList<>();
-    for (int i = 0; i < outcome.findings().size(); i++) {
-      CrashFinding finding = outcome.findings().get(i);
-      cards.add(
-          new CrashPage.CrashCard(
-              word(finding.standing()),
-              CrashText.sentence(finding),
-              CrashText.support(finding),
-              lastCalls(finding, CALLS_ON_PAGE),
-              folder(i),
-              replay(i),
-              timelines(finding.example().folder()).stream().findFirst()));
-    }
-    ReportVerdict verdict =
-        new ReportVerdict(VerdictKind.valueOf(outcome.validity().name()), headline(), sentence());
+  RunReport report() {
     // Each worker has recorded the runs for itself; the page shows the one with most failures.
     Map<String, CallTimeline> runs = new LinkedHashMap<>();
-    timelines("")
-        .forEach(
-            it ->
-                runs.merge(
-                    it.title(),
-                    it,
-                    BinaryOperator.maxBy(Comparator.comparingInt(run -> run.failed().size()))));
-    CrashPage.write(
-        directory.resolve("index.html"),
-        new CrashPage.CrashFacts(
-            plan.name(), verdict, cards, coverageOnPage(), List.copyOf(runs.values())));
+    for (CallTimeline run : timelines("")) {
+      runs.merge(
+          run.title(), run, BinaryOperator.maxBy(Comparator.comparing(it -> it.failed().size())));
+    }
+    List<FindingCard> cards =
+        IntStream.range(0, outcome.findings().size()).mapToObj(this::card).toList();
+    return new RunReport(
+        "crash test of " + plan.name(),
+        verdict(),
+        Map.of("Findings", cards),
+        coverage(),
+        new CrashFigures(outcome.files(), List.copyOf(runs.values())));
   }
 
   private List<CallTimeline> timelines(String folder) {
@@ -320,12 +274,13 @@ final class CrashSummary {
   void writeResults() throws IOException {
     Map<Keyword, Object> results = new LinkedHashMap<>();
     results.put(Keyword.of("format"), FORMAT);
-    results.put(
-        Keyword.of("valid?"),
-        outcome.validity() == Validity.UNKNOWN
-            ? Keyword.of("unknown")
-            : outcome.validity() == Validity.VALID);
-    results.put(Keyword.of("summary"), summary());
+    results.put(Keyword.of("valid?"), validity().toEdn());
+    String proved =
+        outcome.findings().stream()
+            .filter(CrashFinding::failsTest)
+            .map(it -> " " + CrashText.sentence(it))
+            .collect(Collectors.joining());
+    results.put(Keyword.of("summary"), verdict().headline() + ". " + verdict().sentence() + proved);
     List<Object> findings = new ArrayList<>();
     for (int i = 0; i < outcome.findings().size(); i++) {
       CrashFinding finding = outcome.findings().get(i);
@@ -333,6 +288,8 @@ final class CrashSummary {
       entry.put(Keyword.of("standing"), EdnRecords.toEdn(finding.standing()));
       entry.put(Keyword.of("category"), EdnRecords.toEdn(finding.category()));
       entry.put(Keyword.of("sentence"), CrashText.sentence(finding));
+      entry.put(Keyword.of("tags"), FindingTags.of(finding));
+      entry.put(Keyword.of("affects-verdict?"), finding.affectsVerdict());
       CrashEvidence example = finding.example();
       entry.put(
           Keyword.of("evidence"),
@@ -349,16 +306,6 @@ final class CrashSummary {
     }
     results.put(Keyword.of("coverage"), counts);
     results.put(Keyword.of("files"), outcome.files());
-    Files.writeString(directory.resolve(CrashTestRun.RESULTS), Edn.pretty(results) + "\n");
-  }
-
-  /** The verdict with its proved findings, in one text. */
-  String summary() {
-    return Stream.concat(
-            Stream.of(headline() + ". " + sentence()),
-            outcome.findings().stream()
-                .filter(it -> it.standing() == Standing.PROVED)
-                .map(CrashText::sentence))
-        .collect(Collectors.joining(" "));
+    Files.writeString(directory.resolve(RunResult.CRASH_TEST_FILE), Edn.pretty(results) + "\n");
   }
 }

@@ -1,17 +1,16 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashCoverage.CoverageCount;
-import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
-import ariadne.checker.edn.Edn;
-import ariadne.checker.edn.Keyword;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
 import java.io.IOException;
@@ -22,13 +21,10 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A whole crash test: starts the workers, shows their progress, and reports what they found. */
 public final class CrashTestRun {
-  /** In the directory of the test. */
-  static final String RESULTS = "crash-test.edn";
 
   private static final long POLL_MILLIS = 100;
   private static final int SECONDS_BETWEEN_LINES = 10;
@@ -40,13 +36,6 @@ public final class CrashTestRun {
      */
     ProcessBuilder command(Path directory, int number, long endMillis);
   }
-
-  /**
-   * The end of a crash test.
-   *
-   * @param summary the verdict and the proved findings
-   */
-  public record CrashTestResult(Validity validity, String summary, Path directory) {}
 
   private final CrashPlan plan;
   private final TestOutput output;
@@ -66,7 +55,7 @@ public final class CrashTestRun {
    *
    * @param command that starts the same program, for the replay commands
    */
-  public CrashTestResult run(Path store, int count, WorkerStarter starter, String command)
+  public RunResult run(Path store, int count, WorkerStarter starter, String command)
       throws IOException, InterruptedException {
     StoreDirectory stored =
         StoreDirectory.create(
@@ -109,16 +98,12 @@ public final class CrashTestRun {
     FileTrees.delete(shared);
     CrashSummary summary = new CrashSummary(plan, outcome, stored.path(), command, seconds());
     summary.writeResults();
-    summary.writePage();
+    RunReport report = summary.report();
+    report.write(stored.path());
     stored.publish();
-    summary.print(output);
-    return new CrashTestResult(outcome.validity(), summary.summary(), stored.path());
-  }
-
-  /** The verdict and the proved findings of the test in a directory. */
-  public static String summary(Path directory) throws IOException {
-    Map<?, ?> results = (Map<?, ?>) Edn.parse(Files.readString(directory.resolve(RESULTS)));
-    return (String) results.get(Keyword.of("summary"));
+    output.print(report, stored.path());
+    output.print(report.verdict());
+    return RunResult.read(stored.path());
   }
 
   private Path log(int worker) {
@@ -194,8 +179,8 @@ public final class CrashTestRun {
                   "%s%,d states  groups %d/%d  failed calls %d/%d",
                   time,
                   coverage.get(CoverageCount.STATES),
-                  coverage.get(CoverageCount.GROUPS_TRIED),
-                  coverage.get(CoverageCount.GROUPS),
+                  coverage.get(CoverageCount.GROUPS_JUDGED),
+                  coverage.groups(),
                   coverage.get(CoverageCount.FAULTS_TRIED),
                   coverage.get(CoverageCount.FAULTS)));
     }

@@ -1,7 +1,9 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +41,7 @@ final class DatabaseLab implements AutoCloseable {
   void startFirst(long millis) throws IOException, InterruptedException {
     attach(workspace.refill(empty -> {}), true);
     lab.startAll(millis);
-    setUp(millis);
+    cluster.awaitServing(millis);
   }
 
   /** Kills all nodes that are not idle, and gives a state to those that start later. */
@@ -50,8 +52,12 @@ final class DatabaseLab implements AutoCloseable {
   }
 
   /** Prepares a new database whose nodes listen. */
-  void setUp(long millis) throws InterruptedException {
-    cluster.awaitServing(millis);
+  void setUp(long millis) throws SubjectFailure, InterruptedException {
+    try {
+      cluster.awaitServing(millis);
+    } catch (LabException e) {
+      throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);
+    }
   }
 
   /** As far as the database tells. */

@@ -167,7 +167,7 @@ final class DatabaseNode {
         refusal = reply.reason();
       }
       if (System.nanoTime() - end > 0 || !isRunning()) {
-        throw new SubjectFailure(kind, named(refusal), millis / 1000);
+        throw new SubjectFailure(kind, named(refusal), millis / 1000, exitCode());
       }
     }
   }
@@ -197,7 +197,13 @@ final class DatabaseNode {
   }
 
   private SubjectFailure exited() {
-    return new SubjectFailure(SymptomKind.EXITS, lastWords(), 0);
+    return new SubjectFailure(SymptomKind.EXITS, lastWords(), 0, exitCode());
+  }
+
+  private Optional<Integer> exitCode() {
+    return isStarted && !lab.isRunning(name)
+        ? lab.runs(name).getLast().exitCode()
+        : Optional.empty();
   }
 
   private String lastWords() {
@@ -234,7 +240,9 @@ final class DatabaseNode {
     while (isRunning() && System.nanoTime() - stopDeadline < 0) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
+    boolean crashed = exit().flatMap(CrashSymptom::signal).isPresent();
     kill();
+    isStarted = crashed; // So exit() reports a crash during the shutdown.
   }
 
   void kill() {

@@ -3,7 +3,7 @@ package ariadne.chaos.crash;
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
-import ariadne.chaos.lab.LabException;
+import ariadne.chaos.evidence.FatalSignal;
 import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,11 +97,7 @@ final class DatabaseSubject implements CrashSubject {
       startProcess(data, isFirst, patience(scrutiny));
     }
     if (isFirst) {
-      try {
-        lab.setUp(startMillis);
-      } catch (LabException e) {
-        throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);
-      }
+      lab.setUp(startMillis);
     }
     if (!reopens) {
       node.awaitAvailable(patience(Scrutiny.SCREEN));
@@ -175,6 +171,16 @@ final class DatabaseSubject implements CrashSubject {
       return WriteOutcome.ACKNOWLEDGED;
     }
     return tookTooLong(began) && node.isRunning() ? WriteOutcome.UNANSWERED : WriteOutcome.FAILED;
+  }
+
+  @Override
+  public boolean staysUnavailable(WriteOutcome last) throws InterruptedException {
+    try {
+      node.insist(it -> it.put(CrashWorkload.PROBE_KEY, "1"), startMillis, SymptomKind.WRITE_FAILS);
+      return false;
+    } catch (SubjectFailure e) {
+      return node.isRunning();
+    }
   }
 
   @Override
@@ -259,7 +265,9 @@ final class DatabaseSubject implements CrashSubject {
       startOn(data, reuse, scrutiny);
       return false;
     } catch (SubjectFailure e) {
-      if (e.symptom().kind() != SymptomKind.EXITS || !hasRepair) {
+      if (e.symptom().kind() != SymptomKind.EXITS
+          || !hasRepair
+          || e.symptom().hasSignalOtherThan(FatalSignal.SIGABRT)) {
         throw e;
       }
       lab.attach(data, false);
@@ -277,7 +285,8 @@ final class DatabaseSubject implements CrashSubject {
       var unused = startOrRepair(data, reuse, scrutiny);
     } catch (SubjectFailure e) {
       throw e.symptom().kind() == SymptomKind.EXITS
-          ? new SubjectFailure(SymptomKind.EXITS_AFTER_RECOVERY, e.symptom().quote(), 0)
+          ? new SubjectFailure(
+              SymptomKind.EXITS_AFTER_RECOVERY, e.symptom().quote(), 0, e.symptom().exitCode())
           : e;
     }
   }

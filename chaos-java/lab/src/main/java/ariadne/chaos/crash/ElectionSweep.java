@@ -106,7 +106,7 @@ final class ElectionSweep implements ExplorerJob {
     WriteLedger ledger = MomentSweep.ledger(run, at, LOSS, mayLose(at));
     if (!examiner.screens(run, at.moment(), images.remove(at), ledger)) {
       // It tries a kill first, so that a power loss is blamed only if it takes one.
-      new MomentSweep(run, List.of(at), EnumSet.of(LOSS), plan, examiner, it -> {}).step();
+      new MomentSweep(run, List.of(at), EnumSet.of(LOSS), plan, examiner, (it, count) -> {}).step();
     }
     return true;
   }

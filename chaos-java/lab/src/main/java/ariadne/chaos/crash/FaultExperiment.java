@@ -92,6 +92,11 @@ final class FaultExperiment {
         stalledMark = open.steps();
       }
     }
+    if (plan.contract().needsRestart().never()) {
+      // The stall will count as a bug, so one slow answer is not enough. One example is.
+      stalledMark =
+          !examiner.hasSeen(CrashCategory.STALL) && open.staysUnavailable() ? open.steps() : 0;
+    }
     judgedMarks.add(open.steps());
     open.take(stalledMark == 0 ? RunStep.STOP : RunStep.KILL);
     judgedMarks.add(open.steps());
@@ -114,8 +119,10 @@ final class FaultExperiment {
       states.advanceTo(run.marks().get(mark).moment());
       if (mark == stalledMark) {
         long seconds =
-            TimeUnit.NANOSECONDS.toSeconds(
-                run.marks().get(mark).nanos() - run.marks().get(mark - 1).nanos());
+            plan.contract().needsRestart().never()
+                ? plan.startSeconds()
+                : TimeUnit.NANOSECONDS.toSeconds(
+                    run.marks().get(mark).nanos() - run.marks().get(mark - 1).nanos());
         examiner.note(
             crashCase(run, mark, whole, states),
             new CrashSymptom(SymptomKind.STALLS, "", (int) seconds));

@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.crash.RecordedRun.CrashMoment;
 import ariadne.chaos.crash.StateExaminer.ControlState;
 import ariadne.chaos.crash.StateExaminer.CrashCase;
@@ -17,7 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** Crashes one recorded run at some of its moments, in their order. */
 final class MomentSweep implements ExplorerJob {
@@ -27,7 +28,7 @@ final class MomentSweep implements ExplorerJob {
   private final CrashModel model;
   private final CrashPlan plan;
   private final StateExaminer examiner;
-  private final Consumer<CrashMoment> onTried;
+  private final BiConsumer<CrashMoment, CoverageCount> onTried;
 
   /** Made at the first step, since most sweeps wait long for their turn. */
   private ClusterStates states;
@@ -42,6 +43,7 @@ final class MomentSweep implements ExplorerJob {
 
   /**
    * @param kinds of power losses, all of one model; a kill is always tried first
+   * @param onTried gets each crash point, with each count of groups that it adds to
    */
   MomentSweep(
       RecordedRun run,
@@ -49,7 +51,7 @@ final class MomentSweep implements ExplorerJob {
       Set<CrashKind> kinds,
       CrashPlan plan,
       StateExaminer examiner,
-      Consumer<CrashMoment> onTried) {
+      BiConsumer<CrashMoment, CoverageCount> onTried) {
     this.run = run;
     this.moments = moments.iterator();
     this.kinds = kinds;
@@ -68,8 +70,12 @@ final class MomentSweep implements ExplorerJob {
     if (at.stage() != RunStage.FIRST_START || !examiner.hasSeen(CrashCategory.FIRST_START)) {
       advanceTo(at);
       crashAt(at);
+    } else {
+      onTried.accept(at, CoverageCount.GROUPS_EXEMPT);
     }
-    onTried.accept(at);
+    if (kinds.contains(CrashKind.PARTIAL_WRITEBACK)) {
+      onTried.accept(at, CoverageCount.GROUPS_TRIED);
+    }
     return true;
   }
 
@@ -103,6 +109,7 @@ final class MomentSweep implements ExplorerJob {
     if (!isTested(run, at, whole, mayLose)) {
       return;
     }
+    onTried.accept(at, CoverageCount.GROUPS_JUDGED);
     WriteLedger ledger = ledger(run, at, whole, mayLose);
     List<String> last = run.callsBefore(at.moment(), 1).stream().map(TracedCall::role).toList();
     CrashCase kill =

@@ -6,6 +6,7 @@ import ariadne.chaos.crash.RecordedRun.RunPurpose;
 import ariadne.chaos.crash.RecordedRun.RunStep;
 import ariadne.chaos.evidence.CrashEvidence.FailedCall;
 import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.command.BadInput;
 import ariadne.disk.CallFault;
@@ -15,6 +16,7 @@ import ariadne.disk.DiskRecording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +45,7 @@ final class RunRecorder implements AutoCloseable {
   private int disks;
   private FailureListener listener = (run, fault, symptom) -> {};
 
-  /** Gets the first failure of a run that is not a node's reaction to its own I/O error. */
+  /** Gets a run's first failure of each kind, except a node's exit on its own I/O error. */
   interface FailureListener {
     void failed(RecordedRun run, Optional<FailedCall> fault, CrashSymptom symptom)
         throws IOException;
@@ -102,7 +104,7 @@ final class RunRecorder implements AutoCloseable {
     private List<String> leaders = List.of();
     private CrashSubject.WriteOutcome lastWrite;
     private Optional<CrashSymptom> failure = Optional.empty();
-    private boolean hasReported;
+    private final Set<List<Object>> reported = new HashSet<>();
 
     private OpenRun(
         RunPurpose purpose, RunOrigin origin, Optional<CallFault> fault, DiskRecording disk) {
@@ -140,9 +142,7 @@ final class RunRecorder implements AutoCloseable {
       // Before the disk is asked, so that a failed call that caused an exit is known.
       Map<String, CrashSymptom> exits = subject.exits();
       marks.add(new RunMark(step, disk.position(), stage, ledger, leaders, System.nanoTime()));
-      if (!hasReported && !(step == RunStep.START && subject.mayFailToStart())) {
-        reportFailure(exits);
-      }
+      reportFailures(exits, step == RunStep.START && subject.mayFailToStart());
       if (step == RunStep.WRITE && succeeded) {
         stage = RunStage.WRITING;
       } else if (stage != RunStage.FIRST_START && (step == RunStep.STOP || step == RunStep.KILL)) {
@@ -152,21 +152,31 @@ final class RunRecorder implements AutoCloseable {
     }
 
     /** A timeout is left out. So is wrong data in an experiment, whose states are all judged. */
-    private void reportFailure(Map<String, CrashSymptom> exits) throws IOException {
+    private void reportFailures(Map<String, CrashSymptom> exits, boolean mayRefuse)
+        throws IOException {
       Optional<CallFault> hit = fault.filter(it -> hasFailedCall());
-      Optional<CrashSymptom> symptom =
-          exits.keySet().stream()
-              .filter(node -> hit.isEmpty() || !node.equals(hit.get().directory()))
-              .map(exits::get)
-              .findFirst()
-              .or(() -> failure.filter(it -> fault.isEmpty() && !it.isTimeout()));
-      if (symptom.isPresent()) {
-        hasReported = true;
-        RecordedRun run = run();
-        listener.failed(
-            run,
-            hit.map(it -> new FailedCall(run.failedCall(), it.diskFull(), false, false)),
-            symptom.get());
+      List<CrashSymptom> symptoms = new ArrayList<>();
+      exits.forEach(
+          (node, exit) -> {
+            // SIGBUS is how the kernel reports an I/O error in a mapped file.
+            if (hit.isEmpty()
+                || !node.equals(hit.get().directory())
+                || exit.hasSignalOtherThan(FatalSignal.SIGBUS)) {
+              symptoms.add(exit);
+            }
+          });
+      failure
+          .filter(it -> fault.isEmpty() && !it.isTimeout() && (exits.isEmpty() || it.isWrongData()))
+          .ifPresent(symptoms::add);
+      for (CrashSymptom symptom : symptoms) {
+        if ((!mayRefuse || symptom.hasSignalOtherThan(FatalSignal.SIGABRT))
+            && reported.add(List.of(symptom.kind(), symptom.signal()))) {
+          RecordedRun run = run();
+          listener.failed(
+              run,
+              hit.map(it -> new FailedCall(run.failedCall(), it.diskFull(), false, false)),
+              symptom);
+        }
       }
     }
 
@@ -197,7 +207,7 @@ final class RunRecorder implements AutoCloseable {
     private void failOver() throws SubjectFailure, IOException, InterruptedException {
       disk.delayFsyncs(purpose == RunPurpose.MAIN ? FAILOVER_FSYNC_MILLIS : 0);
       try {
-        subject.killNode();
+        subject.killNode(scrutiny);
       } finally {
         disk.delayFsyncs(0);
       }
@@ -215,6 +225,12 @@ final class RunRecorder implements AutoCloseable {
 
     boolean lastWriteWasUnanswered() {
       return lastWrite == CrashSubject.WriteOutcome.UNANSWERED;
+    }
+
+    /** Whether the last write failed, and the program {@link CrashSubject#staysUnavailable}. */
+    boolean staysUnavailable() throws InterruptedException {
+      return lastWrite != CrashSubject.WriteOutcome.ACKNOWLEDGED
+          && subject.staysUnavailable(lastWrite);
     }
 
     /** Whether the injected fault has made a call fail. */

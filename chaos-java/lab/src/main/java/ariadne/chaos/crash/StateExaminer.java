@@ -5,6 +5,7 @@ import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.CrashEvidence.Confirmation;
 import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.chaos.verdict.CrashFinding.CrashCategory;
 import ariadne.chaos.verdict.CrashJudge;
@@ -235,12 +236,21 @@ final class StateExaminer {
       }
     }
     boolean repeats = evidence.confirmation() != Confirmation.NOT_REPEATED;
-    // Screening has short timeouts, so one that does not repeat says nothing.
-    if (repeats || !(subject.reusesProcess() || symptom.isTimeout())) {
+    if (repeats || countsOnce(symptom)) {
       failures.add(new KnownFailure(screened, keep(state, evidence, log)));
     }
     Files.deleteIfExists(log);
     return repeats;
+  }
+
+  /**
+   * Whether a failure is evidence although it did not repeat. Screening has short timeouts. A
+   * reused process may fail because of an earlier state, and its second kill is only simulated.
+   */
+  private boolean countsOnce(CrashSymptom symptom) {
+    return subject.reusesProcess()
+        ? symptom.isWrongData() && symptom.kind() != SymptomKind.CHANGES_AFTER_RECOVERY
+        : !symptom.isTimeout();
   }
 
   private static CrashEvidence evidence(CrashCase state, List<String> files, CrashSymptom symptom) {
@@ -297,7 +307,13 @@ final class StateExaminer {
   private boolean isSettled(CrashEvidence known, CrashEvidence next) {
     return known.confirmation() == Confirmation.CONFIRMED
         || CrashJudge.category(known) != CrashCategory.ORDINARY
-        || unconfirmed.stream().filter(it -> CrashJudge.sameCause(it, next)).count()
+        || unconfirmed.stream()
+                .filter(it -> CrashJudge.sameCause(it, next))
+                .filter(
+                    it ->
+                        it.symptom().kind() == next.symptom().kind()
+                            && it.symptom().signal().equals(next.symptom().signal()))
+                .count()
             >= MOST_CONFIRMATIONS;
   }
 

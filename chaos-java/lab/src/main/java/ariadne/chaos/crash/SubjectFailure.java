@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
+import java.util.Optional;
 
 /** The program under test did something wrong, or nothing. */
 final class SubjectFailure extends Exception {
@@ -16,11 +17,16 @@ final class SubjectFailure extends Exception {
   }
 
   SubjectFailure(SymptomKind kind, String quote, long number) {
+    this(kind, quote, number, Optional.empty());
+  }
+
+  SubjectFailure(SymptomKind kind, String quote, long number, Optional<Integer> exitCode) {
     this(
         new CrashSymptom(
             kind,
             quote.length() <= LONGEST_QUOTE ? quote : quote.substring(0, LONGEST_QUOTE) + "...",
-            (int) number));
+            (int) number,
+            exitCode));
   }
 
   CrashSymptom symptom() {

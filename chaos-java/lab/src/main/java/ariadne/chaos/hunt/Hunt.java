@@ -1,5 +1,8 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
 import ariadne.faults.FaultPace;
@@ -8,13 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -155,9 +155,10 @@ public final class Hunt {
     long startNanos = System.nanoTime();
     long endNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds);
     journal.add(
-        HuntLine.of(
-            HuntLine.BEGIN,
-            new TreeMap<>(Map.of("database", plan.database(), "faults", plan.faults()))));
+        HuntLine.of(HuntLine.BEGIN)
+            .with("database", plan.database())
+            .with("faults", plan.faults())
+            .with("workload", plan.workload()));
     ClusterCount count = new ClusterCount(plan.clusters());
     ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
     try {
@@ -172,7 +173,7 @@ public final class Hunt {
       tasks.shutdownNow();
       var unused = tasks.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
       long lasted = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-      journal.add(HuntLine.of(HuntLine.END, Map.of("seconds", lasted)));
+      journal.add(HuntLine.of(HuntLine.END).with("seconds", lasted));
     }
     if (problem != null) {
       throw problem;
@@ -240,7 +241,7 @@ public final class Hunt {
   }
 
   private void hunt(long number, HuntLab.HuntedCluster cluster) {
-    Optional<HuntLine> outcome = Optional.empty();
+    List<EdnMap> outcome = List.of();
     try {
       try {
         outcome = results.outcome(lab.run(cluster));
@@ -258,8 +259,7 @@ public final class Hunt {
                           + "[^/]+/[^/]+/",
                       "");
           outcome =
-              Optional.of(
-                  results.noVerdict("a cluster could not be tested: " + why, cluster.store()));
+              List.of(results.noVerdict("a cluster could not be tested: " + why, cluster.store()));
         }
       }
       if (!note(cluster, results.rounds(number, cluster.store()), outcome)) {
@@ -297,18 +297,21 @@ public final class Hunt {
 
   /** Notes what a cluster showed. Returns whether its files are needed. */
   private synchronized boolean note(
-      HuntLab.HuntedCluster cluster, List<HuntLine> rounds, Optional<HuntLine> outcome)
-      throws IOException {
-    for (HuntLine round : rounds) {
+      HuntLab.HuntedCluster cluster, List<EdnMap> rounds, List<EdnMap> outcome) throws IOException {
+    for (EdnMap round : rounds) {
       journal.add(round);
     }
     surveyed += cluster.pace() == FaultPace.SERIAL ? Math.max(1, rounds.size()) : 0;
-    if (outcome.isEmpty()) {
-      return false;
+    boolean needsFiles = false;
+    for (EdnMap line : outcome) {
+      needsFiles |= note(line);
     }
-    HuntLine line = outcome.orElseThrow();
+    return needsFiles;
+  }
+
+  private boolean note(EdnMap line) throws IOException {
     journal.add(line);
-    if (line.event().equals(HuntLine.NO_VERDICT)) {
+    if (line.text("event").equals(HuntLine.NO_VERDICT)) {
       String why = line.text("why");
       if (told.add(why)) {
         listener.event("no verdict: " + why);
@@ -336,22 +339,25 @@ public final class Hunt {
   private void shrink(HuntFailure failure) {
     Path directory = plan.folder().resolve(failure.directory());
     try {
-      Path output = directory.resolve("shrunk");
-      HuntLab.Fewest fewest = lab.shrink(directory, output, places);
-      Map<String, Object> found = new LinkedHashMap<>();
-      found.put("directory", failure.directory());
-      found.put("program", results.relative(output.resolve("run")));
-      found.put("kinds", fewest.kinds());
-      found.put("schedule", fewest.schedule());
-      found.put("with", (long) fewest.with());
-      found.put("without", (long) fewest.without());
-      found.put("of", (long) fewest.of());
-      fewest.withKills().ifPresent(failed -> found.put("with-kills", (long) failed));
-      HuntLine line = HuntLine.of(HuntLine.SHRUNK, found);
+      Path output = directory.resolve(ShrinkGoal.folder(failure.finding()));
+      MinimalFaults fewest = lab.shrink(directory, failure.finding(), output, places);
+      EdnMap line =
+          HuntLine.of(HuntLine.SHRUNK)
+              .with("directory", failure.directory())
+              .with("finding", (long) failure.finding())
+              .with("program", results.relative(output.resolve("run")))
+              .with("kinds", fewest.kinds())
+              .with("schedule", fewest.schedule())
+              .with("with", (long) fewest.with())
+              .with("without", (long) fewest.without())
+              .with("of", (long) fewest.of())
+              .with("with-kills", fewest.withKills().map(Long::valueOf).orElse(null));
       synchronized (this) {
         journal.add(line);
       }
-      listener.event("minimized \"" + failure.symptom() + "\": " + words(line));
+      String faults = fewest.schedule().strip().replace("\n", "; ");
+      listener.event(
+          "minimized \"" + failure.symptom() + "\": " + faults + " " + fewest.sentence());
     } catch (InterruptedException e) {
       // The next hunt looks for them.
     } catch (IOException | RuntimeException e) {
@@ -366,10 +372,5 @@ public final class Hunt {
         shrinking.remove(failure.group());
       }
     }
-  }
-
-  private static String words(HuntLine shrunk) {
-    ShrunkFailure found = ShrunkFailure.of(shrunk, "");
-    return found.schedule().strip().replace("\n", "; ") + " " + found.words();
   }
 }

@@ -1,5 +1,9 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.verdict.FindingGroup;
+import ariadne.chaos.verdict.RunFinding;
+import ariadne.chaos.verdict.Standing;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +17,8 @@ import java.util.stream.Collectors;
  * @param shrunk the fewest faults that it needs; null until they are known
  * @param failures all of them
  */
-public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailure> failures) {
+public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailure> failures)
+    implements RunFinding {
   static final String POWER = "power";
   private static final String KILL = "kill";
 
@@ -26,6 +31,16 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
     ALLOWED
   }
 
+  @Override
+  public Standing standing() {
+    return first.standing();
+  }
+
+  @Override
+  public boolean failsTest() {
+    return section() == CauseSection.CAUSE;
+  }
+
   CauseSection section() {
     return switch (first.standing()) {
       case PROVED -> CauseSection.CAUSE;
@@ -33,29 +48,32 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
       case SUSPECTED ->
           first.isDeclarable()
               ? CauseSection.DECLARABLE
-              : shrunk != null && shrunk.dependsOnItsFaults()
+              : shrunk != null && shrunk.faults().areNeeded()
                   ? CauseSection.CAUSE
                   : CauseSection.SUSPICION;
     };
   }
 
   /**
-   * Whether a failure looks the same, and had all faults that this cause needs. What needs none
-   * says nothing of other workloads.
+   * Whether a failure looks the same or can follow from it, and had all faults that this cause
+   * needs. What needs none says nothing of other workloads.
    */
   boolean explains(HuntFailure failure) {
-    return failure.group().equals(first.group())
+    boolean isMinimal = shrunk != null && shrunk.faults().areNeeded();
+    return (isMinimal
+            ? FindingGroup.canCause(first.group(), failure.group())
+            : failure.group().equals(first.group()))
         && canComeFrom(failure.kinds())
         && (!kinds().isEmpty() || failure.workload().equals(first.workload()));
   }
 
   /** Whether these kinds of faults include all that it needs. */
-  boolean canComeFrom(Set<String> faults) {
+  boolean canComeFrom(Collection<String> faults) {
     return kinds().stream().allMatch(kind -> happened(kind, faults));
   }
 
   /** A loss of power kills, too. */
-  private static boolean happened(String kind, Set<String> faults) {
+  private static boolean happened(String kind, Collection<String> faults) {
     return faults.contains(kind) || kind.equals(KILL) && faults.contains(POWER);
   }
 
@@ -80,7 +98,7 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
   Set<String> kinds() {
     return shrunk == null
         ? first.kinds()
-        : shrunk.kinds().stream()
+        : shrunk.faults().kinds().stream()
             .filter(kind -> happened(kind, first.kinds()))
             .collect(Collectors.toCollection(LinkedHashSet::new));
   }

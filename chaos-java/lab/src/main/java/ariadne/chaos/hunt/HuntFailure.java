@@ -1,10 +1,13 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * A round with a finding that decided its verdict.
+ * A finding that kept a round from passing.
  *
  * @param symptom its title, without names and numbers
  * @param group the same for all that may have one cause
@@ -12,6 +15,7 @@ import java.util.Set;
  * @param sentence what was found
  * @param kinds of the faults that occurred
  * @param directory of the test
+ * @param finding its index among the failures of that test
  */
 public record HuntFailure(
     String symptom,
@@ -22,21 +26,23 @@ public record HuntFailure(
     String workload,
     long seed,
     Set<String> kinds,
-    String directory) {
+    String directory,
+    int finding) {
 
-  static HuntFailure of(HuntLine line, String place) {
+  static HuntFailure of(EdnMap line, String place) {
     return new HuntFailure(
         line.text("symptom"),
-        line.text("group"),
-        line.event().equals(HuntLine.SUSPICION)
+        FindingGroup.ofStored(line.text("group"), line.text("symptom")),
+        line.text("event").equals(HuntLine.SUSPICION)
             ? Standing.SUSPECTED
             : line.isTrue("allowed?") ? Standing.ALLOWED : Standing.PROVED,
         line.text("declaration"),
         line.text("sentence"),
         line.text("workload"),
         line.number("seed"),
-        line.texts("kinds"),
-        place + line.text("directory"));
+        new TreeSet<>(line.texts("kinds")),
+        place + line.text("directory"),
+        (int) line.number("finding"));
   }
 
   /** Whether it is behaviour that correct databases have, too, and that a key can declare. */

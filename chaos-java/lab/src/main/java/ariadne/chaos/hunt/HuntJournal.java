@@ -1,5 +1,6 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import ariadne.command.BadInput;
@@ -54,7 +55,7 @@ final class HuntJournal {
       String line = lines.get(number - 1);
       try {
         if (!line.isBlank() && Edn.parse(line) instanceof Map<?, ?> map) {
-          record.add(new HuntLine(map), place);
+          record.add(new EdnMap(map), place);
         }
       } catch (EdnException e) {
         if (number < lines.size()) { // The last one may have been cut off.
@@ -86,7 +87,7 @@ final class HuntJournal {
   }
 
   /** Writes a line, and adds it to the record. */
-  void add(HuntLine line) throws IOException {
+  void add(EdnMap line) throws IOException {
     Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     record.add(line, "");
   }

@@ -1,10 +1,10 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** What a hunt needs of the lab. Threads call it at the same time, and may be interrupted. */
 public interface HuntLab {
@@ -34,11 +34,12 @@ public interface HuntLab {
    * Looks for the fewest faults with which a test fails again as it did.
    *
    * @param directory of the test
+   * @param finding the index of the failure to reproduce, among those of the test
    * @param output gets a program that repeats it
    * @param turns each of its tests waits for one
    * @return the lines of the faults, and how often it failed with them and without
    */
-  Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
+  MinimalFaults shrink(Path directory, int finding, Path output, ShrinkingTurns turns)
       throws IOException, InterruptedException;
 
   /** A test that shrinks is a cluster, too, and the machine carries only so many. */
@@ -49,19 +50,4 @@ public interface HuntLab {
     /** It is over. */
     void end();
   }
-
-  /**
-   * The fewest faults.
-   *
-   * @param kinds of them
-   * @param schedule their lines; empty if it fails without any
-   * @param withKills how many failed with kills in place of the power cuts; empty if not tried
-   */
-  record Fewest(
-      List<String> kinds,
-      String schedule,
-      int with,
-      int without,
-      int of,
-      Optional<Integer> withKills) {}
 }

@@ -1,5 +1,9 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.verdict.FindingGroup;
+import ariadne.chaos.workload.Workloads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -9,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What one or more hunts have seen of a database, from the lines of their journals. */
 public final class HuntRecord {
@@ -17,11 +22,16 @@ public final class HuntRecord {
 
   private final List<HuntFailure> failures = new ArrayList<>();
 
-  /** By the folder of the failed test. */
-  private final Map<String, ShrunkFailure> shrunk = new LinkedHashMap<>();
+  /** By the folder of the failed test, and the index of the finding. */
+  private final Map<Map.Entry<String, Integer>, ShrunkFailure> shrunk = new LinkedHashMap<>();
 
   private final Map<String, Long> faults = new TreeMap<>();
   private final Set<String> workloads = new LinkedHashSet<>();
+
+  /** The requested workloads for which the database has the operations. */
+  private final Set<String> supportedWorkloads = new TreeSet<>();
+
+  private boolean askedForAllWorkloads;
 
   /** The faults that were asked for, as {@code --nemesis} takes them. */
   private final Set<String> asked = new LinkedHashSet<>();
@@ -50,11 +60,12 @@ public final class HuntRecord {
   private final Set<String> seen = new LinkedHashSet<>();
 
   /** Adds a line. Paths in it begin at {@code place}. */
-  synchronized void add(HuntLine line, String place) {
-    switch (line.event()) {
+  synchronized void add(EdnMap line, String place) {
+    switch (line.text("event")) {
       case HuntLine.BEGIN -> {
         database = line.text("database");
-        asked.addAll(line.texts("faults"));
+        asked.addAll(new TreeSet<>(line.texts("faults")));
+        askedForAllWorkloads |= line.text("workload").equals(Workloads.ANY);
       }
       case HuntLine.NO_VERDICT ->
           withoutVerdict
@@ -65,10 +76,10 @@ public final class HuntRecord {
         failures.add(HuntFailure.of(line, place));
         notice(failures.getLast().symptom());
       }
-      case HuntLine.SHRUNK -> {
-        ShrunkFailure found = ShrunkFailure.of(line, place);
-        shrunk.put(found.directory(), found);
-      }
+      case HuntLine.SHRUNK ->
+          shrunk.put(
+              Map.entry(place + line.text("directory"), (int) line.number("finding")),
+              ShrunkFailure.of(line, place));
       case HuntLine.END -> seconds += line.number("seconds");
       default -> {
         // A later version wrote it.
@@ -76,21 +87,25 @@ public final class HuntRecord {
     }
   }
 
-  private void addRound(HuntLine line, String place) {
+  private void addRound(EdnMap line, String place) {
     rounds++;
     clusters.merge(place, line.number("cluster"), Math::max);
     operations += line.number("operations");
     met += line.number("faults-that-met-a-write");
     workedNanos += line.number("worked-nanos");
-    undecided += line.isUnknown("valid?") && !line.isTrue("suspected?") ? 1 : 0;
+    undecided += line.validity() == Validity.UNKNOWN && !line.isTrue("suspected?") ? 1 : 0;
     shapes.addAll(line.texts("shapes"));
     workloads.add(line.text("workload"));
-    line.counts("faults")
-        .forEach(
-            (kind, count) -> {
-              faults.merge(kind, count, Long::sum);
-              notice(line.text("workload") + " under " + kind);
-            });
+    supportedWorkloads.addAll(line.texts("workloads"));
+    for (String kind : line.nested("faults").keys()) {
+      faults.merge(kind, line.nested("faults").number(kind), Long::sum);
+      notice(line.text("workload") + " under " + kind);
+    }
+  }
+
+  /** Null until the failure is minimized. */
+  private ShrunkFailure shrunk(HuntFailure failure) {
+    return shrunk.get(Map.entry(failure.directory(), failure.finding()));
   }
 
   private void notice(String what) {
@@ -106,19 +121,26 @@ public final class HuntRecord {
   public synchronized List<HuntCause> causes() {
     Map<String, HuntCause> causes = new LinkedHashMap<>();
     for (HuntFailure failure : failures) {
-      ShrunkFailure own = shrunk.get(failure.directory());
+      ShrunkFailure own = shrunk(failure);
       if (own != null) {
         causes.putIfAbsent(
-            failure.group() + " by " + own.kinds(), new HuntCause(failure, own, new ArrayList<>()));
+            failure.group() + " by " + own.faults().kinds(),
+            new HuntCause(failure, own, new ArrayList<>()));
       }
     }
     List<HuntCause> known =
         causes.values().stream()
-            .sorted(Comparator.comparing(cause -> cause.kinds().contains(HuntCause.POWER)))
+            .sorted(
+                Comparator.comparing((HuntCause cause) -> cause.kinds().contains(HuntCause.POWER))
+                    .thenComparing(cause -> cause.kinds().size())
+                    .thenComparing(cause -> !FindingGroup.isOfLostWrites(cause.first().group())))
             .toList();
     for (HuntFailure failure : failures) {
       known.stream()
           .filter(cause -> cause.explains(failure))
+          .filter(
+              cause ->
+                  shrunk(failure) == null || cause.canComeFrom(shrunk(failure).faults().kinds()))
           .findFirst()
           .orElseGet(
               () ->
@@ -136,8 +158,8 @@ public final class HuntRecord {
         && !cause.first().isDeclarable()
         && failures.stream()
                 .filter(failure -> failure.group().equals(cause.first().group()))
-                .map(failure -> shrunk.get(failure.directory()))
-                .filter(found -> found != null && found.with() == 0)
+                .map(this::shrunk)
+                .filter(found -> found != null && found.faults().with() == 0)
                 .count()
             < MOST_IN_VAIN;
   }
@@ -167,6 +189,15 @@ public final class HuntRecord {
   /** The workloads that the database has, as far as rounds have used them. */
   synchronized List<String> workloads() {
     return List.copyOf(workloads);
+  }
+
+  /** The requested and supported workloads that no round has used. */
+  synchronized List<String> missingWorkloads() {
+    return supportedWorkloads.stream().filter(it -> !workloads.contains(it)).toList();
+  }
+
+  synchronized boolean askedForAllWorkloads() {
+    return askedForAllWorkloads;
   }
 
   /** What was tried, as numbers. */

@@ -1,13 +1,19 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.hunt.HuntCause.CauseSection;
-import ariadne.chaos.report.HuntPage;
-import ariadne.chaos.report.HuntPage.CauseCard;
-import ariadne.chaos.report.HuntPage.HuntGap;
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.FindingCard.CardEvidence;
+import ariadne.chaos.report.HuntFigures;
 import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.RunFinding;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
@@ -18,14 +24,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What a hunt found, as a page and as a short text. */
 public final class HuntSummary {
-  private static final int DONE = 0;
-  private static final int FOUND = 1;
-  private static final int UNKNOWN = 2;
 
   private static final int MAX_REASONS = 10;
   private static final int MIN_TELLING_ROUNDS = 30;
@@ -49,22 +53,28 @@ public final class HuntSummary {
    */
   public static int write(HuntRecord record, Path folder, TestOutput output) throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
-    Path page = folder.resolve("index.html");
-    HuntPage.write(page, summary.facts());
-    summary.print(output);
-    output.printWhole("report", page.toString());
-    return summary.verdict() == VerdictKind.INVALID
-        ? FOUND
-        : summary.verdict() == VerdictKind.VALID ? DONE : UNKNOWN;
+    ReportVerdict verdict = summary.verdict();
+    RunReport report =
+        new RunReport(
+            "hunt of " + record.database(),
+            verdict,
+            summary.sections(),
+            summary.coverage(),
+            summary.figures());
+    report.write(folder);
+    output.out().println();
+    output.print("", verdict.headline() + " in " + record.database() + ". " + verdict.sentence());
+    output.print(report, folder);
+    return summary.validity().exitCode();
   }
 
   private List<HuntCause> causes(CauseSection section) {
     return causes.stream().filter(cause -> cause.section() == section).toList();
   }
 
-  /** The sections that have cards, by their headings. */
-  private Map<String, List<CauseCard>> sections() {
-    Map<String, List<CauseCard>> sections = new LinkedHashMap<>();
+  /** The cards by their headings. */
+  private Map<String, List<FindingCard>> sections() {
+    Map<String, List<FindingCard>> sections = new LinkedHashMap<>();
     for (CauseSection section : CauseSection.values()) {
       String heading =
           switch (section) {
@@ -75,58 +85,76 @@ public final class HuntSummary {
           };
       sections.put(heading, causes(section).stream().map(this::card).toList());
     }
-    sections.values().removeIf(List::isEmpty);
+
     return sections;
   }
 
-  private List<HuntGap> gaps() {
-    List<HuntGap> gaps = new ArrayList<>();
-    FaultCoverage coverage = record.coverage();
-    if (!coverage.missing().isEmpty()) {
-      gaps.add(
-          new HuntGap(
-              "not tried",
-              String.join(", ", coverage.missing()) + ": requested, but without effect so far.",
-              ""));
-    }
-    if (!coverage.leftOut().isEmpty()) {
-      gaps.add(
-          new HuntGap(
-              "left out",
-              String.join(", ", coverage.leftOut())
-                  + ": not part of this hunt; --nemesis chooses the faults.",
-              ""));
-    }
+  private List<CoverageNote> coverage() {
+    List<CoverageNote> notes = new ArrayList<>();
+    String faults =
+        new TreeMap<>(numbers.faults())
+            .entrySet().stream()
+                .map(it -> it.getKey() + " " + it.getValue())
+                .collect(Collectors.joining(", "));
+    notes.add(
+        new CoverageNote(
+            "tried",
+            listed((faults.isEmpty() ? "no fault" : faults) + "; with ", record.workloads(), "")));
+    notes.add(
+        new CoverageNote(
+            "not tried",
+            listed("", record.coverage().missing(), ": requested, but without effect so far.")));
+    notes.add(
+        new CoverageNote(
+            "left out",
+            listed(
+                "",
+                record.coverage().leftOut(),
+                ": not part of this hunt; --nemesis chooses the faults.")));
     record.withoutVerdict().entrySet().stream()
         .sorted(Comparator.comparing(it -> -it.getValue().size()))
         .limit(MAX_REASONS)
-        .forEach(
+        .map(
             it ->
-                gaps.add(
-                    new HuntGap(
-                        "no verdict",
-                        times(it.getValue().size()) + ": " + it.getKey(),
-                        it.getValue().getFirst())));
-    return gaps;
+                new CoverageNote(
+                    "no verdict",
+                    times(it.getValue().size()) + ": " + it.getKey(),
+                    Optional.of(new FileLink(it.getValue().getFirst(), "Files"))))
+        .forEach(notes::add);
+    return notes;
+  }
+
+  private static String listed(String before, List<String> names, String after) {
+    return names.isEmpty() ? "" : before + String.join(", ", names) + after;
   }
 
   private static String times(long count) {
     return count == 1 ? "once" : ReportFormatter.counted(count, "time");
   }
 
-  private VerdictKind verdict() {
-    return !causes(CauseSection.CAUSE).isEmpty()
-        ? VerdictKind.INVALID
-        : numbers.rounds() > numbers.undecided() ? VerdictKind.VALID : VerdictKind.UNKNOWN;
+  private Validity validity() {
+    return RunFinding.verdict(causes, numbers.rounds() > numbers.undecided());
   }
 
-  private String headline() {
-    int found = causes(CauseSection.CAUSE).size();
-    return switch (verdict()) {
-      case INVALID -> ReportFormatter.counted(found, "cause");
-      case VALID -> "Nothing found";
-      case UNKNOWN -> "Nothing was judged";
+  private ReportVerdict verdict() {
+    String found = ReportFormatter.counted(causes(CauseSection.CAUSE).size(), "cause");
+    boolean triedAll = record.coverage().missing().isEmpty() && record.missingWorkloads().isEmpty();
+    return switch (validity()) {
+      case VALID ->
+          new ReportVerdict(
+              triedAll ? VerdictKind.VALID : VerdictKind.PARTIAL, "Nothing found", sentence());
+      case INVALID -> new ReportVerdict(VerdictKind.INVALID, found, sentence());
+      case UNKNOWN -> new ReportVerdict(VerdictKind.UNKNOWN, "Nothing was judged", sentence());
     };
+  }
+
+  private String untried() {
+    List<String> faults = new ArrayList<>(record.coverage().missing());
+    faults.addAll(record.coverage().leftOut());
+    return (record.askedForAllWorkloads()
+            ? listed(" Workloads not tried: ", record.missingWorkloads(), ".")
+            : listed(" Workloads not tried: all but ", record.workloads(), "."))
+        + listed(" Faults not tried: ", faults, ".");
   }
 
   private String sentence() {
@@ -140,7 +168,7 @@ public final class HuntSummary {
         ReportFormatter.counted(numbers.clusters(), "cluster"),
         ReportFormatter.counted(numbers.faultCount(), "fault"),
         numbers.met(),
-        verdict() == VerdictKind.VALID ? " " + strength() : "");
+        validity() == Validity.VALID ? " " + strength() + untried() : "");
   }
 
   /** By the rule of three: after n rounds without a failure, its rate is below 3/n at 95 %. */
@@ -154,47 +182,7 @@ public final class HuntSummary {
             judged / 3);
   }
 
-  private void print(TestOutput output) {
-    output.out().println();
-    output.print("", headline() + " in " + record.database() + ". " + sentence());
-    sections()
-        .forEach(
-            (heading, cards) -> {
-              output.out().println();
-              output.print("", heading + ":");
-              cards.forEach(card -> print(output, card));
-            });
-    output.out().println();
-    String faults =
-        new TreeMap<>(numbers.faults())
-            .entrySet().stream()
-                .map(it -> it.getKey() + " " + it.getValue())
-                .collect(Collectors.joining(", "));
-    if (numbers.rounds() > 0) {
-      output.print(
-          "tried",
-          (faults.isEmpty() ? "no fault" : faults)
-              + "; with "
-              + String.join(", ", record.workloads()));
-    }
-    for (HuntGap gap : gaps()) {
-      output.print(gap.label(), gap.sentence());
-      if (!gap.files().isEmpty()) {
-        output.printWhole("", folder.resolve(gap.files()).toString());
-      }
-    }
-  }
-
-  private static void print(TestOutput output, CauseCard cause) {
-    output.out().println();
-    output.print(cause.standing(), cause.title() + ". " + cause.often());
-    output.print("", cause.sentence());
-    cause.schedule().lines().forEach(line -> output.printWhole("", line));
-    output.print("", cause.words());
-    output.printWhole("again", cause.command());
-  }
-
-  private CauseCard card(HuntCause cause) {
+  private FindingCard card(HuntCause cause) {
     ShrunkFailure shrunk = cause.shrunk();
     Path test = folder.resolve(cause.first().directory());
     HuntFailure first = cause.first();
@@ -202,17 +190,20 @@ public final class HuntSummary {
         first.isDeclarable()
             ? "A hunt does not count this as a cause."
             : "Its fault schedule has not been minimized yet.";
-    return new CauseCard(
-        FindingText.capitalized(first.symptom()),
-        first.standing().name().toLowerCase(Locale.ROOT),
+    String shrink =
+        Launcher.named("./ariadne shrink ")
+            + ShellQuotes.quote(test.toString())
+            + (first.finding() == 0 ? "" : " --finding " + (first.finding() + 1));
+    List<String> schedule =
+        shrunk == null ? List.of() : shrunk.faults().schedule().strip().lines().toList();
+    return new FindingCard(
+        first.standing().label(),
+        FindingText.capitalized(first.symptom()) + ". " + often(cause),
         first.sentence(),
-        shrunk == null ? "" : shrunk.schedule().strip(),
-        shrunk == null ? unshrunk : shrunk.words(),
-        shrunk == null
-            ? Launcher.named("./ariadne shrink ") + ShellQuotes.quote(test.toString())
-            : ShellQuotes.quote(folder.resolve(shrunk.program()).toString()),
-        cause.first().directory() + "/index.html",
-        often(cause));
+        shrunk == null ? unshrunk : shrunk.faults().sentence(),
+        new CardEvidence("faults", schedule, List.of(), List.of()),
+        shrunk == null ? shrink : ShellQuotes.quote(folder.resolve(shrunk.program()).toString()),
+        List.of(new FileLink(first.directory() + "/index.html", "first seen")));
   }
 
   private String often(HuntCause cause) {
@@ -226,7 +217,7 @@ public final class HuntSummary {
         : seen + ", as: " + String.join("; ", cause.symptoms()) + ".";
   }
 
-  private HuntPage.HuntFacts facts() {
+  private HuntFigures figures() {
     Map<String, String> tiles = new LinkedHashMap<>();
     tiles.put(
         numbers.clusters() == 1 ? "cluster" : "clusters",
@@ -244,14 +235,6 @@ public final class HuntSummary {
     tiles.put(
         (numbers.sinceNew() == 1 ? "round" : "rounds") + " since something new was seen",
         ReportFormatter.count(numbers.sinceNew()));
-    return new HuntPage.HuntFacts(
-        record.database(),
-        verdict(),
-        headline(),
-        sentence(),
-        sections(),
-        gaps(),
-        tiles,
-        new TreeMap<>(numbers.faults()));
+    return new HuntFigures(tiles, new TreeMap<>(numbers.faults()));
   }
 }

@@ -1,14 +1,14 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
-import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.NodeFacts;
 import ariadne.chaos.report.NodeFacts.Downtime;
-import ariadne.chaos.report.NodeFacts.FindingCard;
 import ariadne.chaos.report.NodeFacts.ProcessRow;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
@@ -54,13 +54,17 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
   }
 
   private FindingCard card(TestFinding finding) {
-    Optional<NodeRun> run = judged.text().run(finding);
+    String node = judged.text().run(finding).map(NodeRun::node).orElse("");
+    List<String> log = judged.text().log(finding, MAX_LOG_LINES);
+    CardEvidence evidence =
+        new CardEvidence(
+            "Processes and log of " + node,
+            log.isEmpty() && !node.isEmpty() ? List.of("The log is empty.") : log,
+            judged.evidence().runsOf(node).stream().map(NodeFactsBuilder::row).toList(),
+            List.of());
+    String title = FindingText.capitalized(judged.text().title(finding));
     return new FindingCard(
-        EdnRecords.keyword(finding.standing()).name(),
-        FindingText.capitalized(judged.text().title(finding)),
-        summary.sentence(finding),
-        run.map(NodeRun::node).orElse(""),
-        judged.text().log(finding, MAX_LOG_LINES));
+        finding.standing().label(), title, summary.sentence(finding), "", evidence, "", List.of());
   }
 
   private static ProcessRow row(NodeRun run) {

@@ -12,11 +12,9 @@ import ariadne.chaos.report.LogLine;
 import ariadne.chaos.report.OperationSpan;
 import ariadne.chaos.report.ReportData;
 import ariadne.chaos.report.ReportPage;
-import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.TestFacts;
 import ariadne.chaos.report.TestTitle;
 import ariadne.chaos.report.TimeSpan;
-import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
@@ -74,14 +72,7 @@ final class ReportBuilder {
             new TestTitle(
                 plan.testName(), plan.workload(), plan.concurrency(), plan.seed(), version()),
             result.test(),
-            new ReportVerdict(
-                switch (result.validity()) {
-                  case VALID -> VerdictKind.VALID;
-                  case INVALID -> VerdictKind.INVALID;
-                  case UNKNOWN -> VerdictKind.UNKNOWN;
-                },
-                summary.headline(),
-                summary.sentence()),
+            summary.verdict(),
             counterexample(operations.size()),
             facts(),
             operations,

@@ -9,6 +9,7 @@ import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.verdict.Contract.Declaration;
 import ariadne.chaos.verdict.FindingGroup;
+import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType.FindingKind;
 import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.verdict.TestFinding;
@@ -32,7 +33,7 @@ final class ResultsMap {
   Map<Keyword, Object> results() {
     Map<Keyword, Object> map =
         new LinkedHashMap<>(ResultsFormatter.map(judged.analysis().report()));
-    map.put(Keyword.of("valid?"), valid());
+    map.put(Keyword.of("valid?"), judged.validity().toEdn());
     if (judged.validity() == Validity.INVALID) {
       map.put(Keyword.of("counterexample"), counterexample(judged.decisive().orElseThrow()));
     } else if (judged.validity() == Validity.UNKNOWN) {
@@ -60,7 +61,7 @@ final class ResultsMap {
   }
 
   /** A line of {@code rounds.edn}. */
-  Map<Keyword, Object> round() {
+  Map<Keyword, Object> round(List<String> workloads) {
     Exercise exercise = judged.test().exercise();
     Map<Keyword, Long> kinds = new LinkedHashMap<>();
     judged.test().faults().stream()
@@ -70,7 +71,8 @@ final class ResultsMap {
     map.put(Keyword.of("seed"), judged.plan().seed());
     map.put(Keyword.of("pace"), EdnRecords.keyword(judged.plan().pace()).name());
     map.put(Keyword.of("workload"), judged.plan().workload());
-    map.put(Keyword.of("valid?"), valid());
+    map.put(Keyword.of("workloads"), workloads);
+    map.put(Keyword.of("valid?"), judged.validity().toEdn());
     if (judged.validity() == Validity.UNKNOWN) {
       map.put(Keyword.of("suspected?"), judged.decisive().isPresent());
       map.put(Keyword.of("why"), summary.why());
@@ -88,12 +90,6 @@ final class ResultsMap {
             .toList());
     map.put(Keyword.of("faults-that-met-a-write"), (long) exercise.faultsThatMetAWrite());
     return map;
-  }
-
-  private Object valid() {
-    return judged.validity() == Validity.UNKNOWN
-        ? Keyword.of("unknown")
-        : (Object) (judged.validity() == Validity.VALID);
   }
 
   private static boolean isCrash(TestFinding finding) {
@@ -118,6 +114,8 @@ final class ResultsMap {
     map.put(Keyword.of("type"), EdnRecords.keyword(finding.type()));
     map.put(Keyword.of("kind"), EdnRecords.keyword(finding.type().kind()));
     map.put(Keyword.of("standing"), EdnRecords.keyword(finding.standing()));
+    map.put(Keyword.of("affects-verdict?"), finding.affectsVerdict());
+    map.put(Keyword.of("tags"), FindingTags.of(finding));
     map.put(Keyword.of("nodes"), finding.nodes());
     map.put(Keyword.of("title"), judged.text().title(finding));
     map.put(Keyword.of("sentence"), summary.sentence(finding));

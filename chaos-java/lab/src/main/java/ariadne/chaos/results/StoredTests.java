@@ -1,19 +1,16 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.report.StorePage;
 import ariadne.chaos.report.StorePage.StoredRow;
 import ariadne.chaos.report.VerdictKind;
-import ariadne.checker.edn.Edn;
-import ariadne.checker.edn.Keyword;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads the tests of a store, for the page that lists them. */
@@ -39,64 +36,41 @@ public final class StoredTests {
   private static boolean isTest(Path store, Path file) {
     return store.relativize(file).getNameCount() == 2
         && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
-        && Files.exists(file.resolve("results.edn"));
+        && Files.exists(file.resolve(RunResult.TEST_FILE));
   }
 
   /** Empty if its files are not those of a test. */
   private static Optional<StoredRow> read(Path store, Path directory) {
     try {
-      Map<?, ?> test = map(directory.resolve("test.edn"));
-      Map<?, ?> results = map(directory.resolve("results.edn"));
-      String name = text(test, "name");
-      String workload = text(test, "workload").replaceFirst(":.*", "");
+      EdnMap test = EdnMap.read(directory.resolve("test.edn"));
+      RunResult result = RunResult.read(directory);
+      if (result.coverage().sentence().isEmpty()) {
+        return Optional.empty(); // The first release did not measure availability.
+      }
+      String name = test.text("name");
+      String workload = test.text("workload").replaceFirst(":.*", "");
       String database = name.equals(workload) ? "" : name.substring(workload.length() + 1);
-      String options = text(test, "options");
+      String options = test.text("options");
       boolean isOurs =
-          text(test, "target").isEmpty()
+          test.text("target").isEmpty()
               && !options.contains(" --start ")
               && !options.contains(" --maelstrom ");
-      Map<String, Integer> faults = new TreeMap<>();
-      for (Object fault : (List<?>) value(results, "nemesis")) {
-        if (value((Map<?, ?>) fault, "not-real") == null) {
-          faults.merge(((Keyword) value((Map<?, ?>) fault, "kind")).name(), 1, Integer::sum);
-        }
-      }
       return Optional.of(
           new StoredRow(
               store.relativize(directory).toString().replace('\\', '/'),
               workload,
               isOurs ? ("Ariadne " + database).strip() : database,
-              text(test, "start-time"),
-              verdict(value(results, "valid?")),
-              faults,
-              (Long) value(test, "time-limit"),
-              ((List<?>) value(test, "nodes")).size(),
-              (Long) value(test, "seed"),
-              (Long) value((Map<?, ?>) value(results, "stats"), "ok-count"),
-              (Double) value((Map<?, ?>) value(results, "exercised"), "served-share"),
-              value(results, "counterexample") instanceof Map<?, ?> found
-                  ? text(found, "sentence")
-                  : text(results, "why")));
+              test.text("start-time"),
+              VerdictKind.valueOf(result.validity().name()),
+              result.coverage().faults(),
+              test.number("time-limit"),
+              test.texts("nodes").size(),
+              test.number("seed"),
+              result.coverage().okOperations(),
+              result.coverage().availableShare(),
+              result.reason()));
     } catch (IOException | RuntimeException e) {
       return Optional.empty();
     }
-  }
-
-  private static VerdictKind verdict(Object valid) {
-    return valid instanceof Boolean known
-        ? known ? VerdictKind.VALID : VerdictKind.INVALID
-        : VerdictKind.UNKNOWN;
-  }
-
-  private static Map<?, ?> map(Path file) throws IOException {
-    return (Map<?, ?>) Edn.parse(Files.readString(file));
-  }
-
-  private static Object value(Map<?, ?> of, String name) {
-    return of.get(Keyword.of(name));
-  }
-
-  private static String text(Map<?, ?> of, String name) {
-    return value(of, name) instanceof String text ? text : "";
   }
 }

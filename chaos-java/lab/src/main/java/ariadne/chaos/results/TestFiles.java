@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Writes the files of a test into its directory: what was asked, what happened, what was found. */
@@ -90,7 +91,7 @@ public final class TestFiles {
     Files.writeString(
         store.file(EvidenceFile.NAME), new EvidenceFile(judged.evidence(), plan.contract()).text());
     Files.writeString(
-        store.file("results.edn"), Edn.pretty(new ResultsMap(judged).results()) + "\n");
+        store.file(RunResult.TEST_FILE), Edn.pretty(new ResultsMap(judged).results()) + "\n");
     for (NodeChain chain : judged.recorded().chains()) {
       ChainDump.write(chain, store.file(chain.node()));
     }
@@ -101,10 +102,10 @@ public final class TestFiles {
   }
 
   /** Adds a line about a round to {@link #ROUNDS}. */
-  public void addRound(JudgedTest judged) throws IOException {
+  public void addRound(JudgedTest judged, List<String> workloads) throws IOException {
     Files.writeString(
         store.file(ROUNDS),
-        Edn.print(new ResultsMap(judged).round()) + "\n",
+        Edn.print(new ResultsMap(judged).round(workloads)) + "\n",
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }

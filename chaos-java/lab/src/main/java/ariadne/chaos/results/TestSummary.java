@@ -3,7 +3,6 @@ package ariadne.chaos.results;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.SeparateNodes;
 import ariadne.chaos.analysis.SlowRestart;
-import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
@@ -12,7 +11,9 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultCauses;
+import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
@@ -84,16 +85,24 @@ public final class TestSummary {
     return ResultText.headline(verdict, seen, model, plan.level());
   }
 
+  ReportVerdict verdict() {
+    boolean isPartial = result.validity() == Validity.VALID && errors().areMajority();
+    VerdictKind kind =
+        isPartial ? VerdictKind.PARTIAL : VerdictKind.valueOf(result.validity().name());
+    return new ReportVerdict(kind, headline(), sentence());
+  }
+
   String sentence() {
     return switch (result.validity()) {
       case VALID ->
           String.format(
                   Locale.ROOT,
-                  "%,d %s, against %s %s. %s",
+                  "%,d %s, against %s %s. %s %s",
                   stats().total(),
                   operationsInWords(),
                   plan.nodes() == 1 ? "one node" : number(plan.nodes()) + " nodes",
                   faultsInWords(),
+                  errors().sentence(),
                   explanation())
               + result.test().exercise().warning()
               + servedRemark();
@@ -133,7 +142,7 @@ public final class TestSummary {
         : "All responses were correct, but "
             + TOO_LITTLE
             + " for a verdict."
-            + mostFrequentFailure()
+            + (errors().areMajority() ? " " + errors().sentence() : "")
             + slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty());
   }
 
@@ -213,24 +222,8 @@ public final class TestSummary {
         .toList();
   }
 
-  /** Why so little was served, as far as clients were told; a sentence or empty. */
-  private String mostFrequentFailure() {
-    Map<String, Long> reasons =
-        result.analysis().history().ops().stream()
-            .filter(op -> op.byClient() && op.error() != null)
-            .collect(Collectors.groupingBy(op -> op.error().toString(), Collectors.counting()));
-    return reasons.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .filter(reason -> reason.getValue() * 2 >= stats().total())
-        .map(
-            reason ->
-                String.format(
-                    Locale.ROOT,
-                    " %,d of %,d failed with: %s.",
-                    reason.getValue(),
-                    stats().total(),
-                    CallFormatter.shortened(reason.getKey())))
-        .orElse("");
+  private ClientErrors errors() {
+    return ClientErrors.of(result.analysis().history().ops(), stats());
   }
 
   private SlowRestart slowestRestart() {
@@ -369,15 +362,7 @@ public final class TestSummary {
 
   /** Prints the verdict and the summary. */
   public void print(TestOutput output) {
-    output.out().println();
-    output.print(
-        switch (result.validity()) {
-          case VALID -> TestOutput.Colour.GREEN;
-          case INVALID -> TestOutput.Colour.RED;
-          case UNKNOWN -> TestOutput.Colour.YELLOW;
-        },
-        headline() + ".");
-    output.print("", sentence());
+    output.print(verdict());
     output.out().println();
     if (result.test().workedNanos() < plan.timeLimitSeconds() * 1_000_000_000L) {
       output.print(
@@ -443,7 +428,7 @@ public final class TestSummary {
         result.findings().stream().skip(result.decisive().isPresent() ? 1 : 0).toList();
     others.stream()
         .limit(MAX_FINDINGS)
-        .forEach(it -> output.print(EdnRecords.keyword(it.standing()).name(), sentence(it)));
+        .forEach(it -> output.print(it.standing().label(), sentence(it)));
     if (others.size() > MAX_FINDINGS) {
       output.print("findings", others.size() - MAX_FINDINGS + " more are in the report");
     }

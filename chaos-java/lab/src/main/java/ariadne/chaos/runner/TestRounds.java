@@ -13,6 +13,7 @@ import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
@@ -37,8 +38,14 @@ final class TestRounds {
    *
    * @param number from 0
    * @param plan that repeats it on a new cluster
+   * @param workloads from which its workload was drawn
    */
-  record RoundRecord(int number, TestSpec plan, Workload workload, RecordedTest recorded) {}
+  record RoundRecord(
+      int number,
+      TestSpec plan,
+      Workload workload,
+      RecordedTest recorded,
+      List<String> workloads) {}
 
   TestRounds(TestSpec plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
     this.plan = plan;
@@ -63,7 +70,8 @@ final class TestRounds {
         }
         TestRunner runner =
             new TestRunner(now, lab, serving, number, workload, clock, runs, output);
-        RoundRecord round = new RoundRecord(number, now, workload, runner.run());
+        RoundRecord round =
+            new RoundRecord(number, now, workload, runner.run(), serving.workloads());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
           return round;
         }

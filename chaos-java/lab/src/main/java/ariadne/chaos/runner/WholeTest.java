@@ -63,7 +63,7 @@ public final class WholeTest {
                 "operation"));
     JudgedTest judged = judge(last, store.path());
     files.write(judged);
-    files.addRound(judged);
+    files.addRound(judged, last.workloads());
     store.publish();
     directory = store.path();
     writeIndex();
@@ -171,7 +171,7 @@ public final class WholeTest {
     if (judged.validity() != Validity.VALID) {
       return false;
     }
-    new TestFiles(round.plan(), store).addRound(judged);
+    new TestFiles(round.plan(), store).addRound(judged, round.workloads());
     output.print(
         "round " + (round.number() + 1),
         new TestSummary(judged).headline() + ": " + judged.test().exercise().sentence());

@@ -1,9 +1,15 @@
 package ariadne.chaos.terminal;
 
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.report.RunReport.CoverageNote;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
@@ -30,7 +36,8 @@ public final class TestOutput implements AutoCloseable {
   public enum Colour {
     GREEN(32),
     RED(31),
-    YELLOW(33);
+    YELLOW(33),
+    DEFAULT(39);
 
     private final int code;
 
@@ -189,6 +196,53 @@ public final class TestOutput implements AutoCloseable {
   /** Prints a line, in colour if colours are on. */
   public void print(Colour colour, String line) {
     out.println(coloured ? "\033[1;" + colour.code + "m" + line + "\033[0m" : line);
+  }
+
+  /** Prints a verdict after an empty line. */
+  public void print(ReportVerdict verdict) {
+    out.println();
+    print(
+        switch (verdict.kind()) {
+          case VALID -> Colour.GREEN;
+          case PARTIAL -> Colour.DEFAULT;
+          case INVALID -> Colour.RED;
+          case UNKNOWN -> Colour.YELLOW;
+        },
+        verdict.headline() + ".");
+    print("", verdict.sentence());
+  }
+
+  /** Prints the findings and the coverage of the run whose files are in a directory. */
+  public void print(RunReport report, Path directory) {
+    report
+        .sections()
+        .forEach(
+            (heading, cards) -> {
+              out.println("\n" + heading + ":");
+              cards.forEach(card -> print(card, directory));
+            });
+    out.println();
+    for (CoverageNote note : report.coverage()) {
+      print(note.label(), note.sentence());
+      note.files().ifPresent(it -> printWhole("", directory.resolve(it.path()).toString()));
+    }
+    printWhole("report", directory.resolve(RunReport.PAGE).toString());
+  }
+
+  private void print(FindingCard card, Path directory) {
+    out.println();
+    String text = (card.title() + " " + card.sentence()).strip();
+    print(card.standing(), card.isAllowed() ? text : text + " " + card.support());
+    if (!card.isAllowed()) {
+      String label = "  " + card.evidence().caption();
+      for (String line : card.evidence().lines()) {
+        printWhole(label, line);
+        label = "";
+      }
+      printWhole("  replay", card.command());
+    }
+    FileLink link = card.links().getFirst();
+    printWhole("  " + link.description(), directory.resolve(link.path()).toString());
   }
 
   /** Removes the status line. */

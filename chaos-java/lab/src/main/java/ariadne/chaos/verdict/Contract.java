@@ -107,7 +107,7 @@ public record Contract(
   }
 
   /** How many of so many nodes it needs in order to be available. */
-  Optional<Integer> quorum(int nodes) {
+  public Optional<Integer> quorum(int nodes) {
     return Optional.ofNullable(keys.get(ContractKey.QUORUM.label()))
         .map(
             value ->

@@ -8,15 +8,15 @@ import java.util.List;
  *
  * @param evidence the best example first
  */
-public record CrashFinding(
-    Standing standing, CrashCategory category, List<CrashEvidence> evidence) {
-  /** What a failure needs. Only the first is a bug by the test's rules. */
+public record CrashFinding(Standing standing, CrashCategory category, List<CrashEvidence> evidence)
+    implements RunFinding {
+  /** What a failure needs. Only the first three can be bugs by the test's rules. */
   public enum CrashCategory {
     /** A kill, a power loss under ext4, or one failed call. */
     ORDINARY,
     /** The program stops answering after a failed call. */
     STALL,
-    /** While a run is recorded, a node with a working disk exits, or data is wrong. */
+    /** While a run is recorded, a node exits, a failover stalls, or data is wrong. */
     RECORDING,
     /** A crash or error before anything was acknowledged. */
     FIRST_START,
@@ -33,5 +33,11 @@ public record CrashFinding(
   /** How many states failed by it. */
   public int states() {
     return evidence.stream().mapToInt(CrashEvidence::states).sum();
+  }
+
+  /** A failed control leaves open what the test shows. Other suspicions do not prevent a pass. */
+  @Override
+  public boolean affectsVerdict() {
+    return failsTest() || example().confirmation() == CrashEvidence.Confirmation.CONTROL_FAILED;
   }
 }

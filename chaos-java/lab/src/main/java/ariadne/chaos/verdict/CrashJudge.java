@@ -2,6 +2,7 @@ package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.chaos.verdict.CrashFinding.CrashCategory;
 import ariadne.disk.CrashKind;
@@ -71,7 +72,9 @@ public final class CrashJudge {
   }
 
   private static boolean sameSymptom(CrashEvidence one, CrashEvidence other) {
-    return kind(one) == kind(other) && reason(one).equals(reason(other));
+    return kind(one) == kind(other)
+        && reason(one).equals(reason(other))
+        && one.symptom().signal().equals(other.symptom().signal());
   }
 
   /**
@@ -84,7 +87,7 @@ public final class CrashJudge {
     if (category(one) != category(other)) {
       return false;
     } else if (category(one) == CrashCategory.RECORDING) {
-      return sameSymptom(one, other) && faultOfPeer(one).equals(faultOfPeer(other));
+      return sameSymptom(one, other) && precedingFault(one).equals(precedingFault(other));
     } else if (category(one) != CrashCategory.ORDINARY) {
       return true;
     } else if (isForeign(one) != isForeign(other)) {
@@ -196,26 +199,41 @@ public final class CrashJudge {
   private static Standing standing(CrashEvidence evidence, Contract contract) {
     return switch (category(evidence)) {
       case ORDINARY ->
-          evidence.confirmation() == CrashEvidence.Confirmation.CONFIRMED
-              ? Standing.PROVED
-              : Standing.SUSPECTED;
-      case STALL ->
-          contract.needsRestart().kinds().contains(FaultKind.DISK)
-              ? Standing.ALLOWED
-              : Standing.SUSPECTED;
-      case RECORDING ->
-          faultOfPeer(evidence).filter(contract.mayExit().kinds()::contains).isPresent()
-              ? Standing.ALLOWED
-              : Standing.SUSPECTED;
+          switch (evidence.confirmation()) {
+            case CONFIRMED -> Standing.PROVED;
+            case NOT_REPEATED -> ofObservation(evidence, contract);
+            default -> Standing.SUSPECTED;
+          };
+      case STALL, RECORDING -> ofObservation(evidence, contract);
       default -> Standing.ALLOWED;
     };
   }
 
-  /** What the lab had just done to another node when one exited in a recording. */
-  private static Optional<FaultKind> faultOfPeer(CrashEvidence evidence) {
+  /** Judges a failure that was seen once, by the standards of {@link Judge}. */
+  private static Standing ofObservation(CrashEvidence evidence, Contract contract) {
+    CrashSymptom symptom = evidence.symptom();
+    if (symptom.isWrongData() || symptom.hasSignalOtherThan(FatalSignal.SIGABRT)) {
+      return Standing.PROVED;
+    }
+    boolean stalls = symptom.kind() == CrashSymptom.SymptomKind.STALLS;
+    if (!stalls && !symptom.isOwnExit()) {
+      return Standing.SUSPECTED;
+    }
+    DeclaredFaults declared = stalls ? contract.needsRestart() : contract.mayExit();
+    if (precedingFault(evidence).filter(declared.kinds()::contains).isPresent()) {
+      return Standing.ALLOWED;
+    }
+    return declared.never() || symptom.signal().isPresent() ? Standing.PROVED : Standing.SUSPECTED;
+  }
+
+  /** The fault that a contract must name to allow an exit or a stall. */
+  static Optional<FaultKind> precedingFault(CrashEvidence evidence) {
     if (evidence.fault().isPresent()) {
       return Optional.of(FaultKind.DISK);
+    } else if (category(evidence) == CrashCategory.RECORDING
+        && evidence.stage() != RunStage.FAILOVER) {
+      return Optional.empty();
     }
-    return evidence.stage() == RunStage.FAILOVER ? Optional.of(FaultKind.KILL) : Optional.empty();
+    return Optional.of(evidence.crash() == CrashKind.KILL ? FaultKind.KILL : FaultKind.POWER);
   }
 }

@@ -1,10 +1,14 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.CrashEvidence;
+import ariadne.chaos.evidence.CrashEvidence.Confirmation;
 import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.RunStage;
+import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.disk.CrashKind;
 import ariadne.disk.TracedCall;
+import java.util.EnumSet;
 import java.util.stream.Collectors;
 
 /** The sentences about the findings of a crash test. */
@@ -16,24 +20,21 @@ public final class CrashText {
   /** What happened, and after what. */
   public static String sentence(CrashFinding finding) {
     CrashEvidence example = finding.example();
+    String where = example.symptom().signal().isPresent() ? ", " : " on another node, ";
     String event = "after " + trigger(example) + ", " + symptom(example.symptom());
     return FindingText.plain(
         switch (finding.category()) {
-          case ORDINARY -> FindingText.capitalized(event) + ".";
-          case STALL ->
-              FindingText.capitalized(event)
-                  + (finding.standing() == Standing.ALLOWED
-                      ? ". needs-restart=disk declares that."
-                      : ". If that is intended, declare it: --needs-restart disk.");
+          case ORDINARY, STALL -> FindingText.capitalized(event) + "." + contractRemark(finding);
           case RECORDING ->
               "In a recorded run"
                   + stage(example.stage())
                   + example
                       .fault()
-                      .map(it -> ", after " + failure(it) + " on another node, ")
+                      .map(it -> ", after " + failure(it) + where)
                       .orElse(", without a power loss or I/O error, ")
                   + symptom(example.symptom())
-                  + (finding.standing() == Standing.ALLOWED ? ". may-exit declares that." : ".");
+                  + "."
+                  + contractRemark(finding);
           case FIRST_START -> "Before anything was acknowledged: " + event + ".";
           case FSYNC_THEN_RESTART ->
               "Like most databases, it trusts the page cache: " + event + ".";
@@ -41,6 +42,29 @@ public final class CrashText {
           case STRICT_POSIX ->
               "On a file system that keeps only what POSIX promises: " + event + ".";
         });
+  }
+
+  private static String contractRemark(CrashFinding finding) {
+    CrashSymptom symptom = finding.example().symptom();
+    boolean stalls = symptom.kind() == CrashSymptom.SymptomKind.STALLS;
+    boolean exits =
+        symptom.isOwnExit()
+            && !symptom.hasSignalOtherThan(FatalSignal.SIGABRT)
+            && EnumSet.of(Confirmation.NOT_REPEATED, Confirmation.SEEN_IN_RECORDING)
+                .contains(finding.example().confirmation());
+    String key = (stalls ? ContractKey.NEEDS_RESTART : ContractKey.MAY_EXIT).label();
+    if (!stalls && !exits) {
+      return "";
+    } else if (finding.failsTest() && symptom.signal().isEmpty()) {
+      return " That breaks " + key + "=never.";
+    }
+    String remark =
+        finding.standing() == Standing.ALLOWED
+            ? " %s=%s declares that."
+            : " If that is intended, declare it: --%s %s.";
+    return CrashJudge.precedingFault(finding.example())
+        .map(fault -> remark.formatted(key, fault.label()))
+        .orElse("");
   }
 
   /** How well a finding is established, and what else leads to it. */
@@ -152,7 +176,9 @@ public final class CrashText {
 
   /** What went wrong in a recovery, as a clause. */
   public static String symptom(CrashSymptom symptom) {
-    String quote = symptom.quote().isEmpty() ? "" : ": \"" + symptom.quote() + "\"";
+    String quote =
+        symptom.signal().map(it -> " (" + it + ")").orElse("")
+            + (symptom.quote().isEmpty() ? "" : ": \"" + symptom.quote() + "\"");
     int number = symptom.number();
     return switch (symptom.kind()) {
       case EXITS -> "the database does not start or exits" + quote;
@@ -173,7 +199,7 @@ public final class CrashText {
           "the database recovers, but does not start after the next kill" + quote;
       case CHECK_FAILS -> "--check exits with code " + number + quote;
       case CHECK_HANGS -> "--check does not finish within " + number + " s";
-      case STALLS -> "writes get no answer for " + number + " s";
+      case STALLS -> "no write succeeds for " + number + " s";
     };
   }
 

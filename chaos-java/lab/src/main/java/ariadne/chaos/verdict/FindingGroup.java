@@ -8,12 +8,18 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
+import ariadne.checker.verdict.Counterexample.AnomalyKind;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Names what findings have in common that may have one cause, so that a hunt can group them. */
 public final class FindingGroup {
-  /** One bug shows itself in many kinds of wrong answers. */
+  /** The prefix of the groups of invalid histories. Before release 0.4 it was their only group. */
   private static final String WRONG_ANSWERS = "wrong answers";
+
+  private static final String LOST_WRITES = WRONG_ANSWERS + ": lost writes";
+  private static final String ALLOWED = ", allowed";
 
   private static final int MAX_CHARS = 160;
   private static final Pattern NODE = Pattern.compile("\\bn\\d{1,3}\\b");
@@ -33,7 +39,10 @@ public final class FindingGroup {
     }
     String said =
         switch (finding.basis()) {
-          case HistoryBasis history -> WRONG_ANSWERS;
+          case HistoryBasis history ->
+              finding.type() == FindingType.LOST_WRITES
+                  ? LOST_WRITES
+                  : ofAnomaly(history.check().anomaly());
           case ExitBasis exit -> exit.run().reason();
           case ProbeBasis probe ->
               probe
@@ -50,7 +59,51 @@ public final class FindingGroup {
           case ShareBasis share -> "";
         };
     return (said.isEmpty() ? finding.type().label() : generalized(said))
-        + (finding.standing() == Standing.ALLOWED ? ", allowed" : "");
+        + (finding.standing() == Standing.ALLOWED ? ALLOWED : "");
+  }
+
+  /** Today's name for a stored group, given the stored title of its finding. */
+  public static String ofStored(String group, String title) {
+    if (!group.equals(WRONG_ANSWERS) && !group.equals(WRONG_ANSWERS + ALLOWED)) {
+      return group;
+    }
+    return (title.endsWith(" are gone") ? LOST_WRITES : ofAnomaly(title))
+        + group.substring(WRONG_ANSWERS.length());
+  }
+
+  /**
+   * Whether the bug behind one group can also produce another. A database that loses writes can
+   * give any wrong answer: a forgotten dequeue, for example, looks like a redelivery.
+   */
+  public static boolean canCause(String group, String other) {
+    return group.equals(other)
+        || (isOfLostWrites(group)
+            && other.startsWith(WRONG_ANSWERS)
+            && group.endsWith(ALLOWED) == other.endsWith(ALLOWED));
+  }
+
+  public static boolean isOfLostWrites(String group) {
+    return group.startsWith(LOST_WRITES);
+  }
+
+  static Optional<AnomalyKind> anomaly(String label) {
+    return Stream.of(AnomalyKind.values()).filter(it -> it.label().equals(label)).findFirst();
+  }
+
+  private static String ofAnomaly(String label) {
+    return WRONG_ANSWERS + ": " + anomaly(label).map(FindingGroup::family).orElse(label);
+  }
+
+  /** One bug shows as several anomalies, depending on the workload and on timing. */
+  private static String family(AnomalyKind kind) {
+    return switch (kind) {
+      case STALE_READ, LOST_ELEMENT, VANISHED_ELEMENT, MISSED_WRITE, WRONG_COUNT -> "stale state";
+      case LOST_UPDATE, LOST_WRITE, WRONG_REFUSAL, CYCLE, ORDER -> "stale state";
+      case DUPLICATE, DUPLICATE_ELEMENT -> "duplicates";
+      case VALUE_FROM_NOWHERE, READ_BEFORE_WRITE, G1A -> "uncommitted values";
+      case OLD_FENCING_NUMBER, TWO_HOLDERS, ENDLESS_LEASE -> "locks";
+      default -> "isolation";
+    };
   }
 
   private static String generalized(String text) {

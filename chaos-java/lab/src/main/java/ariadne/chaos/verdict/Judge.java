@@ -21,7 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The one place that decides what a test has found. */
+/** Decides what a test has found. */
 public final class Judge {
   /** What decides the verdict comes first; then by weight, by type, and by time. */
   private static final Comparator<TestFinding> ORDER =
@@ -60,15 +60,11 @@ public final class Judge {
 
   /** The verdict that follows from the findings of {@link #findings}. */
   public static Validity validity(Evidence evidence, List<TestFinding> findings) {
-    if (findings.stream().anyMatch(TestFinding::failsTest)) {
-      return Validity.INVALID;
-    }
-    return evidence.host().labBroken()
-            || evidence.history().whole().validity() == Validity.UNKNOWN
-            || evidence.availability().tooLow()
-            || findings.stream().anyMatch(TestFinding::affectsVerdict)
-        ? Validity.UNKNOWN
-        : Validity.VALID;
+    return RunFinding.verdict(
+        findings,
+        !evidence.host().labBroken()
+            && evidence.history().whole().validity() != Validity.UNKNOWN
+            && !evidence.availability().tooLow());
   }
 
   /**

@@ -1,5 +1,7 @@
 package ariadne.chaos.verdict;
 
+import ariadne.chaos.evidence.EdnRecords;
+
 /** How much a finding weighs, the heaviest first. */
 public enum Standing {
   /** The evidence admits no innocent explanation. */
@@ -7,5 +9,9 @@ public enum Standing {
   /** It may be a bug, intended behaviour, or an effect of the machine. */
   SUSPECTED,
   /** The contract declares it, or it is a correct reaction to the injected fault. */
-  ALLOWED
+  ALLOWED;
+
+  public String label() {
+    return EdnRecords.keyword(this).name();
+  }
 }

@@ -26,7 +26,8 @@ public record TestFinding(
     long nanos,
     FindingBasis basis,
     Optional<InjectedFault> fault,
-    Optional<Declaration> declaration) {
+    Optional<Declaration> declaration)
+    implements RunFinding {
 
   /** The evidence of a finding. */
   public sealed interface FindingBasis {}
@@ -83,6 +84,7 @@ public record TestFinding(
    * Whether it makes a test invalid. Lost data and damage by clock skew do so even if the contract
    * allows them: the verdict says that they happened, and a hunt sets them apart.
    */
+  @Override
   public boolean failsTest() {
     return standing == Standing.PROVED
         || standing == Standing.ALLOWED
@@ -91,6 +93,7 @@ public record TestFinding(
   }
 
   /** Whether it decides the verdict of a test, unless another finding weighs more. */
+  @Override
   public boolean affectsVerdict() {
     return failsTest() || standing == Standing.SUSPECTED;
   }

@@ -38,6 +38,9 @@ final class CrashTestCommandTest {
   private static final String QUORUM_STORE =
       "--start=src/test/resources/ariadne/chaos/cli/quorum_store.py";
 
+  private static final String FAULTY_STORE =
+      "--start=exec src/test/resources/ariadne/chaos/cli/faulty_store.py";
+
   @TempDir private Path store;
 
   @BeforeEach
@@ -67,6 +70,7 @@ final class CrashTestCommandTest {
           String text = Files.readString(report);
           if (text.contains(":confirmed")
               || text.contains(":seen-in-recording")
+              || text.contains(":stalls")
               || count
                   .matcher(text)
                   .results()
@@ -357,5 +361,94 @@ final class CrashTestCommandTest {
     assertThat(text(repaired))
         .contains("it started only after its repair program", "No bug was proved")
         .doesNotContain("suspected");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "none, 1, The program recovers",
+    "exits, 1, does not start or exits",
+    "none, 2, acknowledged writes are lost",
+    "invents-values, 1, a value that nobody wrote",
+    "rejects-writes, 1, rejects writes",
+    "never-saves, 1, the next kill loses or changes the key probe"
+  })
+  void eachConditionOfARecoveryIsChecked(String bug, int writes, String sentence) throws Exception {
+    Path state = Files.createDirectories(store.resolve("kept/state"));
+    Files.writeString(state.resolve("once1"), "1");
+    Files.writeString(
+        state.resolveSibling("replay.edn"),
+        """
+    {:format 1, :workload {:large-values false, :transactions false},
+     :ledger {:sent %d, :uncertain []}, :owners []}
+    """
+            .formatted(writes));
+    // A replay prints from a process of its own.
+    List<String> words =
+        List.of(
+            "crash-test",
+            FAULTY_STORE,
+            "--env=BUG=" + bug,
+            "--start-seconds=8",
+            "--replay=" + state.getParent());
+    Path output = store.resolve("output");
+    LabLauncher.child(words)
+        .redirectErrorStream(true)
+        .redirectOutput(output.toFile())
+        .start()
+        .waitFor();
+    assertThat(output).content().containsIgnoringWhitespaces(sentence);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "forgets-once, In a recorded run.* acknowledged writes are lost",
+    "segfault-on-stop, In a recorded run during a clean stop.*SIGSEGV",
+    "segfault-on-error, In a recorded run.* after a failed .*SIGSEGV",
+    "read-only-on-error, After a failed .* for 8 s. That breaks needs-restart=never"
+  })
+  void anObservedFailureNeedsNoStateThatRepeatsIt(String bug, String pattern) throws Exception {
+    CommandOutput output =
+        crashTestUntil(
+            100,
+            FAULTY_STORE,
+            "--env=BUG=" + bug,
+            "--env=MARK=" + store.resolve("mark"),
+            "--needs-restart=never",
+            "--start-seconds=8",
+            "--writes=2",
+            "--workers=1");
+    assertThat(text(output)).containsPattern("proved " + pattern);
+    assertThat(output.exitCode()).isEqualTo(Main.NOT_DONE);
+  }
+
+  @Test
+  void aDeclaredQuorumMustSurviveAFailover() throws Exception {
+    CommandOutput output =
+        crashTestUntil(
+            1,
+            QUORUM_STORE,
+            "--env=NEEDS=all",
+            "--quorum=majority",
+            "--needs-restart=never",
+            "--start-seconds=8",
+            "--nodes=3",
+            "--writes=2",
+            "--workers=1");
+    assertThat(text(output))
+        .containsPattern("proved In a recorded run during a failover.* no write succeeds for 8 s");
+  }
+
+  @Test
+  void minCoverageFailsOnlyAPartialTest() throws Exception {
+    String run = REPLACE + " && sync .";
+    Path xml = store.resolve("junit.xml");
+    CommandOutput full =
+        commands("echo 0 >f", run, DURABLE, "--min-coverage=100", "--junit-xml=" + xml);
+    assertThat(full.exitCode()).as(text(full)).isEqualTo(Main.DONE);
+    assertThat(xml).content().containsPattern("Full coverage: (\\d+) of \\1 groups");
+    CommandOutput partial =
+        crashTestUntil(1, FAULTY_STORE, "--min-coverage=100", "--writes=2", "--workers=1");
+    assertThat(text(partial)).contains("requires 100 % of the groups", "Partial coverage");
+    assertThat(partial.exitCode()).isEqualTo(Main.UNKNOWN);
   }
 }

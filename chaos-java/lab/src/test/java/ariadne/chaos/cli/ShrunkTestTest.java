@@ -2,7 +2,9 @@ package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.results.RunResult;
 import ariadne.faults.FaultSchedule;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,13 +49,27 @@ final class ShrunkTestTest {
         FaultSchedule.parse("ariadne schedule 1\n1 pause n2 for 1\n4 power n1 for 1\n", 10_000);
     StoredTest test =
         new StoredTest(
-            isProved, !isProved, "", "", false, 1, 10, List.of("n1", "n2", "n3"), faults);
+            RunResult.read(results(directory, isProved, "wanted")),
+            "",
+            "",
+            false,
+            1,
+            10,
+            List.of("n1", "n2", "n3"),
+            faults);
     List<String> lines = new ArrayList<>();
     TestProcess.TestStarter starter =
         spec -> {
           Path schedule = Path.of(spec.schedule());
-          int exitCode = !fails.test(Files.readString(schedule)) ? 0 : isProved ? 1 : 2;
-          return new TestProcess.TestResult(exitCode, "", 0, directory);
+
+          return new TestProcess.TestResult(
+              isProved ? 1 : 2,
+              "",
+              0,
+              results(
+                  directory,
+                  isProved,
+                  fails.test(Files.readString(schedule)) ? "wanted" : "another bug"));
         };
     ShrunkTest.TestListener listener =
         new ShrunkTest.TestListener() {
@@ -68,8 +84,17 @@ final class ShrunkTestTest {
             lines.add(line);
           }
         };
-    new ShrunkTest(test, directory, directory, starter, listener, result -> true)
-        .shrink(new ShrunkTest.Effort(1, 2, 3, 1));
+    new ShrunkTest(test, directory, starter, listener, 0).shrink(new ShrunkTest.Effort(1, 2, 3, 1));
     return lines.getLast();
+  }
+
+  /** Every test fails, so only the group tells the wanted failure from another. */
+  private static Path results(Path directory, boolean isProved, String group) throws IOException {
+    Files.writeString(
+        directory.resolve("results.edn"),
+        "{:valid? %s :findings [{:standing %s :group \"%s\"}]}"
+            .formatted(
+                isProved ? "false" : ":unknown", isProved ? ":proved" : ":suspected", group));
+    return directory;
   }
 }

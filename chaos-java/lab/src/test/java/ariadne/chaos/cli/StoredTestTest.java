@@ -2,6 +2,7 @@ package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.Validity;
 import ariadne.faults.ScheduledFault;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -60,7 +61,7 @@ class StoredTestTest {
   void theyCanBeRepeated() throws Exception {
     for (Path folder : stored) {
       StoredTest test = StoredTest.read(folder);
-      assertThat(test.failed()).isTrue();
+      assertThat(test.result().validity()).isEqualTo(Validity.INVALID);
       assertThat(test.target()).isEmpty();
       assertThat(Files.readString(folder.resolve("test.edn")))
           .contains(" --seed " + test.seed() + "\"");

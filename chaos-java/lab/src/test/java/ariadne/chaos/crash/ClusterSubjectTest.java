@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,15 @@ final class ClusterSubjectTest {
     "false, 2, 3, false"
   })
   void onlyARunningMajorityCanStall(boolean majorityServes, int running, int all, boolean must) {
-    assertThat(ClusterSubject.mustServe(majorityServes, running, all)).isEqualTo(must);
+    assertThat(ClusterSubject.mustServe(Optional.empty(), majorityServes, running, all))
+        .isEqualTo(must);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, true, 2, false", "3, false, 3, true", "2, false, 2, true", "1, true, 1, true"})
+  void aDeclaredQuorumOverridesTheCalibration(
+      int quorum, boolean majorityServes, int running, boolean must) {
+    assertThat(ClusterSubject.mustServe(Optional.of(quorum), majorityServes, running, 3))
+        .isEqualTo(must);
   }
 }

@@ -41,4 +41,12 @@ final class MomentSweepTest {
     LossAllowance allowance = new LossAllowance(mayLose, LossAllowance.CutScope.ANY);
     assertThat(MomentSweep.isTested(run, run.endOf(second), kind, allowance)).isEqualTo(isTested);
   }
+
+  @ParameterizedTest
+  @CsvSource({"KILL, 3, 10", "KILL, 120, 10", "UNSYNCED_LOST, 3, 6", "UNSYNCED_LOST, 0, 10"})
+  void mayLoseExcusesAPowerLossButNoKill(CrashKind kind, String mayLose, int mustSurvive) {
+    RecordedRun run = tenWrites();
+    WriteLedger ledger = MomentSweep.ledger(run, run.endOf(10), kind, LossAllowance.parse(mayLose));
+    assertThat(ledger.lastAcknowledged()).isEqualTo(mustSurvive);
+  }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.verdict.Standing;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,16 @@ final class HuntDrawTest {
       List.of("partition", "kill", "pause", "clock", "power", "disk");
   private static final HuntFailure FAILURE =
       new HuntFailure(
-          "gone", "gone", Standing.PROVED, "", "", "set", 1, Set.of("clock", "pause", "disk"), "1");
+          "gone",
+          "gone",
+          Standing.PROVED,
+          "",
+          "",
+          "set",
+          1,
+          Set.of("clock", "pause", "disk"),
+          "1",
+          0);
 
   /** How many of a thousand clusters meet some kinds. */
   private static long meeting(Set<String> kinds, ShrunkFailure shrunk) {
@@ -36,7 +46,8 @@ final class HuntDrawTest {
   @Test
   void mostClustersLookBehindACauseWhoseFaultsAreKnown() {
     ShrunkFailure shrunk =
-        new ShrunkFailure("1", "run", Set.of("pause"), "", 9, 0, 10, Optional.empty());
+        new ShrunkFailure(
+            "run", new MinimalFaults(List.of("pause"), "", 9, 0, 10, Optional.empty()));
     assertThat(meeting(Set.of("pause"), shrunk)).isBetween(700L, 800L);
   }
 }

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,7 @@ final class HuntJournalTest {
         assertThat(resumed.record().numbers().rounds()).as("%d bytes", length).isEqualTo(rounds);
         assertThat(resumed.record().database())
             .isEqualTo(length >= journal.length - 1 ? "Zürich" : "");
-        resumed.add(HuntLine.of(HuntLine.ROUND, Map.of("cluster", 2L)));
+        resumed.add(HuntLine.of(HuntLine.ROUND).with("cluster", 2L));
       }
     }
   }

@@ -2,6 +2,7 @@ package ariadne.chaos.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
@@ -96,19 +97,21 @@ final class HuntTest {
           results.resolve("test.edn"), "{:workload \"set\" :seed " + cluster.seed() + "}");
       Files.writeString(
           results.resolve("rounds.edn"),
-          "{:workload \"set\" :faults {:kill 2} :faults-that-met-a-write 1 :valid? true}\n"
+          ("{:workload \"set\" :workloads [\"set\" \"queue\"] :faults {:kill 2}"
+                  + " :faults-that-met-a-write 1 :valid? true}\n")
               .repeat(cluster.rounds()));
       return results;
     }
 
     @Override
-    public Fewest shrink(Path directory, Path output, ShrinkingTurns turns) throws IOException {
+    public MinimalFaults shrink(Path directory, int finding, Path output, ShrinkingTurns turns)
+        throws IOException {
       Files.createDirectories(output);
       Files.writeString(output.resolve("run"), "");
       String found = Files.readString(directory.resolve("results.edn"));
       String first =
           found.contains(":kill") ? "kill" : found.contains(":power") ? "power" : "pause";
-      return new Fewest(
+      return new MinimalFaults(
           found.contains(AWAY) ? List.of("clock", first) : List.of(first),
           "2.000 " + first + " n1 for 1.000\n",
           9,
@@ -139,9 +142,10 @@ final class HuntTest {
     }
 
     @Override
-    public Fewest shrink(Path directory, Path output, ShrinkingTurns turns) throws IOException {
-      super.shrink(directory, output, turns);
-      return new Fewest(
+    public MinimalFaults shrink(Path directory, int finding, Path output, ShrinkingTurns turns)
+        throws IOException {
+      super.shrink(directory, finding, output, turns);
+      return new MinimalFaults(
           List.of("kill"), "2.000 kill n1 for 1.000\n", with, without, 5, Optional.empty());
     }
   }
@@ -169,9 +173,10 @@ final class HuntTest {
           }
 
           @Override
-          public Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
+          public MinimalFaults shrink(
+              Path directory, int finding, Path output, ShrinkingTurns turns)
               throws IOException, InterruptedException {
-            return lab.shrink(directory, output, turns);
+            return lab.shrink(directory, finding, output, turns);
           }
         };
     Hunt.HuntListener listener =
@@ -202,7 +207,7 @@ final class HuntTest {
     HuntRecord record = hunt(36, new FaultyLab());
     assertThat(names(record))
         .containsExactly(AWAY, "acknowledged writes are gone", "stale read"); // Power kills, too.
-    assertThat(record.causes()).allMatch(cause -> cause.shrunk().with() == 9);
+    assertThat(record.causes()).allMatch(cause -> cause.shrunk().faults().with() == 9);
     assertThat(told).filteredOn(text -> text.startsWith("new: ")).hasSize(3);
     assertThat(record.numbers().met()).isEqualTo(record.numbers().rounds());
     try (Stream<Path> clusters = Files.list(store.resolve("clusters"))) {
@@ -258,8 +263,8 @@ final class HuntTest {
         .isEqualTo(Files.readAllLines(recording).stream().filter(HuntTest::isRound).count());
     HuntCause cause = recorded.causes().getFirst();
     assertThat(cause.first().standing()).isEqualTo(Standing.PROVED);
-    assertThat(cause.shrunk().kinds()).containsExactly("kill");
-    assertThat(cause.shrunk().with()).isPositive();
+    assertThat(cause.shrunk().faults().kinds()).containsExactly("kill");
+    assertThat(cause.shrunk().faults().with()).isPositive();
 
     HuntRecord resumed = hunt(2, new CorrectLab());
     assertThat(resumed.causes()).isEqualTo(recorded.causes());
@@ -288,6 +293,11 @@ final class HuntTest {
     int exitCode = HuntSummary.write(record, store, output(text));
     assertThat(exitCode).isEqualTo(0);
     assertThat(text.toString(StandardCharsets.UTF_8)).contains("Nothing found in mykv. ");
+    assertThat(summary(record))
+        .contains("Workloads not tried: queue. Faults not tried: clock, pause, power, partition,");
+    assertThat(store.resolve("index.html"))
+        .content()
+        .contains("verdict partial", "Workloads not tried: queue.");
   }
 
   /** A database that hardly serves gives no verdicts, and that is not the same as no bugs. */
@@ -364,10 +374,12 @@ final class HuntTest {
               }
 
               @Override
-              public Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
+              public MinimalFaults shrink(
+                  Path directory, int finding, Path output, ShrinkingTurns turns)
                   throws IOException {
-                super.shrink(directory, output, turns);
-                return new Fewest(List.of("kill", "partition"), "", 9, 0, 10, Optional.empty());
+                super.shrink(directory, finding, output, turns);
+                return new MinimalFaults(
+                    List.of("kill", "partition"), "", 9, 0, 10, Optional.empty());
               }
             });
     assertThat(record.causes()).hasSize(1);
@@ -381,12 +393,16 @@ final class HuntTest {
             18,
             new FaultyLab() {
               @Override
-              public Fewest shrink(Path directory, Path output, ShrinkingTurns turns)
+              public MinimalFaults shrink(
+                  Path directory, int finding, Path output, ShrinkingTurns turns)
                   throws IOException {
                 throw new IOException("n1 does not start");
               }
             });
-    assertThat(told).filteredOn(text -> text.startsWith("can't shrink ")).hasSize(2);
+    assertThat(told)
+        .filteredOn(text -> text.startsWith("can't shrink "))
+        .hasSameSizeAs(record.causes())
+        .hasSizeGreaterThan(1);
     assertThat(record.numbers().clusters()).isGreaterThan(8);
   }
 
@@ -501,5 +517,61 @@ final class HuntTest {
         new HuntMerge(List.of(store, store)).write(page, output(new ByteArrayOutputStream()));
     assertThat(exitCode).isEqualTo(1);
     assertThat(page.resolve("index.html")).content().contains("../clusters/");
+  }
+
+  @Test
+  void eachFindingOfARoundIsKeptAndMinimized() throws Exception {
+    HuntRecord record =
+        hunt(
+            12,
+            new FaultyLab() {
+              @Override
+              public Path run(HuntedCluster cluster) throws IOException {
+                Path results = super.run(cluster);
+                Files.writeString(
+                    results.resolve("results.edn"),
+                    """
+    {:valid? false :nemesis [{:kind :kill}]
+     :findings [{:standing :proved :title "stale read" :group "wrong answers"}
+                {:standing :proved :title "outage" :group "down"}
+                {:standing :proved :title "outage" :group "down"}
+                {:standing :allowed :title "exit" :group "disk full, allowed"}]}
+    """);
+                return results;
+              }
+            });
+    assertThat(names(record)).containsExactly("outage", "stale read");
+    assertThat(record.causes())
+        .allMatch(cause -> cause.failures().size() == 12)
+        .extracting(cause -> cause.shrunk().program())
+        .containsExactlyInAnyOrder("clusters/1/test/shrunk/run", "clusters/1/test/shrunk-2/run");
+  }
+
+  /** Both failures had kills and pauses, and the second needs only a kill. */
+  @ParameterizedTest
+  @CsvSource({
+    "received twice, kill, lost element, 2",
+    "stale read, kill, lost element, 1",
+    "received twice, kill, acknowledged writes are gone, 1",
+    "stale read, pause, acknowledged writes are gone, 2"
+  })
+  void unrelatedAnomaliesAreSeparateCauses(String first, String needs, String second, int causes) {
+    HuntRecord record = new HuntRecord();
+    for (String title : List.of(first, second)) {
+      record.add(
+          HuntLine.of(HuntLine.FAILURE)
+              .with("directory", title)
+              .with("symptom", title)
+              .with("group", "wrong answers")
+              .with("kinds", List.of("kill", "pause")),
+          "");
+      record.add(
+          HuntLine.of(HuntLine.SHRUNK)
+              .with("directory", title)
+              .with("with", 5L)
+              .with("kinds", List.of(title.equals(first) ? needs : "kill")),
+          "");
+    }
+    assertThat(record.causes()).hasSize(causes);
   }
 }

@@ -26,8 +26,9 @@ final class TestSummaryTest {
     assertThat(summary.headline()).isEqualTo("Linearizable");
     assertThat(summary.sentence())
         .isEqualTo(
-            "5 operations, against three nodes that were partitioned and killed. The"
-                + " order in the chain explains every response. A second check, without the chain,"
+            "5 operations, against three nodes that were partitioned and killed. 3 succeeded; 1"
+                + " got an error like \"no leader\"; 1 got an error like \"timed out\". The order"
+                + " in the chain explains every response. A second check, without the chain,"
                 + " agrees.");
   }
 

@@ -8,6 +8,7 @@ import ariadne.chaos.evidence.CrashEvidence.FailedCall;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.evidence.RunStage;
+import ariadne.chaos.evidence.Validity;
 import ariadne.disk.CallKind;
 import ariadne.disk.CrashKind;
 import ariadne.disk.TracedCall;
@@ -16,13 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CrashJudgeTest {
   private static final CrashSymptom LOST = new CrashSymptom(SymptomKind.LOST_WRITES, "hot1", 2);
 
   private static CrashSymptom exits(String quote) {
-    return new CrashSymptom(SymptomKind.EXITS, quote, 0);
+    return new CrashSymptom(SymptomKind.EXITS, quote, 0, Optional.of(1));
   }
 
   private static CrashEvidence crash(
@@ -148,8 +150,8 @@ class CrashJudgeTest {
 
   @ParameterizedTest
   @EnumSource(names = "CONFIRMED", mode = EnumSource.Mode.EXCLUDE)
-  void whatWasNotConfirmedIsOnlySuspected(Confirmation confirmation) {
-    CrashEvidence evidence = crash("log", LOST).judgedAgain(LOST, confirmation, "");
+  void anUnconfirmedExitIsOnlySuspected(Confirmation confirmation) {
+    CrashEvidence evidence = crash("log", LOST).judgedAgain(exits("bye"), confirmation, "");
     assertThat(judged(evidence).getFirst().standing()).isEqualTo(Standing.SUSPECTED);
   }
 
@@ -224,5 +226,53 @@ class CrashJudgeTest {
         .hasSize(1);
     assertThat(judged(create, failed(RunStage.RECOVERY, CallKind.READ, "log", true, LOST)))
         .hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+    LOST_WRITES,   ,    may-exit,      kill,  PROVED
+    LOST_WRITES,   ,    may-lose,      all,   PROVED
+    FOREIGN_VALUE, ,    may-exit,      '',    PROVED
+    EXITS,         139, may-exit,      kill,  PROVED
+    READ_FAILS,    139, may-exit,      '',    PROVED
+    EXITS,         134, may-exit,      disk,  PROVED
+    EXITS,         134, may-exit,      kill,  ALLOWED
+    EXITS,         0,   may-exit,      never, PROVED
+    EXITS,         1,   needs-restart, never, SUSPECTED
+    EXITS,         137, may-exit,      never, SUSPECTED
+    EXITS,         ,    may-exit,      never, SUSPECTED
+    CHECK_FAILS,   ,    may-exit,      kill,  SUSPECTED
+    STALLS,        ,    needs-restart, never, PROVED
+    STALLS,        ,    needs-restart, kill,  ALLOWED
+    STALLS,        ,    needs-restart, disk,  SUSPECTED
+    STALLS,        ,    may-exit,      never, SUSPECTED
+    """)
+  void aFailureThatWasSeenOnceIsJudgedByTheContract(
+      SymptomKind kind, Integer exitCode, String key, String value, Standing standing) {
+    CrashSymptom symptom = new CrashSymptom(kind, "", 1, Optional.ofNullable(exitCode));
+    for (Confirmation once : List.of(Confirmation.SEEN_IN_RECORDING, Confirmation.NOT_REPEATED)) {
+      CrashEvidence seen =
+          crash(RunStage.FAILOVER, CrashKind.KILL, "log", symptom).judgedAgain(symptom, once, "");
+      List<CrashFinding> findings =
+          CrashJudge.findings(List.of(seen), Contract.of(Map.of(key, value)));
+      assertThat(findings.getFirst().standing()).isEqualTo(standing);
+      assertThat(RunFinding.verdict(findings, true).exitCode())
+          .isEqualTo(standing == Standing.PROVED ? 1 : 0);
+    }
+  }
+
+  @Test
+  void aLossWhoseControlFailedTooLeavesTheVerdictUnknown() {
+    CrashEvidence evidence = crash("log", LOST).judgedAgain(LOST, Confirmation.CONTROL_FAILED, "");
+    assertThat(RunFinding.verdict(judged(evidence), true)).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void tagsNameTheSymptomAndTheTrigger() {
+    assertThat(FindingTags.of(judged(failed(CallKind.FSYNC, false, LOST)).getFirst()))
+        .containsExactly("proved", "lost-writes", "writing", "failed-fsync")
+        .allMatch(FindingTags::exists);
   }
 }

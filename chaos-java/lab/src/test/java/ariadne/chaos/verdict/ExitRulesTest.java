@@ -140,4 +140,12 @@ final class ExitRulesTest {
             new Scenario().exit(SIGSEGV, 12).on(new HostState(1, 2, 0, "no disks", true)).verdict())
         .isEqualTo("unknown");
   }
+
+  @Test
+  void corruptionExcusesNoOtherNodeAndNoEarlierExit() {
+    assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n2", 10, 11).exit(1, 50).verdict())
+        .isEqualTo("invalid; proved unexplained-exit n1");
+    assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n1", 60, 61).exit(1, 50).verdict())
+        .isEqualTo("invalid; proved unexplained-exit n1");
+  }
 }

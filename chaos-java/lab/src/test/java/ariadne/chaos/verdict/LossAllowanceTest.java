@@ -83,4 +83,11 @@ final class LossAllowanceTest {
                   : "invalid; proved invalid-history");
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"n2, 5, 11, allowed", "n2, 5, 8, proved", "n2, 16, 18, proved", "n1, 5, 11, proved"})
+  void onlyOverlappingCutsOfDifferentNodesAddUp(String node, int from, int to, String standing) {
+    Scenario twoCuts = cut("9 majority", "n1").fault(FaultKind.POWER, node, from, to);
+    assertThat(twoCuts.anomaly(Validity.VALID, 9).verdict()).startsWith("invalid; " + standing);
+  }
 }

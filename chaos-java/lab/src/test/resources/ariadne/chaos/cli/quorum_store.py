@@ -8,6 +8,7 @@ CRASH=read: a node exits when a peer reads the key "majority" from it.
 CRASH=write: it exits when a peer writes that key.
 CRASH=failover: n2 exits when a peer is down, if it began with an empty log and has a "hot" key.
 CRASH=error: a node that cannot write tells its peers, and they exit.
+NEEDS=all: a write fails unless all nodes are up.
 """
 import json
 import os
@@ -84,7 +85,8 @@ class Node(BaseHTTPRequestHandler):
     def do_PUT(self):
         entry = [time.time_ns(), self.body()]
         save(self.path, entry, True)
-        self.answer(200 if len(ask_others(self.path, entry)) >= len(nodes) // 2 else 503)
+        needed = len(nodes) - 1 if os.environ.get("NEEDS") == "all" else len(nodes) // 2
+        self.answer(200 if len(ask_others(self.path, entry)) >= needed else 503)
 
     def do_POST(self):
         entry = json.loads(self.body())

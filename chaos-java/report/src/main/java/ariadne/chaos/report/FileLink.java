@@ -13,4 +13,9 @@ public record FileLink(String path, String description) {
     Objects.requireNonNull(path);
     Objects.requireNonNull(description);
   }
+
+  String anchor() {
+    return "<a href=\"%s\">%s</a>"
+        .formatted(ReportFormatter.html(path), ReportFormatter.html(description));
+  }
 }

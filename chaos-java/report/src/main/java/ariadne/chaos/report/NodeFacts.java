@@ -15,15 +15,6 @@ public record NodeFacts(
   public static final NodeFacts NONE = new NodeFacts(List.of(), List.of(), List.of());
 
   /**
-   * A finding.
-   *
-   * @param standing {@code proved}, {@code suspected} or {@code allowed}
-   * @param node whose processes and log are shown beside it; empty if it is about none
-   */
-  public record FindingCard(
-      String standing, String title, String sentence, String node, List<String> log) {}
-
-  /**
    * One process.
    *
    * @param startNanos negative if it started before the clients

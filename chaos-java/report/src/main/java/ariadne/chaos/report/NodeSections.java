@@ -2,7 +2,6 @@ package ariadne.chaos.report;
 
 import static ariadne.chaos.report.ReportFormatter.html;
 
-import ariadne.chaos.report.NodeFacts.FindingCard;
 import ariadne.chaos.report.NodeFacts.ProcessRow;
 import java.util.List;
 
@@ -14,33 +13,9 @@ final class NodeSections {
   static String findings(NodeFacts facts, String said) {
     StringBuilder cards = new StringBuilder();
     for (FindingCard finding : facts.findings()) {
-      boolean isSaid = said.contains(finding.sentence());
-      if (isSaid && finding.node().isEmpty()) {
-        continue;
+      if (!said.contains(finding.sentence()) || !finding.evidence().processes().isEmpty()) {
+        cards.append(finding.draw(said, finding.equals(facts.findings().getFirst())));
       }
-      cards.append(
-          "<div class=\"card finding\"><h3><span class=\"standing %s\">%s</span> %s</h3>%n"
-              .formatted(
-                  html(finding.standing()), html(finding.standing()), html(finding.title())));
-      cards.append(isSaid ? "" : "<p>" + html(finding.sentence()) + "</p>\n");
-      if (!finding.node().isEmpty()) {
-        cards
-            .append(finding.equals(facts.findings().getFirst()) ? "<details open>" : "<details>")
-            .append("<summary>Processes and log of " + html(finding.node()) + "</summary>\n")
-            .append(
-                table(
-                    facts.processes().stream()
-                        .filter(row -> row.node().equals(finding.node()))
-                        .toList()))
-            .append(
-                "<pre><code>"
-                    + html(
-                        finding.log().isEmpty()
-                            ? "The log is empty."
-                            : String.join("\n", finding.log()))
-                    + "</code></pre></details>\n");
-      }
-      cards.append("</div>\n");
     }
     return cards.isEmpty() ? "" : PageTables.section("Findings", cards.toString());
   }
@@ -54,7 +29,7 @@ final class NodeSections {
             "<div class=\"card tall\">" + table(facts.processes()) + "</div>\n");
   }
 
-  private static String table(List<ProcessRow> processes) {
+  static String table(List<ProcessRow> processes) {
     StringBuilder rows = new StringBuilder();
     for (ProcessRow row : processes) {
       rows.append(

@@ -47,6 +47,7 @@ final class VerdictHead {
   private static String label(VerdictKind kind) {
     return switch (kind) {
       case VALID -> "Verdict: valid";
+      case PARTIAL -> "Verdict: valid, with partial coverage";
       case INVALID -> "Verdict: invalid";
       case UNKNOWN -> "Verdict: unknown";
     };
@@ -55,6 +56,7 @@ final class VerdictHead {
   private static String icon(VerdictKind kind) {
     return switch (kind) {
       case VALID -> "M14 25l7 7 13-15";
+      case PARTIAL -> "M14 24h.1M24 24h.1M34 24h.1";
       case INVALID -> "M16 16l16 16M32 16l-16 16";
       case UNKNOWN -> "M18 19a6 6 0 1 1 9 5c-2 1.500-3 2.500-3 5M24 34.500v.1";
     };

@@ -2,6 +2,7 @@ package ariadne.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.report.FindingCard.CardEvidence;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,9 +106,7 @@ final class ReportPageTest {
             List.of(HOSTILE),
             List.of(new FileLink(HOSTILE, HOSTILE)),
             new NodeFacts(
-                List.of(
-                    new NodeFacts.FindingCard(
-                        HOSTILE, HOSTILE, HOSTILE + ".", HOSTILE, List.of(HOSTILE))),
+                List.of(hostileCard()),
                 List.of(
                     new NodeFacts.ProcessRow(
                         HOSTILE, 0, Optional.of(1L), Optional.of(2L), HOSTILE)),
@@ -215,5 +214,11 @@ final class ReportPageTest {
         run.commands(),
         run.files(),
         run.nodes());
+  }
+
+  private static FindingCard hostileCard() {
+    CardEvidence evidence = new CardEvidence(HOSTILE, List.of(HOSTILE), List.of(), List.of());
+    List<FileLink> links = List.of(new FileLink(HOSTILE, HOSTILE));
+    return new FindingCard(HOSTILE, HOSTILE, HOSTILE + ".", HOSTILE, evidence, HOSTILE, links);
   }
 }

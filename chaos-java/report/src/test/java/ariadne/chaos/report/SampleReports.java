@@ -141,7 +141,7 @@ final class SampleReports {
 
   private static ReportVerdict verdict(VerdictKind kind, int size) {
     return switch (kind) {
-      case VALID ->
+      case VALID, PARTIAL ->
           new ReportVerdict(
               kind,
               "Linearizable",
@@ -166,7 +166,7 @@ final class SampleReports {
 
   private static List<TestFacts.CheckFact> checks(VerdictKind kind) {
     return switch (kind) {
-      case VALID ->
+      case VALID, PARTIAL ->
           List.of(
               new TestFacts.CheckFact("witness", "passed", 0.21),
               new TestFacts.CheckFact("zones", "passed", 0.34));

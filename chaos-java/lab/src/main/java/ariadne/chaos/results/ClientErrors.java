@@ -1,0 +1,57 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.checker.OperationCounts;
+import ariadne.checker.history.Op;
+import ariadne.checker.verdict.CallFormatter;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The errors that the clients of a test got. Errors that differ only in numbers count as one.
+ *
+ * @param errors the most frequent first
+ */
+record ClientErrors(OperationCounts.Count operations, List<CountedError> errors) {
+  private static final int MAX_SHOWN = 2;
+
+  record CountedError(String example, long count) {}
+
+  static ClientErrors of(List<Op> ops, OperationCounts.Count operations) {
+    Map<String, Long> exact = new HashMap<>();
+    ops.stream()
+        .filter(op -> op.byClient() && op.error() != null)
+        .forEach(op -> exact.merge(op.error().toString(), 1L, Long::sum));
+    Comparator<CountedError> order =
+        Comparator.comparing(CountedError::count).reversed().thenComparing(CountedError::example);
+    Map<String, CountedError> similar =
+        exact.entrySet().stream()
+            .map(it -> new CountedError(it.getKey(), it.getValue()))
+            .sorted(order)
+            .collect(
+                Collectors.toMap(
+                    it -> it.example.replaceAll("[\\da-f-]{16,}|\\d+", "#"),
+                    it -> it,
+                    (first, next) -> new CountedError(first.example, first.count + next.count)));
+    return new ClientErrors(operations, similar.values().stream().sorted(order).toList());
+  }
+
+  /** Whether most operations ended in an error. */
+  boolean areMajority() {
+    return 2 * errors.stream().mapToLong(CountedError::count).sum() > operations.total();
+  }
+
+  String sentence() {
+    StringBuilder text = new StringBuilder(ReportFormatter.count(operations.ok()) + " succeeded");
+    for (CountedError error : errors.subList(0, Math.min(MAX_SHOWN, errors.size()))) {
+      String example = CallFormatter.shortened(FindingText.plain(error.example));
+      text.append(
+          "; " + ReportFormatter.count(error.count) + " got an error like \"" + example + "\"");
+    }
+    return text + ".";
+  }
+}

@@ -1,0 +1,65 @@
+package ariadne.chaos.shrink;
+
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.verdict.FindingGroup;
+import ariadne.chaos.verdict.Standing;
+import ariadne.faults.FaultKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The failure that minimization must preserve, so that it does not drift to another bug.
+ * Thread-safe.
+ */
+public final class ShrinkGoal {
+  /** Empty for a test of a release that stored no findings. */
+  private final Optional<StoredFinding> wanted;
+
+  /** The sets of fault kinds under which exactly this failure was seen. */
+  private final Set<Set<FaultKind>> provenKinds = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param finding an index into the failures of the original test
+   * @param kinds of the faults of that test
+   */
+  public ShrinkGoal(RunResult original, int finding, Set<FaultKind> kinds) {
+    wanted = original.failures().stream().skip(finding).findFirst();
+    provenKinds.add(kinds);
+  }
+
+  /** The name of the folder for the result, in the directory of the test. */
+  public static String folder(int finding) {
+    return finding == 0 ? "shrunk" : "shrunk-" + (finding + 1);
+  }
+
+  /** For a control experiment, which must not overlook another form of the failure. */
+  public void acceptRelatedUnder(Set<FaultKind> kinds) {
+    provenKinds.add(kinds);
+  }
+
+  public boolean isSuspected() {
+    return wanted.filter(it -> it.standing() == Standing.SUSPECTED).isPresent();
+  }
+
+  /**
+   * Whether a test with these kinds of faults reproduced the failure. Lost writes show as another
+   * anomaly if clients overwrite them. Such a result counts, but never justifies dropping a kind.
+   */
+  public boolean isMetBy(RunResult result, Set<FaultKind> kinds) {
+    if (wanted.isEmpty()) {
+      return result.validity() == Validity.INVALID;
+    }
+    String group = wanted.get().group();
+    List<String> found = result.failures().stream().map(StoredFinding::group).toList();
+    if (found.contains(group)) {
+      provenKinds.add(kinds);
+    }
+    return provenKinds.contains(kinds)
+        && found.stream()
+            .anyMatch(it -> FindingGroup.canCause(group, it) || FindingGroup.canCause(it, group));
+  }
+}
