@@ -3,8 +3,10 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.chaos.results.RunResult;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,52 +14,61 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 final class KnownBugsCommandTest {
+  private static KnownBug bug(String... lines) {
+    return KnownBug.parse("redis", List.of(lines)).getFirst();
+  }
+
   @Test
-  void aTableHasALineForEachTest() {
-    assertThat(
-            KnownBugsCommand.parse(
+  void aLineHasItsCommentAndItsCommand() {
+    assertThat(bug("# Of the table.", "", "# A lost update.", "1 3 --nemesis kill"))
+        .isEqualTo(
+            new KnownBug(
                 "redis",
-                List.of(
-                    "# Of the table.",
-                    "",
-                    "# A lost update.",
-                    "# a link",
-                    "1 3 --nemesis kill",
-                    "1 2 \"are gone\"  --env \"A=b c\"",
-                    "1 2 \"--nodes\" 3",
-                    "0 1 -x")))
-        .containsExactly(
-            new KnownBugsCommand.KnownBug(
-                "redis", List.of("A lost update.", "a link"), 1, 3, "", "--nemesis kill"),
-            bug(1, 2, "are gone", "--env \"A=b c\""),
-            bug(1, 2, "", "\"--nodes\" 3"),
-            bug(0, 1, "", "-x"));
-    assertThatThrownBy(() -> KnownBugsCommand.parse("redis", List.of("kill")))
-        .isInstanceOf(BadInput.class)
-        .hasMessageContaining("not: kill");
+                List.of("A lost update."),
+                1,
+                3,
+                List.of(),
+                List.of(),
+                false,
+                "--nemesis kill"));
+    assertThat(bug("1 2 \"are gone\"  --env \"A=b c\"").options()).isEqualTo("--env \"A=b c\"");
+    assertThat(bug("1 2 \"--nodes\" 3").options()).isEqualTo("\"--nodes\" 3");
+    assertThat(bug("1 2 [exits] crash-test -x").command())
+        .endsWith(" crash-test --target redis -x");
+    assertThat(bug("1 2 no-target -x").command()).endsWith(" test -x");
+    for (String bad : List.of("kill", "1 2 [exits -x", "1 2 [] -x", "1 2 [lost-write-s] -x")) {
+      assertThatThrownBy(() -> bug(bad)).isInstanceOf(BadInput.class);
+    }
   }
 
-  private static KnownBugsCommand.KnownBug bug(
-      int exitCode, int tries, String reason, String options) {
-    return new KnownBugsCommand.KnownBug("redis", List.of(), exitCode, tries, reason, options);
-  }
-
-  /** A lab that fails a write in place of a force also makes Redis lose something. */
-  @Test
-  void anotherReasonIsNotAsExpected() {
-    String expected = "did not start again after its power failed";
-    KnownBugsCommand.KnownBug forces = bug(1, 5, expected, "--schedule failed-force");
-    assertThat(forces.objection(1, "n1 did not start again after its\n  power failed: bad file."))
-        .isEmpty();
-    assertThat(forces.objection(1, "11 of 900 acknowledged elements are gone."))
-        .isEqualTo("BUT FOR ANOTHER REASON: expected \"" + expected + "\"");
-    assertThat(forces.objection(0, "n1 " + expected)).isEqualTo("NOT 1 AS EXPECTED");
-    assertThat(bug(1, 5, "", "-x").objection(1, "Anything.")).isEmpty();
-    assertThat(bug(1, 5, "gone | lost", "-x").objection(1, "An update is lost.")).isEmpty();
-    assertThat(bug(1, 5, "gone|lost", "-x").objection(1, "A stale read.")).isNotEmpty();
+  @ParameterizedTest
+  @CsvSource({
+    "1 1, ''",
+    "0 1, NOT 0 AS EXPECTED",
+    "1 1 [fails-to-start power], ''",
+    "1 1 [stale-read | lost-writes], ''",
+    "1 1 [lost-writes power], BUT FOR ANOTHER REASON",
+    "1 1 [exit-on-disk-error], BUT FOR ANOTHER REASON",
+    "1 1 \"stale | are gone\", ''",
+    "1 1 \"stale\", BUT FOR ANOTHER REASON"
+  })
+  void oneFindingMustHaveTheExpectedTags(String line, String objection, @TempDir Path folder)
+      throws IOException {
+    Files.writeString(
+        folder.resolve("results.edn"),
+        """
+    {:valid? false :summary "3 writes are  gone."
+     :findings [{:standing :proved :tags ["lost-writes"]}
+                {:standing :proved :tags ["fails-to-start" "power"]}
+                {:standing :allowed :tags ["exit-on-disk-error"]}]}
+    """);
+    assertThat(bug(line + " -x").objection(RunResult.read(folder)).replaceFirst(":.*", ""))
+        .isEqualTo(objection);
   }
 
   @Test
@@ -76,7 +87,7 @@ final class KnownBugsCommandTest {
     List<String> table = new ArrayList<>();
     assertThat(
             command.runOrSkip(
-                new KnownBugsCommand.KnownBug(folder.toString(), List.of(), 1, 2, "", ""), table))
+                KnownBug.parse(folder.toString(), List.of("1 2 --nemesis kill")).getFirst(), table))
         .isTrue();
     assertThat(table.getFirst()).contains("skipped");
     CommandOutput named = CommandOutput.of("known-bugs", folder.toString(), "--store", store);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Parses options into a plan, and turns the plan back into a command. */
 final class TestCommandTest {
@@ -69,12 +70,16 @@ final class TestCommandTest {
       assertThat(parse(List.of("--target", name)).program().name()).isEqualTo(name);
       Path table = KnownTargets.folder(Path.of(name)).resolve("known-bugs");
       if (Files.exists(table)) {
-        List<KnownBugsCommand.KnownBug> bugs =
-            KnownBugsCommand.parse(name, Files.readAllLines(table));
-        assertThat(bugs).extracting(KnownBugsCommand.KnownBug::exitCode).contains(0, 1);
-        for (KnownBugsCommand.KnownBug bug : bugs) {
-          assertThat(bug.reason().isEmpty()).as(bug.command()).isEqualTo(bug.exitCode() == 0);
-          assertThat(parse(splitInShell(bug.command())).program().name()).isEqualTo(name);
+        List<KnownBug> bugs = KnownBug.parse(name, Files.readAllLines(table));
+        assertThat(bugs).extracting(KnownBug::exitCode).contains(0, 1);
+        for (KnownBug bug : bugs) {
+          assertThat(bug.tags().isEmpty()).as(bug.command()).isEqualTo(bug.exitCode() == 0);
+          if (bug.isCrashTest()) {
+            new CommandLine(new CrashTestCommand())
+                .parseArgs(OptionWords.split(bug.options()).toArray(String[]::new));
+            continue;
+          }
+          assertThat(parse(splitInShell(bug.command())).program().folder()).endsWith(bug.target());
         }
       }
     }
