@@ -145,7 +145,7 @@ class PagesTest {
 
   @Test
   void eachKeyOfAFileHasARow() throws IOException {
-    String lab = "chaos-java/lab/src/main/java/ariadne/chaos/cli/TargetOptions.java";
+    String lab = "chaos-java/lab/src/main/java/ariadne/chaos/plan/TargetFolder.java";
     assertThat(rows("docs/databases.md", "Keys of `target.properties`"))
         .containsExactlyInAnyOrderElementsOf(constants(lab, "PROPERTIES"));
     String node = "node-java/node/src/main/java/ariadne/settings/NodeConfig.java";

@@ -56,10 +56,6 @@ final class BadInputTest {
           try nowhere                        | --target nowhere is not a folder; the bundled targets
           try redis --target y               | --target y and redis: name one database
           try x --start y                    | --target DIR replaces --start COMMAND
-          try redis more                     | one argument too many: more (./ariadne try --help
-          test a                             | one argument too many: a (./ariadne test --help
-          hunt --rounds 3                    | --rounds is only for ./ariadne test
-          hunt --client jdbc:h2:mem:x        | a hunt injects faults
           shrink nowhere                     | there are no results of a test in nowhere
           shrink --budget 0                  | --budget 0: at least 1
           known-bugs nowhere                 | --target nowhere is not a folder
@@ -84,6 +80,10 @@ final class BadInputTest {
       textBlock =
           """
           crash-test                         | which database?
+          try redis more                     | one argument too many: more (./ariadne try --help
+          test a                             | one argument too many: a (./ariadne test --help
+          hunt --rounds 3                    | --rounds is only for ./ariadne test
+          hunt --client jdbc:h2:mem:x        | a hunt injects faults
           crash-test --run x                 | --run and --check need each other
           crash-test --setup x --start y     | --setup belongs to --run
           crash-test --run x --check y --start z | --run and --check replace --target
@@ -94,7 +94,7 @@ final class BadInputTest {
           crash-test --run x --check y --nodes 3 | --run tests one program
           crash-test --start x --writes 0    | --writes 0: 1 to 10000
           """)
-  void badInputOfACrashTestIsReportedInOneLine(String command, String line) {
+  void badInputOfOtherCommandsIsReportedInOneLine(String command, String line) {
     assertRejected(CommandOutput.of(command.split(" ")), line);
   }
 
