@@ -50,11 +50,7 @@ public final class StoredTests {
       String name = test.text("name");
       String workload = test.text("workload").replaceFirst(":.*", "");
       String database = name.equals(workload) ? "" : name.substring(workload.length() + 1);
-      String options = test.text("options");
-      boolean isOurs =
-          test.text("target").isEmpty()
-              && !options.contains(" --start ")
-              && !options.contains(" --maelstrom ");
+      boolean isOurs = database.equals(test.text("mutant")); // Any other target is in the name.
       return Optional.of(
           new StoredRow(
               store.relativize(directory).toString().replace('\\', '/'),

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files that a test writes to its directory. */
 final class StoredFilesTest {
@@ -261,16 +263,24 @@ final class StoredFilesTest {
         .doesNotContain("unfinished\"", "broken\"");
   }
 
-  @Test
-  void aProgramForMaelstromIsNobodyElsesInTheIndex() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "flood, --maelstrom /flood.py, nil, flood",
+    "redis, --image redis:8, nil, redis",
+    "h2, --client jdbc:h2:mem:x, nil, h2",
+    "stale, --mutant stale, \"stale\", Ariadne stale"
+  })
+  void theIndexNamesTheDatabase(String name, String options, String mutant, String label)
+      throws Exception {
     Path file = write(TestFixture.valid()).resolve("test.edn");
     Files.writeString(
         file,
         Files.readString(file)
-            .replaceFirst(":name\\s+\"register", ":name \"register-flood")
-            .replaceFirst(":options\\s+\"", ":options \" --maelstrom /flood.py"));
+            .replaceFirst(":name\\s+\"register", "$0-" + name)
+            .replaceFirst(":mutant\\s+nil", ":mutant " + mutant)
+            .replaceFirst(":options\\s+\"", "$0 " + options));
     StoredTests.writeIndex(store);
-    assertThat(Files.readString(store.resolve("index.html"))).contains("\"database\":\"flood\"");
+    assertThat(store.resolve("index.html")).content().contains("\"database\":\"" + label + "\"");
   }
 
   @Test
