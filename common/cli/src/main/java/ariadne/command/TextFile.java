@@ -110,8 +110,8 @@ public final class TextFile {
             return text.substring(0, comment.start());
           }
           System.err.printf(
-              "ariadne: warning: %s: the value of %s is \"%s\"; a comment needs its own line%n",
-              file, name, text);
+              "ariadne: warning: %s: the value of %s includes a #; a comment needs its own line%n",
+              file, name); // The value may be a secret.
           return text;
         });
     return properties;

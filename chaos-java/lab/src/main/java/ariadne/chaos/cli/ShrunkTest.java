@@ -8,6 +8,7 @@ import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ParallelTests;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.targets.DatabaseCache;
+import ariadne.chaos.targets.TargetOptions;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
@@ -208,6 +209,7 @@ final class ShrunkTest {
     boolean ownFolder = !folder.isEmpty() && Files.isDirectory(Path.of(folder));
     if (ownFolder) {
       copy(Path.of(folder), output.resolve("target"));
+      TargetOptions.hideSecrets(output.resolve("target"));
       Files.writeString( // What the original has fetched is there for the copy.
           output.resolve("target").resolve(DatabaseCache.NAME_FILE),
           DatabaseCache.name(Path.of(folder)));

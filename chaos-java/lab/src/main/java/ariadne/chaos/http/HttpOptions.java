@@ -95,10 +95,7 @@ public final class HttpOptions implements ClientKind {
     BadInput.require(
         pointer == null || pointer.isEmpty() || pointer.startsWith("/"),
         "--value-at " + pointer + ": a JSON pointer begins with a slash, as in /data/value");
-    List<String> given =
-        headers.isEmpty()
-            ? context.setting(null, "header", "").lines().map(new HiddenHeader()::convert).toList()
-            : headers;
+    List<String> given = headers.isEmpty() ? hidden(context.setting(null, "header", "")) : headers;
     return new HttpClients(
         new HttpApi(
             RequestTemplate.parse(context.setting(read, "read", "GET /{key}")),
@@ -107,6 +104,11 @@ public final class HttpOptions implements ClientKind {
             given.stream().map(HttpOptions::header).toList(),
             pointer,
             pattern(context.setting(success, "success", null))));
+  }
+
+  /** The headers of a property, one on each line, with references in place of their values. */
+  public static List<String> hidden(String headers) {
+    return headers.lines().map(new HiddenHeader()::convert).toList();
   }
 
   private static Map.Entry<String, String> header(String text) {

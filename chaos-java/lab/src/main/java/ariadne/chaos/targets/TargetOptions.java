@@ -22,6 +22,8 @@ import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultTiming;
 import java.io.File;
+import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -390,5 +393,21 @@ public final class TargetOptions {
 
   private boolean isGiven(String option) {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  /** Replaces the secrets in the properties of a copied folder by references. */
+  public static void hideSecrets(Path copy) throws IOException {
+    Map<String, String> given = TargetFolder.read(copy).properties();
+    Properties hidden = new Properties();
+    hidden.putAll(given);
+    hidden.computeIfPresent("client", (key, url) -> new HiddenPasswords().convert("" + url));
+    hidden.computeIfPresent(
+        "header", (key, all) -> String.join("\n", HttpOptions.hidden("" + all)));
+    if (!hidden.equals(given)) {
+      Files.delete(copy.resolve("target.properties")); // It may be read-only.
+      try (Writer out = Files.newBufferedWriter(copy.resolve("target.properties"))) {
+        hidden.store(out, null);
+      }
+    }
   }
 }

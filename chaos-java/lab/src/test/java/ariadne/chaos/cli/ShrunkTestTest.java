@@ -2,6 +2,8 @@ package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.clients.Secrets;
+import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.results.RunResult;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
@@ -42,6 +44,19 @@ final class ShrunkTestTest {
         .isEqualTo("3 of 3 tests failed with this fault, 0 of 3 without.");
   }
 
+  @Test
+  void theCopyOfATargetHasNoSecrets(@TempDir Path directory) throws Exception {
+    Path folder = Files.createDirectory(directory.resolve("mine"));
+    assertThat(Files.createFile(folder.resolve("start")).toFile().setExecutable(true)).isTrue();
+    String url = "jdbc:h2:tcp://$LAB_ADDRESS/x;PASSWORD=zq8&zq8";
+    Files.writeString(folder.resolve("target.properties"), "header=Key: zq8\nclient=" + url);
+    shrink(directory, true, schedule -> true);
+    assertThat(directory.resolve("target/target.properties")).content().doesNotContain("zq8");
+    assertThat(
+            Secrets.reveal(TargetFolder.read(directory.resolve("target")).property("client", "")))
+        .isEqualTo(url);
+  }
+
   /** Shrinks a test with a pause and a power cut. Returns the last line that this prints. */
   private static String shrink(Path directory, boolean isProved, Predicate<String> fails)
       throws Exception {
@@ -50,7 +65,7 @@ final class ShrunkTestTest {
     StoredTest test =
         new StoredTest(
             RunResult.read(results(directory, isProved, "wanted")),
-            "",
+            Files.exists(directory.resolve("mine")) ? directory + "/mine" : "",
             "",
             false,
             1,
