@@ -1,5 +1,6 @@
 package ariadne.chaos.jdbc;
 
+import ariadne.chaos.workload.BadAnswer;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
 import java.sql.Connection;
@@ -91,7 +92,12 @@ enum SqlIsolation {
           return Optional.of(setting);
         }
       } catch (SQLException | IllegalArgumentException e) {
-        // It has no such level.
+        if (isPerTransaction
+            && e instanceof SQLException sql
+            && "25001".equals(sql.getSQLState())) {
+          throw new BadAnswer(
+              "can't set the isolation level after a savepoint; use autosave=never");
+        } // Else it has no such level.
       } finally {
         if (isPerTransaction) {
           connection.rollback();

@@ -83,6 +83,8 @@ final class PooledDatabaseTest {
       assertThat(strong.exitCode()).as(strong.toString()).isEqualTo(Main.DONE);
       CommandOutput weak = test(url, "read-committed");
       assertThat(weak.exitCode()).as(weak.toString()).isEqualTo(Main.NOT_DONE);
+      assertThat(test(url + "&autosave=always", "serializable").toString())
+          .doesNotContain("does not have this level");
     } finally {
       shell("kill $(cat pool.pid) || true; pg_ctl -D data -m immediate stop || true");
     }
