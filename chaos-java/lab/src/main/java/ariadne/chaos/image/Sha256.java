@@ -7,12 +7,12 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** Digests as images name their parts: {@code sha256:} and 64 digits. */
-final class Sha256 {
+public final class Sha256 {
   private static final Pattern NAME = Pattern.compile("sha256:([0-9a-f]{64})");
 
   private Sha256() {}
 
-  static MessageDigest digest() {
+  public static MessageDigest digest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -1,5 +1,6 @@
 package ariadne.chaos.targets;
 
+import ariadne.chaos.image.Sha256;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
@@ -109,7 +110,7 @@ public final class DatabaseCache {
       return plain(Files.readString(file).strip());
     }
     Path real = folder.toRealPath();
-    byte[] hash = KnownTargets.sha256().digest(real.toString().getBytes(StandardCharsets.UTF_8));
+    byte[] hash = Sha256.digest().digest(real.toString().getBytes(StandardCharsets.UTF_8));
     return plain(real.getFileName() + "-") + HexFormat.of().formatHex(hash, 0, 6);
   }
 

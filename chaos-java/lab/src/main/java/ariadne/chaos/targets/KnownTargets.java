@@ -2,6 +2,7 @@ package ariadne.chaos.targets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import ariadne.chaos.image.Sha256;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class KnownTargets {
         contents.put(from.relativize(file).toString(), Files.readAllBytes(file));
       }
     }
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.digest();
     for (Map.Entry<String, byte[]> file : contents.entrySet()) {
       digest.update((file.getKey() + '\0' + file.getValue().length + '\0').getBytes(UTF_8));
       digest.update(file.getValue());
@@ -114,14 +114,6 @@ public final class KnownTargets {
       write(to, file.getKey(), file.getValue());
     }
     return to;
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // Each JDK has it.
-    }
   }
 
   /** A file that begins with {@code #!} can be executed. */
