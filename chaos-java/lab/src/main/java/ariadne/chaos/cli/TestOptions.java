@@ -202,8 +202,8 @@ public final class TestOptions {
       paramLabel = "SECONDS",
       defaultValue = "" + TestSpec.DEFAULT_START_SECONDS,
       description =
-          "Time limit for a node to start listening. If a node misses it after a fault, the test"
-              + " continues without that node (default: ${DEFAULT-VALUE}).")
+          "Time limit for a node to start listening, also after a fault (default:"
+              + " ${DEFAULT-VALUE}).")
   private int startSeconds;
 
   @Option(
