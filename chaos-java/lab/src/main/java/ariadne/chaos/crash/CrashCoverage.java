@@ -23,7 +23,7 @@ public final class CrashCoverage {
     GROUPS_JUDGED(false),
     /** Of a first start that has failed before. They cannot fail the test, and are not judged. */
     GROUPS_EXEMPT(false),
-    /** With all kinds of power losses. */
+    /** With all kinds of power losses, or exempt. */
     GROUPS_TRIED(false),
     MOMENTS(false),
     MOMENTS_TRIED(false),
@@ -92,9 +92,9 @@ public final class CrashCoverage {
 
   /** Of the known groups and failing calls. A group with a judged state is half done. */
   double doneShare() {
-    long tried = get(CoverageCount.GROUPS_TRIED);
+    long tried = get(CoverageCount.GROUPS_TRIED) - get(CoverageCount.GROUPS_EXEMPT);
     double groups = (tried + Math.max(tried, get(CoverageCount.GROUPS_JUDGED))) / 2.0;
     return (groups + get(CoverageCount.FAULTS_TRIED))
-        / Math.max(1, get(CoverageCount.GROUPS) + get(CoverageCount.FAULTS));
+        / Math.max(1, groups() + get(CoverageCount.FAULTS));
   }
 }

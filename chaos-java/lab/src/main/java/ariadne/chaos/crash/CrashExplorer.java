@@ -216,6 +216,9 @@ final class CrashExplorer {
     coverage.add(CoverageCount.MOMENTS_TRIED, isDone ? 1 : 0);
     if (groups.isOwn(moment.group()) && (isDone ? triedGroups : begunGroups).add(moment.group())) {
       coverage.add(count, 1);
+      if (count == CoverageCount.GROUPS_EXEMPT && triedGroups.add(moment.group())) {
+        coverage.add(CoverageCount.GROUPS_TRIED, 1);
+      }
     }
   }
 

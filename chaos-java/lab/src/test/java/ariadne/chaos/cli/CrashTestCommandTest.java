@@ -451,4 +451,10 @@ final class CrashTestCommandTest {
     assertThat(text(partial)).contains("requires 100 % of the groups", "Partial coverage");
     assertThat(partial.exitCode()).isEqualTo(Main.UNKNOWN);
   }
+
+  @Test
+  void chaosLabPassesItsMinCoverageOn() {
+    assertThatThrownBy(ChaosLab.of(ExampleStore.class).store(store).minCoverage(101)::crashTest)
+        .hasMessage("--min-coverage 101.0: 0 to 100");
+  }
 }

@@ -20,14 +20,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class CrashSummaryTest {
   @TempDir private Path directory;
 
-  /** A minute's test of a program with 200 groups and 100 failing calls. */
+  /** A minute's test of a program with 200 groups, 30 exempt ones, and 100 failing calls. */
   private CrashSummary summary(int groups, int calls, int parts, double minCoverage) {
     CrashCoverage coverage = new CrashCoverage();
     List.of(CoverageCount.WRITES, CoverageCount.CALLS, CoverageCount.STATES)
         .forEach(it -> coverage.add(it, 9));
-    coverage.add(CoverageCount.GROUPS, 200);
+    coverage.add(CoverageCount.GROUPS, 230);
+    coverage.add(CoverageCount.GROUPS_EXEMPT, 30);
     coverage.add(CoverageCount.GROUPS_JUDGED, groups);
-    coverage.add(CoverageCount.GROUPS_TRIED, groups);
+    coverage.add(CoverageCount.GROUPS_TRIED, groups + 30L);
     coverage.add(CoverageCount.FAULTS, 100);
     coverage.add(CoverageCount.FAULTS_TRIED, calls);
     CrashPlan plan =
