@@ -69,7 +69,7 @@ public final class ClientCommand implements Subcommand {
       keys = new KeyOperations(session, options, output);
       new Shell("client " + id + "> ", history, COMMANDS, System.out).loop(this::runAndPrintErrors);
     }
-    return 0;
+    return Shell.isPiped() ? keys.worstFailure() : Main.DONE;
   }
 
   private void runAndPrintErrors(String line) {

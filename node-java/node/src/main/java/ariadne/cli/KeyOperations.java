@@ -20,6 +20,7 @@ final class KeyOperations {
   private final AriadneClient client;
   private final KeyOptions options;
   private final ResultPrinter output;
+  private int worstFailure = Main.DONE;
 
   KeyOperations(ClusterSession session, KeyOptions options, ResultPrinter output) {
     this.client = session.client();
@@ -27,11 +28,21 @@ final class KeyOperations {
     this.output = output;
   }
 
+  /** The highest exit code of the requests that were refused or got no response; else 0. */
+  int worstFailure() {
+    return worstFailure;
+  }
+
+  private int failed(int exitCode) {
+    worstFailure = Math.max(worstFailure, exitCode);
+    return exitCode;
+  }
+
   int get(Bytes key) {
     Map<String, Object> fields = fields(key);
     Outcome<ClientResponse.ReadResult> outcome = AriadneClient.await(client.get(key));
     if (!(outcome instanceof Outcome.Ok<ClientResponse.ReadResult> ok)) {
-      return output.printFailedRead(fields, outcome);
+      return failed(output.printFailedRead(fields, outcome));
     }
     Bytes value = ok.value().entry().value();
     fields.put("found", value != null);
@@ -68,7 +79,7 @@ final class KeyOperations {
     Map<String, Object> fields = fields(key);
     Outcome<ExecutedRequest> outcome = AriadneClient.await(response);
     if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
-      return output.printFailedWrite(fields, outcome);
+      return failed(output.printFailedWrite(fields, outcome));
     }
     boolean matched = !(ok.value().result() instanceof Result.Mismatch);
     fields.put("done", matched);

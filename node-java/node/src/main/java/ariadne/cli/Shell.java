@@ -40,8 +40,12 @@ final class Shell {
     this.out = out;
   }
 
+  static boolean isPiped() {
+    return !Boolean.getBoolean("ariadne.terminal"); // The launcher has checked stdin and stdout.
+  }
+
   void loop(CommandHandler handler) throws IOException, InterruptedException {
-    if (!Boolean.getBoolean("ariadne.terminal")) { // The launcher has checked stdin and stdout.
+    if (isPiped()) {
       readPipe(handler);
     } else {
       readTerminal(handler);

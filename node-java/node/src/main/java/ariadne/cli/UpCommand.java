@@ -9,9 +9,11 @@ import ariadne.command.Subcommand;
 import ariadne.process.ServerProcess;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.NodeConfig;
+import ariadne.transport.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,6 +42,9 @@ public final class UpCommand implements Subcommand {
   private static final int ADMIN_PORT_OFFSET = 100;
   private static final int LAST_PORT = 65_535 - ADMIN_PORT_OFFSET - NodeConfig.MAX_NODES;
   private static final int MAX_TRIED_PORTS = 1000;
+
+  /** Ten seconds. A node that repairs its log has no console, possibly for long. */
+  private static final int MAX_CONSOLE_CHECKS = 50;
 
   @Option(
       names = "--nodes",
@@ -67,6 +73,10 @@ public final class UpCommand implements Subcommand {
   /** Why nodes could not start at their last attempt. */
   private final Map<String, String> startFailures = new HashMap<>();
 
+  /** When the nodes that await their restart exited. */
+  private final Map<String, Long> ended = new HashMap<>();
+
+  private int consoleChecks;
   private volatile boolean stopping;
 
   @Override
@@ -76,6 +86,37 @@ public final class UpCommand implements Subcommand {
     for (String node : members.keySet()) {
       start(node);
     }
+    supervise(() -> startedListening(members));
+    if (!stopping) {
+      announce(members);
+    }
+    supervise(() -> false);
+    return 0;
+  }
+
+  /** Whether every running node listens, and there is one. A node opens its console last. */
+  private boolean startedListening(Map<String, String> members) {
+    List<Endpoint> running =
+        members.keySet().stream()
+            .filter(node -> processes.get(node).isAlive())
+            .map(node -> Endpoint.parse(node, members.get(node)))
+            .toList();
+    if (running.isEmpty() || !running.stream().allMatch(node -> listens(node.port()))) {
+      return false;
+    }
+    return running.stream().allMatch(node -> listens(node.port() + ADMIN_PORT_OFFSET))
+        || ++consoleChecks >= MAX_CONSOLE_CHECKS;
+  }
+
+  private static boolean listens(int port) {
+    try (Socket socket = new Socket("127.0.0.1", port)) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void announce(Map<String, String> members) {
     List<String> all =
         members.entrySet().stream()
             .map(member -> member.getKey() + " " + member.getValue())
@@ -97,8 +138,6 @@ public final class UpCommand implements Subcommand {
                     dir,
                     where,
                     where)));
-    supervise();
-    return 0;
   }
 
   /** Writes the files that nodes and clients need. Returns the nodes and their addresses. */
@@ -262,9 +301,8 @@ public final class UpCommand implements Subcommand {
   }
 
   /** Restarts nodes that end. A node that can't start is tried again while others run. */
-  private void supervise() throws IOException, InterruptedException {
-    Map<String, Long> ended = new HashMap<>();
-    while (!stopping) {
+  private void supervise(BooleanSupplier until) throws IOException, InterruptedException {
+    while (!stopping && !until.getAsBoolean()) {
       TimeUnit.MILLISECONDS.sleep(200);
       for (String node : List.copyOf(processes.keySet())) {
         if (processes.get(node).isAlive() || stopping) {

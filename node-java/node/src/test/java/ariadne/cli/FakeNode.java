@@ -41,6 +41,7 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
   /** HOST:PORT. */
   final String address;
 
+  volatile boolean full;
   volatile Map<String, String> statusOverrides = Map.of();
 
   /** A node counts down at its first status request, and responds when this is zero. */
@@ -119,6 +120,8 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
 
   private ClientResponse respond(ClientRequest request) throws WireException, InterruptedException {
     return switch (request) {
+      case ClientRequest.Submit write when full ->
+          new ClientResponse.Refused(ClientResponse.RefusalCode.FULL, "the quota is used up", "");
       case ClientRequest.Submit write -> {
         Transaction transaction = transactions.decode(write.transaction());
         // A closing client ends its session, at a time that no test knows.

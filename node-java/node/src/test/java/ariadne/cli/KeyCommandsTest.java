@@ -338,4 +338,14 @@ class KeyCommandsTest {
                 "{\"done\":null,\"error\":" + "\"unknown, it may have happened: n1 is silent\"}\n",
                 ""));
   }
+
+  @Test
+  void aPipedShellFailsAfterARefusedWriteButNotAfterANegativeAnswer() {
+    assertThat(shell("get a\ncas a 1 2\nput a 1\n")).contains("there is no a", "not done");
+    node.full = true;
+    CommandOutput output =
+        CommandOutput.withInput("put a 2\nget a\n", "client", "--cluster-file", file);
+    assertThat(output.out()).contains("refused").endsWith("\n1\n");
+    assertThat(output.code()).isEqualTo(1);
+  }
 }
