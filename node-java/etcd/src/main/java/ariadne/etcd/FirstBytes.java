@@ -6,6 +6,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslClientHelloHandler;
 import io.netty.util.concurrent.Future;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
@@ -55,7 +56,19 @@ final class FirstBytes extends SslClientHelloHandler<Void> {
   /** What was read goes on to the handlers behind this one. */
   @Override
   protected void onLookupComplete(ChannelHandlerContext context, Future<Void> found) {
-    context.pipeline().remove(this);
+    if (!context.isRemoved()) { // A connection that closed meanwhile has lost its handlers.
+      context.pipeline().remove(this);
+    }
+  }
+
+  /** During the handover to gRPC, no later handler would deal with a reset connection. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof IOException) {
+      context.close();
+    } else {
+      context.fireExceptionCaught(cause);
+    }
   }
 
   private static boolean offersOnlyHttp2(ByteBuf clientHello) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Nodes that speak etcd's API, each a process on loopback. */
 final class EtcdProcesses implements AutoCloseable {
@@ -16,14 +17,16 @@ final class EtcdProcesses implements AutoCloseable {
   private static final long PAUSE_MILLIS = 50;
 
   private final Path dir;
+  private final List<String> flags;
+  final List<Integer> peerPorts = new ArrayList<>();
   private final List<Integer> clientPorts = new ArrayList<>();
   private final List<Process> processes = new ArrayList<>();
 
   /** Starts them and waits until each serves clients. */
-  EtcdProcesses(Path dir, int nodes) throws IOException, InterruptedException {
+  EtcdProcesses(Path dir, int nodes, String... flags) throws IOException, InterruptedException {
+    this.flags = List.of(flags);
     this.dir = dir;
     List<String> members = new ArrayList<>();
-    List<Integer> peerPorts = new ArrayList<>();
     for (int id = 1; id <= nodes; id++) {
       clientPorts.add(freePort());
       peerPorts.add(freePort());
@@ -60,7 +63,7 @@ final class EtcdProcesses implements AutoCloseable {
             "--listen-peer-urls=http://127.0.0.1:" + peerPort,
             "--initial-cluster=" + members);
     processes.add(
-        new ProcessBuilder(command)
+        new ProcessBuilder(Stream.concat(command.stream(), flags.stream()).toList())
             .redirectErrorStream(true)
             .redirectOutput(log(id).toFile())
             .start());
@@ -77,7 +80,7 @@ final class EtcdProcesses implements AutoCloseable {
     }
   }
 
-  private Path log(int id) {
+  Path log(int id) {
     return dir.resolve("n" + id + ".log");
   }
 
