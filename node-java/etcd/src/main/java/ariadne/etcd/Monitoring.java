@@ -3,6 +3,7 @@ package ariadne.etcd;
 import ariadne.client.Outcome;
 import ariadne.etcd.api.EtcdApi.AlarmType;
 import ariadne.kv.Bytes;
+import ariadne.server.NodeHealth;
 import com.google.gson.JsonObject;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
@@ -164,13 +165,16 @@ final class Monitoring {
    * @param alone whether it need not reach the others
    * @param excluded alarms that don't count
    */
-  private static String unhealthyReason(NodeStatus status, boolean alone, List<String> excluded) {
+  static String unhealthyReason(NodeStatus status, boolean alone, List<String> excluded) {
     for (AlarmType alarm : status.alarms()) {
       if (!excluded.contains(alarm.name())) {
         return "ALARM " + alarm;
       }
     }
-    return alone || status.leader() != 0 ? "" : "RAFT NO LEADER";
+    NodeHealth health = status.health();
+    return alone
+        ? ""
+        : !health.hasLeader() ? "RAFT NO LEADER" : health.isVoting() ? "" : "NOT VOTING";
   }
 
   private CompletableFuture<HttpResponse> metrics() {

@@ -1,6 +1,7 @@
 package ariadne.etcd;
 
 import ariadne.etcd.api.EtcdApi.AlarmType;
+import ariadne.server.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ record NodeStatus(
     long keys,
     long pendingWrites,
     List<String> clientUrls,
-    List<AlarmType> alarms) {
+    List<AlarmType> alarms,
+    NodeHealth health) {
   /** Of a node that does not answer. */
   static final NodeStatus UNKNOWN = of(Map.of());
 
@@ -43,7 +45,8 @@ record NodeStatus(
     if (status.getOrDefault("full", "no").equals("yes")) {
       alarms.add(AlarmType.NOSPACE);
     }
-    if (!status.getOrDefault("alarm", "").isEmpty()) {
+    NodeHealth health = NodeHealth.of(status);
+    if (health.hasAlarm()) {
       alarms.add(AlarmType.CORRUPT);
     }
     String urls = status.getOrDefault("client-urls", "");
@@ -62,7 +65,8 @@ record NodeStatus(
         number(status, "keys"),
         number(status, "pending-writes"),
         urls.isEmpty() ? List.of() : List.of(urls.split(",", -1)),
-        List.copyOf(alarms));
+        List.copyOf(alarms),
+        health);
   }
 
   boolean isLearner() {
