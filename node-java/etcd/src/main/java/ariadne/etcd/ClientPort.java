@@ -36,6 +36,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * The port for clients. It speaks gRPC, etcd's HTTP/JSON, and the pages for monitoring, with or
@@ -57,6 +59,7 @@ final class ClientPort implements Closeable {
   /** Watches don't end by themselves, so they are cut off after this time. */
   private static final long STOP_MILLIS = 500;
 
+  private static final Logger LOG = LogManager.getLogger(ClientPort.class);
   private static final ByteBufAllocator ALLOCATOR = new AdaptiveByteBufAllocator(false);
 
   private final io.grpc.Server inProcess;
@@ -95,12 +98,24 @@ final class ClientPort implements Closeable {
       BrowserAccess.addTo(builder, flags.origins());
     }
     monitoring.addTo(builder);
-    listen(builder, flags.listenClientUrls(), tls);
+    List<HostUrl> clientUrls = new ArrayList<>();
+    List<HostUrl> metricsUrls = new ArrayList<>(flags.listenMetricsUrls());
+    for (HostUrl url : flags.listenClientUrls()) {
+      if (url.isHttps() || files.trustedAuthority() == null) {
+        clientUrls.add(url);
+      } else {
+        LOG.warn(
+            "clients need certificates, so http://{} serves only health and metrics",
+            url.address());
+        metricsUrls.add(url);
+      }
+    }
+    listen(builder, clientUrls, tls);
     servers.add(builder.build());
-    if (!flags.listenMetricsUrls().isEmpty()) {
+    if (!metricsUrls.isEmpty()) {
       ServerBuilder metrics = Server.builder();
       monitoring.addTo(metrics);
-      listen(metrics, flags.listenMetricsUrls(), tls);
+      listen(metrics, metricsUrls, tls);
       servers.add(metrics.build());
     }
   }

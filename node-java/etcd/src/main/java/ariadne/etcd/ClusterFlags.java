@@ -33,6 +33,7 @@ final class ClusterFlags {
 
   static final String LOG_LIMITS = "--log-limits";
 
+  private static final String DEFAULT_TOKEN = "etcd-cluster";
   private static final String DEFAULT_PEER_URL = "http://localhost:2380";
 
   /** No other machine reaches this one there. */
@@ -97,7 +98,7 @@ final class ClusterFlags {
   @Option(
       names = "--initial-cluster-token",
       paramLabel = "TOKEN",
-      defaultValue = "etcd-cluster",
+      defaultValue = DEFAULT_TOKEN,
       description =
           "Token that identifies the cluster. Without peer TLS, anyone who knows the token and can"
               + " reach a peer port can impersonate a member (default: ${DEFAULT-VALUE}).")
@@ -143,8 +144,9 @@ final class ClusterFlags {
    *
    * @param clientUrls where clients reach this member, if other machines reach it at a host
    * @param tls as members speak with each other; null for not encrypted
+   * @param restricted whether clients need certificates
    */
-  EtcdMember member(UnaryOperator<String> clientUrls, TlsSettings tls) {
+  EtcdMember member(UnaryOperator<String> clientUrls, TlsSettings tls, boolean restricted) {
     Path directory = dataDir == null ? Path.of(name + ".etcd") : dataDir;
     MemberFile file = MemberFile.read(directory);
     if (file == null) {
@@ -163,7 +165,15 @@ final class ClusterFlags {
           quotaBytes,
           config.quotaBytes());
     }
-    return new EtcdMember(config, file.ids(config.members()));
+    if (restricted && (tls == null || !tls.requiresCertificate())) {
+      LOG.warn(
+          "clients need certificates, but peers {}: anyone who can intercept peer traffic or knows"
+              + " the --initial-cluster-token{} can read and write all keys; set --peer-cert-file,"
+              + " --peer-key-file and --peer-trusted-ca-file",
+          tls == null ? "have no TLS" : "do not",
+          file.token().equals(DEFAULT_TOKEN) ? " (which is the public default)" : "");
+    }
+    return new EtcdMember(config.withRestricted(restricted), file.ids(config.members()));
   }
 
   private NodeConfig config(Path directory, MemberFile file, String advertisedClientUrls) {

@@ -111,7 +111,9 @@ public final class EtcdCommand implements Subcommand {
     PemFiles clientFiles = tls.forClients(service.usesHttps());
     TlsSettings betweenNodes = tls.betweenNodes(cluster.usesHttps());
     service.checkPortsAreFree();
-    ClusterFlags.EtcdMember member = cluster.member(service::advertisedClientUrls, betweenNodes);
+    ClusterFlags.EtcdMember member =
+        cluster.member(
+            service::advertisedClientUrls, betweenNodes, clientFiles.trustedAuthority() != null);
     if (newestCopy) {
       ServerProcess.takeAsNewest(member.config());
     }

@@ -26,7 +26,7 @@ class ClusterFlagsTest {
     String directory = "--data-dir=" + dir.resolve("data");
     new CommandLine(cluster)
         .parseArgs(Stream.concat(Stream.of(directory), Stream.of(flags)).toArray(String[]::new));
-    return cluster.member(service::advertisedClientUrls, null).config();
+    return cluster.member(service::advertisedClientUrls, null, false).config();
   }
 
   @Test

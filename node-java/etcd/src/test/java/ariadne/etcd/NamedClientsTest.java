@@ -61,7 +61,7 @@ class NamedClientsTest {
     node.close();
   }
 
-  private static Path file(String name) {
+  static Path file(String name) {
     try {
       return Path.of(NamedClientsTest.class.getResource("certificates/" + name).toURI());
     } catch (URISyntaxException e) {

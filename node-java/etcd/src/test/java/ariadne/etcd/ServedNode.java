@@ -59,7 +59,7 @@ final class ServedNode implements AutoCloseable {
     Flags flags = new Flags();
     new CommandLine(flags).parseArgs(all.toArray(String[]::new));
     ClusterFlags.EtcdMember member =
-        flags.cluster.member(flags.service::advertisedClientUrls, null);
+        flags.cluster.member(flags.service::advertisedClientUrls, null, false);
     config = member.config();
     node =
         new Node(

@@ -6,7 +6,9 @@ import ariadne.process.ConsoleAccess;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -144,7 +147,7 @@ public final class ConsoleCommand implements Subcommand {
                   .setHeader(
                       ConsoleAccess.PROOF_HEADER,
                       ConsoleAccess.proof(
-                          secret(),
+                          secret(response),
                           challenge,
                           unauthenticated.method(),
                           unauthenticated.uri().getRawPath()))
@@ -156,12 +159,23 @@ public final class ConsoleCommand implements Subcommand {
     System.out.print(response.body());
   }
 
-  private ClusterSecret secret() {
-    Path file = cluster.secret();
+  /** A restricted node on this machine says where its secret is. */
+  private ClusterSecret secret(HttpResponse<String> refusal) throws IOException {
+    Optional<String> directory = refusal.headers().firstValue(ConsoleAccess.DIRECTORY_HEADER);
+    boolean restricted =
+        directory.isPresent() && InetAddress.getByName(refusal.uri().getHost()).isLoopbackAddress();
     try {
-      return ClusterSecret.read(file);
+      return ClusterSecret.read(
+          restricted
+              ? Path.of(
+                  URLDecoder.decode(directory.get(), StandardCharsets.UTF_8),
+                  ConsoleAccess.SECRET_FILE)
+              : cluster.secret());
     } catch (BadInput e) {
-      throw new BadInput(node + " is on another machine: " + e.getMessage());
+      throw new BadInput(
+          (restricted ? refusal.body().strip() : node + " is on another machine")
+              + ": "
+              + e.getMessage());
     }
   }
 

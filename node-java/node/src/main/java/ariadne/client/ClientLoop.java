@@ -28,6 +28,7 @@ public final class ClientLoop {
   private final LongSupplier nanoClock;
   private final LongSupplier sessionNumbers;
   private final Executor executor;
+  private final ClientCredentials credentials;
   private final Set<ClientProtocol> clients = new LinkedHashSet<>();
 
   /**
@@ -43,6 +44,20 @@ public final class ClientLoop {
       LongSupplier nanoClock,
       LongSupplier sessionNumbers,
       Executor executor) {
+    this(codec, dialer, nanoClock, sessionNumbers, executor, null);
+  }
+
+  /**
+   * @param credentials null for anonymous clients
+   */
+  public ClientLoop(
+      FrameCodec codec,
+      Dialer dialer,
+      LongSupplier nanoClock,
+      LongSupplier sessionNumbers,
+      Executor executor,
+      ClientCredentials credentials) {
+    this.credentials = credentials;
     this.codec = codec;
     this.dialer = dialer;
     this.nanoClock = nanoClock;
@@ -100,6 +115,7 @@ public final class ClientLoop {
     /** Of the version that the last hello on each connection named. */
     private final Map<Integer, FrameCodec> codecs = new HashMap<>();
 
+    private final Map<Integer, Frame.Hello> offers = new HashMap<>();
     private ClientProtocol client;
 
     @Override
@@ -113,6 +129,10 @@ public final class ClientLoop {
     public void send(int endpoint, Frame frame) {
       if (frame instanceof Frame.Hello hello) {
         codecs.put(endpoint, codec.ofVersion(hello.version()));
+        if (credentials != null) {
+          offers.put(endpoint, credentials.offer(hello));
+          frame = offers.get(endpoint);
+        }
       }
       connections.get(endpoint).send(codecs.get(endpoint).encode(frame));
     }
@@ -149,7 +169,16 @@ public final class ClientLoop {
         connection.close("bad bytes: " + e.getMessage());
         return;
       }
-      client.onFrame((int) connection.attachment(), frame);
+      int endpoint = (int) connection.attachment();
+      if (frame instanceof Frame.Challenge challenge && offers.containsKey(endpoint)) {
+        try {
+          send(endpoint, credentials.prove(offers.remove(endpoint), challenge));
+        } catch (WireException e) {
+          connection.close(e.getMessage());
+        }
+      } else {
+        client.onFrame(endpoint, frame);
+      }
     }
 
     @Override

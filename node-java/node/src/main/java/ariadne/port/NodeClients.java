@@ -32,7 +32,8 @@ public final class NodeClients {
             dialer,
             environment.clock()::nanoTime,
             () -> 1 + (environment.random().nextLong() >>> 2),
-            Runnable::run);
+            Runnable::run,
+            new PeerAuthentication(config, codec, environment.random()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package ariadne.port;
 
+import ariadne.client.ClientCredentials;
 import ariadne.paxos.Hash;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
@@ -18,10 +19,17 @@ import java.util.random.RandomGenerator;
  * accepts a message. The dialer sends a hello with a nonce. The other node responds with its own
  * nonce and its proof, then the dialer sends its proof. A proof covers both nonces, both identities
  * and its direction, so it can't be replayed or reflected.
+ *
+ * <p>A node that connects to a restricted port as a client uses the same handshake.
  */
-public final class PeerAuthentication {
+public final class PeerAuthentication implements ClientCredentials {
   private static final String DIALED_SIDE = "dialed";
   private static final String DIALER_SIDE = "dialer";
+
+  /**
+   * The nonce of a client that offers a proof. Other clients send zero; an open port ignores it.
+   */
+  private static final Hash OFFER = new Hash(0, 0, 0, 1);
 
   /** The hello of a dialer, and the nonce that its proof must contain. */
   private record PendingProof(Frame.Hello hello, Hash nonce) {}
@@ -86,14 +94,29 @@ public final class PeerAuthentication {
    * @throws WireException when it is another node or does not have the cluster's secret
    */
   public Frame.Proof proofFor(int peer, Frame.Challenge challenge) throws WireException {
-    Frame.Hello hello = sentHellos.get(peer);
+    Frame.Proof proof = prove(sentHellos.get(peer), challenge);
+    if (challenge.node() != peer) {
+      throw new WireException("node " + challenge.node() + " responded at this address");
+    }
+    return proof;
+  }
+
+  @Override
+  public Frame.Hello offer(Frame.Hello hello) {
+    return hello.withNonce(OFFER);
+  }
+
+  static boolean isOffer(Frame.Hello hello) {
+    return hello.nonce().equals(OFFER);
+  }
+
+  @Override
+  public Frame.Proof prove(Frame.Hello hello, Frame.Challenge challenge) throws WireException {
     if (!constantTimeEquals(
         challenge.proof(), proof(DIALED_SIDE, hello, challenge.node(), challenge.nonce()))) {
       throw new WireException(sameSecret);
-    } else if (challenge.node() != peer) {
-      throw new WireException("node " + challenge.node() + " responded at this address");
     }
-    return new Frame.Proof(proof(DIALER_SIDE, hello, peer, challenge.nonce()));
+    return new Frame.Proof(proof(DIALER_SIDE, hello, challenge.node(), challenge.nonce()));
   }
 
   /**

@@ -62,6 +62,7 @@ public final class ServerPort implements ConnectionHandler {
   private final FrameReceiver receiver;
   private final RefusalLog refusals;
   private final InboundConnections inbound;
+  private final PortAccess access;
 
   /**
    * Opens the port.
@@ -70,6 +71,7 @@ public final class ServerPort implements ConnectionHandler {
    */
   public ServerPort(
       NodeConfig config,
+      MemberDirectory directory,
       Environment environment,
       FrameCodec codec,
       PeerAuthentication authentication,
@@ -81,6 +83,7 @@ public final class ServerPort implements ConnectionHandler {
     this.codec = codec;
     this.authentication = authentication;
     this.receiver = receiver;
+    this.access = new PortAccess(config, directory, environment, codec, authentication);
     this.refusals = new RefusalLog(clock);
     this.inbound =
         new InboundConnections(
@@ -92,6 +95,7 @@ public final class ServerPort implements ConnectionHandler {
 
   public void tick(long nowNanos) {
     inbound.tick(nowNanos);
+    access.tick(nowNanos);
   }
 
   public void respond(Connection client, long requestId, ClientResponse response) {
@@ -138,12 +142,7 @@ public final class ServerPort implements ConnectionHandler {
       if (frame instanceof Frame.Hello hello) {
         onHello(connection, hello);
       } else if (frame instanceof Frame.Proof proof) {
-        Frame.Hello hello = authentication.verify(connection, proof);
-        respond(
-            connection,
-            hello,
-            receiver.onPeerAuthenticated(
-                connection, hello, inbound.connectionsOfPeer(hello.node())));
+        onAuthenticated(connection, authentication.verify(connection, proof));
       } else {
         throw new WireException("it sent a frame before the handshake was complete");
       }
@@ -153,13 +152,34 @@ public final class ServerPort implements ConnectionHandler {
     }
   }
 
+  private void onAuthenticated(Connection from, Frame.Hello hello) {
+    if (hello.kind() == Frame.DialerKind.PEER) {
+      respond(
+          from,
+          hello,
+          receiver.onPeerAuthenticated(from, hello, inbound.connectionsOfPeer(hello.node())));
+    } else {
+      access.onAuthenticated(from);
+      respond(from, hello, responseTo(hello));
+    }
+  }
+
+  private Frame.HelloResponse responseTo(Frame.Hello hello) {
+    return hello.responseFrom(
+        codec.version(), config.cluster(), config.self().id(), receiver.appliedHeight());
+  }
+
   private void route(
       Connection from, InboundConnections.DialerIdentity dialer, Frame frame, int bytes)
       throws WireException {
     if (dialer.isPeer()) {
       receiver.onPeerFrame(dialer.node(), frame, bytes);
     } else if (frame instanceof Frame.Request request) {
-      if (!receiver.ignores(dialer.name())) {
+      if (!access.allows(from, request.request())) {
+        ClientResponse.Refused refusal = access.refusal(from);
+        refusals.logClient(from, refusal.why());
+        respond(from, request.requestId(), refusal);
+      } else if (!receiver.ignores(dialer.name())) {
         receiver.onRequest(from, request.requestId(), request.request());
       }
     } else {
@@ -172,8 +192,7 @@ public final class ServerPort implements ConnectionHandler {
       return;
     }
     int self = config.self().id();
-    Frame.HelloResponse response =
-        hello.responseFrom(codec.version(), config.cluster(), self, receiver.appliedHeight());
+    Frame.HelloResponse response = responseTo(hello);
     if (response.ok() && hello.kind() == Frame.DialerKind.PEER) {
       String reason = receiver.rejectionReason(hello);
       if (reason.isEmpty()) {
@@ -181,6 +200,9 @@ public final class ServerPort implements ConnectionHandler {
         return;
       }
       response = new Frame.HelloResponse(false, self, reason);
+    } else if (response.ok() && access.onHello(from, hello)) {
+      from.send(codec.encode(authentication.challenge(from, hello)));
+      return;
     }
     respond(from, hello, response);
   }
@@ -212,6 +234,7 @@ public final class ServerPort implements ConnectionHandler {
   @Override
   public void onClosed(Connection connection, String reason) {
     inbound.onClosed(connection);
+    access.onClosed(connection);
     authentication.onClosed(connection);
   }
 }

@@ -1,23 +1,33 @@
 package ariadne.process;
 
+import ariadne.command.BadInput;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * Decides who may use the console. A browser lets any web page send requests to ports of this
  * machine. Such requests are recognized by headers that a page can't choose: {@code Host}, {@code
  * Origin}, and a custom header that needs the server's permission (CORS). A request from another
  * machine must prove that its sender has the cluster's secret.
+ *
+ * <p>On a restricted node, local requests need a proof too. Its cluster's secret follows from flags
+ * that other users can see, so its console has a random secret of its own.
  */
 public final class ConsoleAccess {
   /** Every request except GET needs this header, with any value. */
@@ -29,16 +39,41 @@ public final class ConsoleAccess {
   /** The response to the last challenge. */
   public static final String PROOF_HEADER = "Ariadne-Proof";
 
+  /** Sent with status 401 by a restricted node: the URL-encoded directory of its secret. */
+  public static final String DIRECTORY_HEADER = "Ariadne-Secret-Directory";
+
+  /** The secret of a restricted console, next to the data directory. Each start replaces it. */
+  public static final String SECRET_FILE = "console.secret";
+
+  private static final Logger LOG = LogManager.getLogger(ConsoleAccess.class);
   private static final int CHALLENGE_BYTES = 16;
 
   record Refusal(int status, String reason) {}
 
   private final NodeConfig config;
+  private final ClusterSecret secret;
   private final SecureRandom random = new SecureRandom();
   private String challenge = newChallenge();
 
   ConsoleAccess(NodeConfig config) {
     this.config = config;
+    this.secret = config.restricted() ? newSecret() : config.secret();
+  }
+
+  private Path secretDirectory() {
+    return config.data().toAbsolutePath().getParent();
+  }
+
+  /** Returns null on failure, because a full disk must not keep the node from starting. */
+  private ClusterSecret newSecret() {
+    Path file = secretDirectory().resolve(SECRET_FILE);
+    try {
+      Files.deleteIfExists(file);
+      return ClusterSecret.readOrCreate(file);
+    } catch (IOException | BadInput e) {
+      LOG.warn("the console rejects all requests until the next start: {}", e.getMessage());
+      return null;
+    }
   }
 
   private String newChallenge() {
@@ -66,10 +101,20 @@ public final class ConsoleAccess {
           403, "a request that changes something needs the header " + CONSOLE_HEADER + ": 1");
     }
     InetAddress remote = exchange.getRemoteAddress().getAddress();
-    if (remote.isLoopbackAddress() || remote.equals(local) || isProven(exchange)) {
+    boolean isLocal = remote.isLoopbackAddress() || remote.equals(local);
+    if ((isLocal && !config.restricted()) || isProven(exchange)) {
       return null;
     }
     exchange.getResponseHeaders().set(CHALLENGE_HEADER, challenge());
+    if (config.restricted()) {
+      exchange
+          .getResponseHeaders()
+          .set(
+              DIRECTORY_HEADER,
+              URLEncoder.encode(secretDirectory().toString(), StandardCharsets.UTF_8));
+      return new Refusal(
+          401, "this node requires client certificates; run ariadne console as the node's user");
+    }
     return new Refusal(401, "requests from another machine need the cluster's secret");
   }
 
@@ -93,11 +138,11 @@ public final class ConsoleAccess {
   private synchronized boolean isProven(HttpExchange exchange) {
     String proof = exchange.getRequestHeaders().getFirst(PROOF_HEADER);
     if (proof == null
-        || config.secret() == null
+        || secret == null
         || !MessageDigest.isEqual(
             proof.getBytes(StandardCharsets.UTF_8),
             proof(
-                    config.secret(),
+                    secret,
                     challenge,
                     exchange.getRequestMethod(),
                     exchange.getRequestURI().toString())

@@ -123,6 +123,7 @@ public class LogRepairLoop implements AutoCloseable {
     this.serverPort =
         new ServerPort(
             config,
+            directory,
             environment,
             codec,
             new PeerAuthentication(config, codec, environment.random()),

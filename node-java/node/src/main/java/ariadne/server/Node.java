@@ -162,7 +162,7 @@ public final class Node implements AutoCloseable {
         new DecidedHashes(config, stateMachine, directory, links, space, watchers, chain, now);
     this.validator = new MessageValidator(config.self().id(), new TransactionCodec(limits.wire()));
     this.serverPort =
-        new ServerPort(config, environment, codec, authentication, new MessageRouter());
+        new ServerPort(config, directory, environment, codec, authentication, new MessageRouter());
     long firstRequestId = random.nextLong() >>> 1;
     this.lessor = createLessor(factory, incarnation, firstRequestId);
     this.clientRequests =
@@ -208,7 +208,8 @@ public final class Node implements AutoCloseable {
         this::dial,
         environment.clock()::nanoTime,
         () -> 1 + (environment.random().nextLong() >>> 2),
-        this::execute);
+        this::execute,
+        new PeerAuthentication(config, codec, environment.random()));
   }
 
   private ReplicatedStateMachine createStateMachine(

@@ -37,8 +37,7 @@ public record ClusterSecret(String id, byte[] key) {
   private static final int ID_BYTES = 16;
   private static final int KEY_BYTES = 32;
   private static final String COMMENT =
-      "# Made by ./ariadne format with the cluster. Each of its nodes needs a copy; nobody else may"
-          + " read it.\n";
+      "# Keep this file private. Each node of a cluster needs the same cluster.secret.\n";
   private static final Pattern CONTENT =
       Pattern.compile("(?:#.*\n)*id=([0-9a-f]{32})\\s*\nkey=([0-9a-f]{64})\\s*");
 

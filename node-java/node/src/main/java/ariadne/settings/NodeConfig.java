@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  *     status; empty for nowhere
  * @param remedies what messages advise
  * @param secret the cluster's secret; null if no node runs with this config
+ * @param restricted whether the peer port and the console serve data only to holders of a secret
  */
 public record NodeConfig(
     String cluster,
@@ -56,7 +57,8 @@ public record NodeConfig(
     long reserveBytes,
     String clientUrls,
     Remedies remedies,
-    ClusterSecret secret) {
+    ClusterSecret secret,
+    boolean restricted) {
   /** What compaction does with the log below a snapshot. */
   public enum CompactionMode {
     KEEP,
@@ -193,7 +195,8 @@ public record NodeConfig(
         reserve(properties),
         properties.getProperty("client.urls", "").trim(),
         Remedies.SERVER,
-        null);
+        null,
+        false);
   }
 
   /** 0, for any port, when there is none so far above. */
@@ -204,22 +207,27 @@ public record NodeConfig(
 
   /** The same config with a secret. */
   public NodeConfig withSecret(ClusterSecret secret) {
-    return with(secret.clusterId(cluster), self, data, reserveBytes, remedies, secret);
+    return with(secret.clusterId(cluster), self, data, reserveBytes, remedies, secret, restricted);
+  }
+
+  /** The same config for a node whose front end does, or does not, authenticate its clients. */
+  public NodeConfig withRestricted(boolean its) {
+    return with(cluster, self, data, reserveBytes, remedies, secret, its);
   }
 
   /** The same config for another command. */
   public NodeConfig withRemedies(Remedies its) {
-    return with(cluster, self, data, reserveBytes, its, secret);
+    return with(cluster, self, data, reserveBytes, its, secret, restricted);
   }
 
   /** The same config with another data directory. */
   public NodeConfig withData(Path directory) {
-    return with(cluster, self, directory, reserveBytes, remedies, secret);
+    return with(cluster, self, directory, reserveBytes, remedies, secret, restricted);
   }
 
   /** The same config with another reserve, which may be smaller than a file may set. */
   public NodeConfig withReserve(long bytes) {
-    return with(cluster, self, data, bytes, remedies, secret);
+    return with(cluster, self, data, bytes, remedies, secret, restricted);
   }
 
   /** The name of the cluster without its random part. */
@@ -235,7 +243,13 @@ public record NodeConfig(
   /** The same config with another id for this node. */
   public NodeConfig withId(int id) {
     return with(
-        cluster, new Member(id, self.name(), self.address()), data, reserveBytes, remedies, secret);
+        cluster,
+        new Member(id, self.name(), self.address()),
+        data,
+        reserveBytes,
+        remedies,
+        secret,
+        restricted);
   }
 
   private NodeConfig with(
@@ -244,7 +258,8 @@ public record NodeConfig(
       Path itsData,
       long itsReserveBytes,
       Remedies itsRemedies,
-      ClusterSecret itsSecret) {
+      ClusterSecret itsSecret,
+      boolean itsRestricted) {
     return new NodeConfig(
         itsCluster,
         itsSelf,
@@ -260,7 +275,8 @@ public record NodeConfig(
         itsReserveBytes,
         clientUrls,
         itsRemedies,
-        itsSecret);
+        itsSecret,
+        itsRestricted);
   }
 
   /** Addresses of other nodes from the config file alone. */

@@ -1,0 +1,104 @@
+package ariadne.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.command.Main;
+import ariadne.settings.ClusterSecret;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that requires client certificates has no other way to its data. */
+@Tag("slow")
+class RequiredCertificatesTest {
+  @TempDir static Path dir;
+  private static EtcdProcesses node;
+  private static String clearUrl;
+  private static String console;
+  private static String clusterFile;
+
+  @BeforeAll
+  static void start() throws Exception {
+    clearUrl = "http://127.0.0.1:" + ServedNode.freePort();
+    node =
+        new EtcdProcesses(
+            dir,
+            1,
+            "--listen-client-urls=" + clearUrl + ",https://127.0.0.1:" + ServedNode.freePort(),
+            "--client-cert-auth",
+            "--cert-file=" + NamedClientsTest.file("alice.pem"),
+            "--key-file=" + NamedClientsTest.file("alice-key.pem"),
+            "--trusted-ca-file=" + NamedClientsTest.file("authority.pem"));
+    int peerPort = node.peerPorts.getFirst();
+    Matcher moved =
+        Pattern.compile("console is at port (\\d+)").matcher(Files.readString(node.log(1)));
+    console = "127.0.0.1:" + (moved.find() ? Integer.parseInt(moved.group(1)) : peerPort + 100);
+    clusterFile =
+        "--cluster-file="
+            + Files.write(
+                dir.resolve("cluster.properties"),
+                List.of("cluster=etcd", "member.n1=127.0.0.1:" + peerPort, "admin.n1=" + console));
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static int statusCode(String method, String url, String body) throws Exception {
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      return http.send(
+              HttpRequest.newBuilder(URI.create(url))
+                  .method(method, HttpRequest.BodyPublishers.ofString(body))
+                  .build(),
+              HttpResponse.BodyHandlers.discarding())
+          .statusCode();
+    }
+  }
+
+  private static int run(String... words) {
+    return Main.run(words);
+  }
+
+  @Test
+  void thePeerPortRefusesData() {
+    assertThat(run("put", clusterFile, "key", "value")).isEqualTo(Main.NOT_DONE);
+    assertThat(run("get", clusterFile, "key")).isEqualTo(Main.UNKNOWN);
+    assertThat(run("status", clusterFile, "--check")).isZero();
+  }
+
+  @Test
+  void theConsoleNeedsASecretThatItsCommandFinds() throws Exception {
+    assertThat(statusCode("GET", "http://" + console + "/print/kvstore", "")).isEqualTo(401);
+    assertThat(run("console", clusterFile, "n1", "print", "kvstore")).isZero();
+    Path secret = dir.resolve("n1/console.secret");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
+        .isEqualTo("rw-------");
+    Files.delete(secret);
+    ClusterSecret.readOrCreate(secret);
+    assertThat(run("console", clusterFile, "n1", "print", "kvstore")).isEqualTo(Main.BAD_INPUT);
+  }
+
+  @Test
+  void aClientUrlWithoutTlsServesOnlyMonitoring() throws Exception {
+    assertThat(statusCode("POST", clearUrl + "/v3/kv/range", "{\"key\":\"YQ==\"}")).isEqualTo(404);
+    assertThat(statusCode("GET", clearUrl + "/livez", "")).isEqualTo(200);
+  }
+
+  @Test
+  void theNodeWarnsOfPeersWithoutTls() {
+    assertThat(node.log(1)).content().containsPattern("WARN .*peers have no TLS.*public default");
+  }
+}
