@@ -2,38 +2,59 @@ package ariadne.etcd;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Writes a file of bbolt, the store in which etcd keeps its keys, so that etcd's own tools read it.
  * {@link BoltLayout} shows the format. A bucket is a B+ tree, written from its leaves up, so the
  * keys must come in their order.
  */
-final class BoltWriter implements Closeable {
+final class BoltWriter {
   /** As many revisions fit into a page. */
   private static final int MAX_CHILDREN = 100;
 
   /** A page that is written, by its first key. */
   private record Child(byte[] firstKey, long page) {}
 
-  private final FileChannel file;
+  /** Writes the buckets of a file. It is called twice, and must write the same each time. */
+  interface BucketSource {
+    void write(BoltWriter out) throws IOException;
+  }
+
+  private final OutputStream out;
 
   /** Root pages by the names of their buckets. */
   private final Map<String, Long> buckets = new LinkedHashMap<>();
 
   private long nextPage = BoltLayout.FIRST_DATA_PAGE;
 
-  BoltWriter(Path path) throws IOException {
-    this.file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+  private BoltWriter(OutputStream out) {
+    this.out = out;
+  }
+
+  /**
+   * Streams a file. Its first pages tell where the others are, so a dry run comes first.
+   *
+   * @param sizeBytes receives the size of the file before anything is written
+   */
+  static void write(BucketSource source, OutputStream out, LongConsumer sizeBytes)
+      throws IOException {
+    BoltWriter dryRun = new BoltWriter(OutputStream.nullOutputStream());
+    source.write(dryRun);
+    long rootPage = dryRun.writeRoot();
+    sizeBytes.accept(dryRun.nextPage * BoltLayout.PAGE_BYTES);
+    BoltWriter writer = new BoltWriter(out);
+    writer.writeFirstPages(rootPage, dryRun.nextPage);
+    source.write(writer);
+    writer.writeRoot();
   }
 
   /** The keys of one bucket. */
@@ -138,7 +159,7 @@ final class BoltWriter implements Closeable {
         at += keys.get(i).length + values.get(i).length;
       }
       Child written = new Child(keys.isEmpty() ? new byte[0] : keys.getFirst(), nextPage);
-      writeAt(nextPage, page);
+      out.write(page.array());
       nextPage += count;
       keys.clear();
       values.clear();
@@ -152,15 +173,8 @@ final class BoltWriter implements Closeable {
     return ByteBuffer.allocate(count * BoltLayout.PAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  private void writeAt(long page, ByteBuffer bytes) throws IOException {
-    bytes.clear();
-    for (long at = page * BoltLayout.PAGE_BYTES; bytes.hasRemaining(); ) {
-      at += file.write(bytes, at);
-    }
-  }
-
-  /** Writes what leads to the buckets. Only then the file is complete. */
-  void finish() throws IOException {
+  /** Writes the page that leads to the buckets, and returns its number. */
+  private long writeRoot() throws IOException {
     PageBuilder root = new PageBuilder(BoltLayout.LEAF);
     root.buckets = true;
     for (Map.Entry<String, Long> bucket : buckets.entrySet()) {
@@ -168,10 +182,10 @@ final class BoltWriter implements Closeable {
       value.putLong(bucket.getValue());
       root.add(bucket.getKey().getBytes(StandardCharsets.US_ASCII), value.array(), 0);
     }
-    long rootPage = root.write().page();
-    ByteBuffer freePages = newPages(1);
-    freePages.putLong(BoltLayout.FREE_LIST_PAGE).putShort((short) BoltLayout.FREE_LIST);
-    writeAt(BoltLayout.FREE_LIST_PAGE, freePages);
+    return root.write().page();
+  }
+
+  private void writeFirstPages(long rootPage, long pages) throws IOException {
     for (int i = 0; i < BoltLayout.FREE_LIST_PAGE; i++) {
       ByteBuffer meta = newPages(1);
       meta.putLong(i).putShort((short) BoltLayout.META).position(BoltLayout.HEADER_BYTES);
@@ -182,15 +196,13 @@ final class BoltWriter implements Closeable {
           .putLong(rootPage)
           .putLong(0)
           .putLong(BoltLayout.FREE_LIST_PAGE)
-          .putLong(nextPage)
+          .putLong(pages)
           .putLong(i);
       meta.putLong(BoltLayout.checksum(meta));
-      writeAt(i, meta);
+      out.write(meta.array());
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    file.close();
+    ByteBuffer freePages = newPages(1);
+    freePages.putLong(BoltLayout.FREE_LIST_PAGE).putShort((short) BoltLayout.FREE_LIST);
+    out.write(freePages.array());
   }
 }

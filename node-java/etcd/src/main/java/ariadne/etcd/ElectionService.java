@@ -13,9 +13,11 @@ import ariadne.etcd.api.ElectionApi.ResignRequest;
 import ariadne.etcd.api.ElectionApi.ResignResponse;
 import ariadne.etcd.api.ElectionGrpc;
 import ariadne.kv.Bytes;
+import ariadne.kv.ResultSize;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 
 /** etcd's Election service: clients elect one of them. */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
@@ -97,8 +99,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     Responses.answer(
         response,
         () ->
-            queue
-                .owner(ApiMessages.bytes(request.getName()))
+            owner(ApiMessages.bytes(request.getName()), CallMemory.current())
                 .thenApply(
                     leader -> {
                       if (leader.keyValue() == null) {
@@ -111,16 +112,37 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   /** Tells each leader, and each value that it proclaims. */
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> response) {
-    observe(ApiMessages.bytes(request.getName()), response, new WaitingCall(response));
+    observe(
+        ApiMessages.bytes(request.getName()),
+        response,
+        new WaitingCall(response),
+        CallMemory.current());
   }
 
-  private void observe(Bytes name, StreamObserver<LeaderResponse> response, WaitingCall call) {
-    queue
+  /** Reads the leader, and reserves the memory to send it. */
+  private CompletableFuture<Owner> owner(Bytes name, CallMemory memory) {
+    return queue
         .owner(name)
+        .thenCompose(
+            owner -> {
+              long bytes = memory.bytesToBuild(ResultSize.of(owner.keyValue()));
+              return bytes <= CallMemory.SMALL_BYTES
+                  ? CompletableFuture.completedFuture(owner)
+                  : memory.reserve(bytes, true).thenApply(granted -> owner);
+            });
+  }
+
+  private void observe(
+      Bytes name, StreamObserver<LeaderResponse> response, WaitingCall call, CallMemory memory) {
+    owner(name, memory)
         .thenComposeAsync(
             leader -> {
-              if (leader.keyValue() != null) {
-                response.onNext(response(leader));
+              try {
+                if (leader.keyValue() != null) {
+                  response.onNext(response(leader));
+                }
+              } finally {
+                memory.releaseAll();
               }
               return queue.awaitChange(name, leader, call);
             },
@@ -128,7 +150,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         .whenCompleteAsync(
             (change, failure) -> {
               if (failure == null) {
-                observe(name, response, call);
+                observe(name, response, call, memory);
               } else if (!call.isGone()) {
                 response.onError(Responses.cause(failure));
               }

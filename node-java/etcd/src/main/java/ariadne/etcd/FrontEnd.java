@@ -79,11 +79,15 @@ final class FrontEnd implements Closeable {
                 new LockService(queue, headers),
                 new ElectionService(queue, headers),
                 new ClusterService(nodes, headers, tls == null ? "http" : "https"),
-                new MaintenanceService(nodes, headers, node::image, config.data().getParent()),
+                new MaintenanceService(nodes, headers, node::image),
                 new AuthService(headers),
                 new HealthStatusManager().getHealthService()),
-            List.of(leaderWatch, calls),
+            List.of(
+                leaderWatch,
+                calls,
+                new MemoryInterceptor(ReadBudget.besideQuota(config.quotaBytes()))),
             new Monitoring(nodes, new Metrics(headers, node.metrics(), forces, calls)));
+    SnapshotDownload.deleteStagedFiles(config.data().getParent());
     port.start();
     timer.scheduleWithFixedDelay(this::updateStatus, 0, STATUS_MILLIS, TimeUnit.MILLISECONDS);
   }

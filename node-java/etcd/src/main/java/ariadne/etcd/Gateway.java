@@ -19,6 +19,7 @@ import com.linecorp.armeria.common.websocket.WebSocket;
 import com.linecorp.armeria.common.websocket.WebSocketFrame;
 import com.linecorp.armeria.common.websocket.WebSocketWriter;
 import com.linecorp.armeria.server.ServerBuilder;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.websocket.WebSocketService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -74,15 +75,13 @@ final class Gateway {
             .route()
             .post(path)
             .maxRequestLength(isStream ? 0 : maxRequestBytes)
-            .build((context, request) -> answer(method, request));
+            .build((context, request) -> answer(context, method, request));
         server
             .route()
             .path(path)
             .methods(HttpMethod.GET, HttpMethod.CONNECT)
             .build(
-                WebSocketService.builder(
-                        (context, requests) ->
-                            answer(method, context.request().headers(), requests))
+                WebSocketService.builder((context, requests) -> answer(context, method, requests))
                     .allowedOrigins("*")
                     .maxFramePayloadLength(maxRequestBytes)
                     .aggregateContinuation(true)
@@ -102,7 +101,10 @@ final class Gateway {
         .toList();
   }
 
-  private HttpResponse answer(MethodDescriptor<Message, Message> method, HttpRequest request) {
+  private HttpResponse answer(
+      ServiceRequestContext context,
+      MethodDescriptor<Message, Message> method,
+      HttpRequest request) {
     HttpResponseWriter response = HttpResponse.streaming();
     JsonCall call = call(method, response, new BodyWriter(response));
     Metadata metadata = metadata(request.headers());
@@ -112,14 +114,19 @@ final class Gateway {
           .whenComplete(
               (received, failure) -> {
                 if (failure == null) {
-                  start(call, response, metadata, () -> call.send(received.contentUtf8()));
+                  start(context, call, response, metadata, () -> call.send(received.contentUtf8()));
                 } else {
                   response.close(failure);
                 }
               });
       return response;
     }
-    start(call, response, metadata, () -> request.subscribe(new BodyReader(call, maxRequestBytes)));
+    start(
+        context,
+        call,
+        response,
+        metadata,
+        () -> request.subscribe(new BodyReader(call, maxRequestBytes)));
     return response;
   }
 
@@ -184,7 +191,9 @@ final class Gateway {
   }
 
   private WebSocket answer(
-      MethodDescriptor<Message, Message> method, RequestHeaders headers, WebSocket requests) {
+      ServiceRequestContext context,
+      MethodDescriptor<Message, Message> method,
+      WebSocket requests) {
     WebSocketWriter responses = WebSocket.streaming();
     JsonCall call =
         call(
@@ -192,9 +201,10 @@ final class Gateway {
             responses,
             (status, text) -> text.isEmpty() || responses.tryWrite(text.stripTrailing()));
     start(
+        context,
         call,
         responses,
-        metadata(headers),
+        metadata(context.request().headers()),
         () -> requests.subscribe(new SocketReader(call, responses)));
     return responses;
   }
@@ -253,8 +263,12 @@ final class Gateway {
 
   /** Starts a call as soon as there is room for it, and then its requests. */
   private void start(
-      JsonCall call, StreamWriter<?> responses, Metadata metadata, Runnable requests) {
-    slots.take(
+      ServiceRequestContext context,
+      JsonCall call,
+      StreamWriter<?> responses,
+      Metadata metadata,
+      Runnable requests) {
+    Runnable begin =
         () -> {
           if (!responses.isOpen()) {
             slots.free(); // The client did not wait that long.
@@ -263,7 +277,9 @@ final class Gateway {
           responses.whenComplete().whenComplete((done, failure) -> slots.free());
           call.start(metadata);
           requests.run();
-        });
+        };
+    // In the context of its own request, which tells the services when a response is sent.
+    slots.take(() -> context.eventLoop().execute(begin));
   }
 
   /** etcd's gateway is one client of its server, so all requests in JSON share one limit. */

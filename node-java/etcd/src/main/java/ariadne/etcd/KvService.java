@@ -1,7 +1,6 @@
 package ariadne.etcd;
 
 import ariadne.client.AriadneClient;
-import ariadne.client.Outcome;
 import ariadne.etcd.api.EtcdApi.CompactionRequest;
 import ariadne.etcd.api.EtcdApi.CompactionResponse;
 import ariadne.etcd.api.EtcdApi.DeleteRangeRequest;
@@ -15,20 +14,15 @@ import ariadne.etcd.api.EtcdApi.ResponseHeader;
 import ariadne.etcd.api.EtcdApi.TxnRequest;
 import ariadne.etcd.api.EtcdApi.TxnResponse;
 import ariadne.etcd.api.KVGrpc;
-import ariadne.kv.ExecutedRequest;
 import ariadne.kv.OperationResult.KeyPutResult;
 import ariadne.kv.OperationResult.RangeDeleteResult;
 import ariadne.kv.OperationResult.RangeReadResult;
 import ariadne.kv.OperationResult.TxnResult;
-import ariadne.kv.Result;
 import ariadne.kv.Txn;
-import ariadne.kv.TxnOperation.RangeRead;
 import com.google.protobuf.MessageLite;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -54,18 +48,12 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
-    Responses.answer(
+    execute(
         response,
-        () -> {
-          RangeRead read = ApiMessages.read(request);
-          return client
-              .read(read, !request.getSerializable())
-              .thenApply(outcome -> new ExecutedTxn(outcome, Txn.of(read)));
-        },
-        toResponse(
-            (header, result) ->
-                ApiMessages.response(
-                    header, request, (RangeReadResult) result.results().getFirst())));
+        request,
+        () -> Txn.of(ApiMessages.read(request)),
+        (header, result) ->
+            ApiMessages.response(header, request, (RangeReadResult) result.results().getFirst()));
   }
 
   @Override
@@ -115,9 +103,6 @@ final class KvService extends KVGrpc.KVImplBase {
                 .build());
   }
 
-  /** A transaction with its outcome. */
-  private record ExecutedTxn(Outcome<ExecutedRequest> outcome, Txn txn) {}
-
   private <T> void execute(
       StreamObserver<T> response,
       MessageLite request,
@@ -128,22 +113,18 @@ final class KvService extends KVGrpc.KVImplBase {
         () -> {
           Txn txn = toTxn.get();
           boolean readsAnyState =
-              request instanceof TxnRequest operations && isSerializable(operations);
+              request instanceof RangeRequest range
+                  ? range.getSerializable()
+                  : request instanceof TxnRequest operations && isSerializable(operations);
           if (!txn.isReadOnly() && request.getSerializedSize() + ENVELOPE_BYTES > maxRequestBytes) {
             throw EtcdError.REQUEST_TOO_LARGE.exception();
           }
-          CompletableFuture<Outcome<ExecutedRequest>> outcome = answers.txn(txn, !readsAnyState);
-          return outcome.thenApply(done -> new ExecutedTxn(done, txn));
+          return answers.txn(
+              txn,
+              !readsAnyState,
+              committed -> withHeader.apply(headers.of(committed.revision()), committed.result()));
         },
-        toResponse(withHeader));
-  }
-
-  private <T> Function<ExecutedTxn, T> toResponse(
-      BiFunction<ResponseHeader, TxnResult, T> withHeader) {
-    return executed -> {
-      Result.Committed committed = WholeAnswers.committed(executed.outcome, executed.txn);
-      return withHeader.apply(headers.of(committed.revision()), committed.result());
-    };
+        Supplier::get);
   }
 
   /** Whether it only has reads for which an old state will do. As in etcd, they stand alone. */

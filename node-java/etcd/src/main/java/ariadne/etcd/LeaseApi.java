@@ -147,12 +147,14 @@ class LeaseApi extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseTimeToLive(
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> response) {
+    CompletableFuture<Void> memory =
+        request.getKeys()
+            ? CallMemory.current().reserveUnknownSize()
+            : CompletableFuture.completedFuture(null);
     Responses.answer(
         response,
-        () ->
-            client
-                .leaseStatus(request.getID(), request.getKeys())
-                .thenApply(outcome -> timeToLive(Responses.value(outcome))));
+        () -> memory.thenCompose(granted -> client.leaseStatus(request.getID(), request.getKeys())),
+        outcome -> timeToLive(Responses.value(outcome)));
   }
 
   private LeaseTimeToLiveResponse timeToLive(LeaseReport report) {
@@ -169,7 +171,8 @@ class LeaseApi extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseLeases(
       LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> response) {
-    Responses.answer(response, this::leases);
+    Responses.answer(
+        response, () -> CallMemory.current().reserveUnknownSize().thenCompose(granted -> leases()));
   }
 
   private CompletableFuture<LeaseLeasesResponse> leases() {

@@ -26,11 +26,11 @@ import ariadne.etcd.api.MaintenanceGrpc;
 import ariadne.kv.StateImage;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** etcd's Maintenance service: the state of this node, its copy, and who leads. */
@@ -41,21 +41,15 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final ClusterNodes nodes;
   private final ResponseHeaders headers;
   private final Supplier<CompletableFuture<StateImage>> image;
-  private final Path directory;
 
   /**
    * @param image takes one of this node's state
-   * @param directory for files that are being sent
    */
   MaintenanceService(
-      ClusterNodes nodes,
-      ResponseHeaders headers,
-      Supplier<CompletableFuture<StateImage>> image,
-      Path directory) {
+      ClusterNodes nodes, ResponseHeaders headers, Supplier<CompletableFuture<StateImage>> image) {
     this.nodes = nodes;
     this.headers = headers;
     this.image = image;
-    this.directory = directory;
   }
 
   @Override
@@ -186,23 +180,20 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void hash(HashRequest request, StreamObserver<HashResponse> response) {
-    Responses.answerWhenDone(
+    answerFromVersions(
         response,
-        () -> {
-          StoredVersions versions = versions();
-          return HashResponse.newBuilder()
-              .setHeader(headers.of(versions.revision()))
-              .setHash(versions.hash(versions.revision()))
-              .build();
-        });
+        versions ->
+            HashResponse.newBuilder()
+                .setHeader(headers.of(versions.revision()))
+                .setHash(versions.hash(versions.revision()))
+                .build());
   }
 
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> response) {
-    Responses.answerWhenDone(
+    answerFromVersions(
         response,
-        () -> {
-          StoredVersions versions = versions();
+        versions -> {
           long revision = request.getRevision() == 0 ? versions.revision() : request.getRevision();
           if (revision > versions.revision()) {
             throw EtcdError.FUTURE_REVISION.exception();
@@ -218,14 +209,32 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         });
   }
 
-  private StoredVersions versions() throws InterruptedException {
-    return new StoredVersions(Responses.await(image.get()));
+  private <T> void answerFromVersions(
+      StreamObserver<T> response, Function<StoredVersions, T> toResponse) {
+    CallMemory memory = CallMemory.current();
+    Responses.answer(
+        response,
+        () ->
+            versions(memory)
+                .thenCompose(versions -> memory.compute(() -> toResponse.apply(versions))));
+  }
+
+  private CompletableFuture<StoredVersions> versions(CallMemory memory) {
+    return image
+        .get()
+        .thenCompose(
+            state ->
+                memory
+                    .compute(() -> StoredVersions.heapBytes(state))
+                    .thenCompose(bytes -> memory.reserve(bytes, true))
+                    .thenCompose(granted -> memory.compute(() -> new StoredVersions(state))));
   }
 
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> response) {
-    new SnapshotDownload(
-            image.get(), directory, headers, (ServerCallStreamObserver<SnapshotResponse>) response)
-        .start();
+    CallMemory memory = CallMemory.current();
+    new SnapshotDownload(headers, (ServerCallStreamObserver<SnapshotResponse>) response)
+        .send(versions(memory))
+        .whenComplete((done, failure) -> memory.releaseAll());
   }
 }

@@ -13,7 +13,6 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,32 +36,36 @@ final class Responses {
    */
   static <R, T> void answer(
       StreamObserver<T> response, Supplier<CompletableFuture<R>> work, Function<R, T> toResponse) {
+    CallMemory memory = CallMemory.current();
     CompletableFuture<R> result;
     try {
       result = work.get();
     } catch (StatusRuntimeException e) {
       result = CompletableFuture.failedFuture(e);
     }
-    result.whenCompleteAsync(
-        (done, failure) -> {
-          if (((ServerCallStreamObserver<T>) response).isCancelled()) {
-            return; // Whoever cancels many large reads must not make this thread build them all.
-          }
-          T message;
-          try {
-            message = failure == null ? toResponse.apply(done) : null;
-          } catch (StatusRuntimeException e) {
-            response.onError(e);
-            return;
-          }
-          if (failure != null) {
-            response.onError(cause(failure));
-          } else {
-            response.onNext(message);
-            response.onCompleted();
-          }
-        },
-        thread());
+    result
+        .whenCompleteAsync(
+            (done, failure) -> {
+              if (((ServerCallStreamObserver<T>) response).isCancelled()) {
+                return; // Whoever cancels many large reads must not make this thread build them
+                // all.
+              }
+              T message;
+              try {
+                message = failure == null ? toResponse.apply(done) : null;
+              } catch (StatusRuntimeException e) {
+                response.onError(e);
+                return;
+              }
+              if (failure != null) {
+                response.onError(cause(failure));
+              } else {
+                response.onNext(message);
+                response.onCompleted();
+              }
+            },
+            memory.sender(thread()))
+        .whenComplete((done, failure) -> memory.releaseAll());
   }
 
   /**
@@ -86,40 +89,6 @@ final class Responses {
   /** The error itself, without what a future puts around it. */
   static Throwable cause(Throwable failure) {
     return failure instanceof CompletionException ? failure.getCause() : failure;
-  }
-
-  /** Work that waits, and is interrupted when its client is gone. */
-  interface WaitingWork<T> {
-    T call() throws InterruptedException;
-  }
-
-  /** The same for work that takes long. It gets a thread of its own. */
-  static <T> void answerWhenDone(StreamObserver<T> response, WaitingWork<T> work) {
-    Thread thread =
-        Thread.ofVirtual()
-            .unstarted(
-                () -> {
-                  try {
-                    T value = work.call();
-                    response.onNext(value);
-                    response.onCompleted();
-                  } catch (StatusRuntimeException e) {
-                    response.onError(e);
-                  } catch (InterruptedException e) {
-                    // The client is gone.
-                  }
-                });
-    ((ServerCallStreamObserver<T>) response).setOnCancelHandler(thread::interrupt);
-    thread.start();
-  }
-
-  /** Waits for a future of the node or its client. Those don't fail. */
-  static <T> T await(CompletableFuture<T> future) throws InterruptedException {
-    try {
-      return future.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the node's futures don't fail", e);
-    }
   }
 
   /**

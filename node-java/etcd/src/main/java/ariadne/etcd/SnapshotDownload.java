@@ -1,109 +1,114 @@
 package ariadne.etcd;
 
 import ariadne.etcd.api.EtcdApi.SnapshotResponse;
-import ariadne.kv.StateImage;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/**
- * Sends the state to one client, as a file of bbolt with its hash behind it. The file is written as
- * a whole first, since its first pages tell where the others are.
- */
+/** Streams the state to one client, as a file of bbolt followed by its hash. It uses no disk. */
 final class SnapshotDownload {
   private static final int PART_BYTES = 1 << 16;
   private static final Logger LOG = LogManager.getLogger(SnapshotDownload.class);
 
-  private final CompletableFuture<StateImage> image;
-  private final Path directory;
   private final ResponseHeaders headers;
   private final ServerCallStreamObserver<SnapshotResponse> client;
-  private final Semaphore readiness = new Semaphore(0);
+  private final Semaphore wakeups = new Semaphore(0);
+  private final MessageDigest digest = EtcdSnapshot.newDigest();
+  private volatile boolean cancelled;
+  private long remainingBytes;
 
-  /**
-   * @param directory for the file while it is sent
-   */
-  SnapshotDownload(
-      CompletableFuture<StateImage> image,
-      Path directory,
-      ResponseHeaders headers,
-      ServerCallStreamObserver<SnapshotResponse> client) {
-    this.image = image;
-    this.directory = directory;
+  SnapshotDownload(ResponseHeaders headers, ServerCallStreamObserver<SnapshotResponse> client) {
     this.headers = headers;
     this.client = client;
   }
 
-  /** Sends it from a thread of its own, which ends when the client is gone. */
-  void start() {
-    Thread thread = Thread.ofPlatform().daemon().name("snapshot").unstarted(this::run);
-    client.setOnReadyHandler(readiness::release);
-    client.setOnCancelHandler(thread::interrupt);
-    thread.start();
-  }
-
-  private void run() {
-    Path file = null;
-    try {
-      Path folder = Files.createTempDirectory(directory, "snapshot-");
-      file = folder.resolve("db");
-      new StoredVersions(image.get()).write(file);
-      send(file);
-      client.onCompleted();
-    } catch (IOException | ExecutionException e) {
-      LOG.warn("can't send a snapshot: {}", e.getMessage());
-      client.onError(Status.INTERNAL.withDescription(e.getMessage()).asRuntimeException());
-    } catch (InterruptedException e) {
-      LOG.info("a client gave up receiving a snapshot");
-    } finally {
-      delete(file);
-    }
-  }
-
-  private static void delete(Path file) {
-    try {
-      if (file != null) {
-        Files.deleteIfExists(file);
-        Files.delete(file.getParent());
+  /** Deletes the files that releases before 0.4.0 left behind when killed during a download. */
+  static void deleteStagedFiles(Path directory) {
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(directory, "snapshot-*")) {
+      for (Path folder : folders) {
+        Path file = folder.resolve("db");
+        // A backup that an operator saved here ends with a hash, not with a whole page.
+        if (folder.getFileName().toString().matches("snapshot-\\d{15,20}")
+            && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+            && (!Files.exists(file) || Files.size(file) % BoltLayout.PAGE_BYTES == 0)) {
+          Files.deleteIfExists(file);
+          Files.delete(folder);
+        }
       }
     } catch (IOException e) {
-      LOG.warn("can't delete {}: {}", file, e.getMessage());
+      LOG.warn("can't delete the remains of a snapshot download: {}", e.toString());
     }
   }
 
-  private void send(Path file) throws IOException, InterruptedException {
-    MessageDigest digest = EtcdSnapshot.newDigest();
-    long left = Files.size(file);
-    try (InputStream in = Files.newInputStream(file)) {
-      while (left > 0) {
-        byte[] part = in.readNBytes(PART_BYTES);
-        digest.update(part);
-        left -= part.length;
-        send(UnsafeByteOperations.unsafeWrap(part), left);
+  /** Sends from a thread of its own. The future completes when the versions are no longer used. */
+  CompletableFuture<?> send(CompletableFuture<StoredVersions> versions) {
+    client.setOnReadyHandler(wakeups::release);
+    client.setOnCancelHandler(
+        () -> {
+          cancelled = true;
+          wakeups.release();
+        });
+    return versions
+        .thenAcceptAsync(this::stream, Thread.ofPlatform().daemon().name("snapshot")::start)
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null && !cancelled) {
+                client.onError(Responses.cause(failure));
+              }
+            });
+  }
+
+  private void stream(StoredVersions versions) {
+    try {
+      OutputStream out = new BufferedOutputStream(new PartStream(), PART_BYTES);
+      BoltWriter.write(versions::write, out, sizeBytes -> remainingBytes = sizeBytes);
+      out.flush();
+      sendPart(ByteString.copyFrom(digest.digest()));
+      client.onCompleted();
+    } catch (IOException e) {
+      LOG.info("a client gave up receiving a snapshot");
+    }
+  }
+
+  private final class PartStream extends OutputStream {
+    @Override
+    public void write(int oneByte) throws IOException {
+      write(new byte[] {(byte) oneByte});
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      digest.update(bytes, offset, length);
+      for (int sent = 0; sent < length; sent += PART_BYTES) {
+        int partBytes = Math.min(PART_BYTES, length - sent);
+        remainingBytes -= partBytes;
+        sendPart(ByteString.copyFrom(bytes, offset + sent, partBytes));
       }
     }
-    send(UnsafeByteOperations.unsafeWrap(digest.digest()), 0);
   }
 
-  private void send(ByteString part, long left) throws InterruptedException {
-    while (!client.isReady()) {
-      readiness.acquire();
+  private void sendPart(ByteString part) throws IOException {
+    while (!cancelled && !client.isReady()) {
+      wakeups.acquireUninterruptibly();
+    }
+    if (cancelled) {
+      throw new IOException("the client has left");
     }
     client.onNext(
         SnapshotResponse.newBuilder()
             .setHeader(headers.of(0))
-            .setRemainingBytes(left)
+            .setRemainingBytes(remainingBytes)
             .setBlob(part)
             .setVersion(EtcdVersion.SERVER)
             .build());

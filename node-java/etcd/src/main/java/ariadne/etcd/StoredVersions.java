@@ -11,11 +11,12 @@ import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -33,6 +34,12 @@ final class StoredVersions {
 
   /** Follows the revision at which a key was deleted. */
   private static final byte DELETED = 't';
+
+  /** A {@link StoredChange} and its slots in the list, while that grows or is sorted. */
+  private static final int CHANGE_BYTES = 48;
+
+  /** The largest value, as a message and as pages. */
+  private static final int BUFFER_BYTES = 4 << 20;
 
   /**
    * One change.
@@ -70,6 +77,13 @@ final class StoredVersions {
     changes.sort(
         Comparator.comparingLong(StoredChange::revision)
             .thenComparing(change -> change.item().key()));
+  }
+
+  /** Estimates the heap that the versions of an image take while they are hashed or written. */
+  static long heapBytes(StateImage image) {
+    long ended = Stream.generate(image.entries().endedItems()).takeWhile(Objects::nonNull).count();
+    return BUFFER_BYTES
+        + CHANGE_BYTES * (2 * ended + image.entries().size() + image.leases().size());
   }
 
   long revision() {
@@ -141,24 +155,21 @@ final class StoredVersions {
     return fields.build().toByteArray();
   }
 
-  /** Writes a file that etcd can restore. */
-  void write(Path file) throws IOException {
-    try (BoltWriter out = new BoltWriter(file)) {
-      try (BoltWriter.Bucket keys = out.bucket(KEYS)) {
-        forEach(keys::put);
+  /** Writes the buckets of a file that etcd can restore. */
+  void write(BoltWriter out) throws IOException {
+    try (BoltWriter.Bucket keys = out.bucket(KEYS)) {
+      forEach(keys::put);
+    }
+    try (BoltWriter.Bucket bucket = out.bucket(LEASES)) {
+      for (Lease lease : leases) {
+        byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(lease.id()).array();
+        bucket.put(id, numbers(lease.id(), lease.ttlSeconds()));
       }
-      try (BoltWriter.Bucket bucket = out.bucket(LEASES)) {
-        for (Lease lease : leases) {
-          byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(lease.id()).array();
-          bucket.put(id, numbers(lease.id(), lease.ttlSeconds()));
-        }
+    }
+    try (BoltWriter.Bucket meta = out.bucket(META)) {
+      if (compacted > 0) {
+        meta.put(COMPACTED, revisionBytes(compacted, 0, REVISION_BYTES));
       }
-      try (BoltWriter.Bucket meta = out.bucket(META)) {
-        if (compacted > 0) {
-          meta.put(COMPACTED, revisionBytes(compacted, 0, REVISION_BYTES));
-        }
-      }
-      out.finish();
     }
   }
 }

@@ -7,6 +7,7 @@ import ariadne.etcd.api.EtcdApi.WatchCreateRequest.FilterType;
 import ariadne.etcd.api.EtcdApi.WatchRequest;
 import ariadne.etcd.api.EtcdApi.WatchResponse;
 import ariadne.kv.KeyRange;
+import ariadne.kv.ResultSize;
 import ariadne.kv.WatchEvent;
 import ariadne.kv.WatchEvents;
 import ariadne.kv.WatchQuery;
@@ -15,6 +16,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   private final Executor executor;
   private final long maxResponseBytes;
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+  private final CallMemory memory = CallMemory.current();
   private long nextId;
   private boolean progressWanted;
   private boolean closed;
@@ -270,22 +273,61 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       if (watchers.get(id) != this) {
         return;
       }
-      query = null;
       if (events.compactedRevision() > 0) {
-        watchers.remove(id);
-        responses.onNext(
+        end(
             response(events.revision())
-                .setCanceled(true)
                 .setCompactRevision(events.compactedRevision())
-                .setCancelReason(EtcdError.COMPACTED.text())
-                .build());
-        tellProgress();
+                .setCancelReason(EtcdError.COMPACTED.text()));
+      } else if (isSmall(events.events())) {
+        send(messages(events), events.nextRevision());
+      } else {
+        sendLarge(events);
+      }
+    }
+
+    /**
+     * The finished query stays in place meanwhile, so no progress is reported ahead of the events.
+     */
+    private void sendLarge(WatchEvents events) {
+      memory
+          .compute(() -> memory.bytesToBuild(ResultSize.sum(events.events(), ResultSize::of)))
+          .thenCompose(
+              bytes ->
+                  memory.reserve(bytes, false).thenCompose(granted -> sendReserved(events, bytes)))
+          .whenCompleteAsync(
+              (sent, failure) -> {
+                if (failure != null && watchers.get(id) == this && !responses.isCancelled()) {
+                  end(
+                      response(nextRevision - 1)
+                          .setCancelReason(String.valueOf(Responses.cause(failure).getMessage())));
+                }
+              },
+              executor);
+    }
+
+    private CompletableFuture<Void> sendReserved(WatchEvents events, long bytes) {
+      return memory
+          .compute(() -> messages(events))
+          .thenAcceptAsync(messages -> send(messages, events.nextRevision()), executor)
+          .whenComplete((sent, failure) -> memory.release(bytes));
+    }
+
+    private void send(List<WatchResponse> messages, long next) {
+      if (watchers.get(id) != this) {
         return;
       }
+      query = null;
       idle = false;
-      nextRevision = events.nextRevision();
-      send(events.events());
+      nextRevision = next;
+      messages.forEach(responses::onNext);
       askForMore();
+      tellProgress();
+    }
+
+    private void end(WatchResponse.Builder reason) {
+      query = null;
+      watchers.remove(id);
+      responses.onNext(reason.setCanceled(true).build());
       tellProgress();
     }
 
@@ -294,24 +336,26 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
 
     /** The header says how far this watcher has come, also when more has happened since. */
-    private void send(List<WatchEvent> events) {
-      WatchResponse.Builder response = response(nextRevision - 1);
+    private List<WatchResponse> messages(WatchEvents events) {
+      List<WatchResponse> messages = new ArrayList<>();
+      WatchResponse.Builder response = response(events.nextRevision() - 1);
       long bytes = 0;
-      for (WatchEvent event : events) {
+      for (WatchEvent event : events.events()) {
         Event message = event(event);
         if (request.getFragment()
             && bytes > 0
             && bytes + message.getSerializedSize() > maxResponseBytes) {
-          responses.onNext(response.setFragment(true).build());
-          response = response(nextRevision - 1);
+          messages.add(response.setFragment(true).build());
+          response = response(events.nextRevision() - 1);
           bytes = 0;
         }
         bytes += message.getSerializedSize();
         response.addEvents(message);
       }
       if (response.getEventsCount() > 0) {
-        responses.onNext(response.build());
+        messages.add(response.build());
       }
+      return messages;
     }
 
     /** To be called at regular intervals. */
@@ -332,6 +376,17 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       }
       idle = true;
     }
+  }
+
+  private boolean isSmall(List<WatchEvent> events) {
+    long bytes = 0;
+    for (WatchEvent event : events) {
+      bytes += memory.bytesToBuild(ResultSize.of(event));
+      if (bytes > CallMemory.SMALL_BYTES) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static Event event(WatchEvent event) {

@@ -5,6 +5,7 @@ import ariadne.kv.ExecutedRequest;
 import ariadne.kv.KeyRange;
 import ariadne.kv.OperationResult;
 import ariadne.kv.Result;
+import ariadne.kv.ResultSize;
 import ariadne.kv.StateImage;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
@@ -13,11 +14,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Executes transactions and returns all that they have read, however long it is. If that would be
- * too long, the transaction is refused before it changes anything.
+ * too long, the transaction is refused before it changes anything. A large answer is built only
+ * once the {@link ReadBudget} has room for it.
  */
 final class WholeAnswers {
   /** Most bytes of keys and values in an answer. A message of gRPC has less than twice as many. */
@@ -25,6 +30,9 @@ final class WholeAnswers {
 
   /** More than one key has with its value, which the transaction itself may have put. */
   private static final long KEY_VALUE_BYTES = 2 << 20;
+
+  /** Locks and elections read on the node's thread, one at a time. */
+  private static final long MAX_QUEUE_BYTES = 16 << 20;
 
   private static final long PAUSE_MILLIS = 50;
 
@@ -47,13 +55,16 @@ final class WholeAnswers {
   }
 
   /**
-   * The committed result of an operation, whose answer is whole.
+   * The whole result of an operation of a lock or an election.
    *
    * @throws StatusRuntimeException when there is none
    */
   static Result.Committed committed(Outcome<ExecutedRequest> outcome, Txn txn) {
-    Result.Committed committed =
-        Responses.committed(Responses.value(outcome).whole(txn, MAX_BYTES));
+    return committed(Responses.value(outcome), txn, MAX_QUEUE_BYTES);
+  }
+
+  private static Result.Committed committed(ExecutedRequest executed, Txn txn, long maxBytes) {
+    Result.Committed committed = Responses.committed(executed.whole(txn, maxBytes));
     if (committed.result() == null) {
       // A change was executed by an attempt whose answer is lost, and what it read is compacted.
       throw (txn.isReadOnly() ? EtcdError.REQUEST_TOO_LARGE : EtcdError.TIMEOUT).exception();
@@ -65,12 +76,54 @@ final class WholeAnswers {
    * Executes a transaction.
    *
    * @param linearizable whether it must see all earlier changes, if it only reads
+   * @return supplies the response, on the thread that sends it
    */
-  CompletableFuture<Outcome<ExecutedRequest>> txn(Txn txn, boolean linearizable) {
+  <T> CompletableFuture<Supplier<T>> txn(
+      Txn txn, boolean linearizable, Function<Result.Committed, T> toResponse) {
+    CallMemory memory = CallMemory.current();
+    return execute(txn, linearizable, memory)
+        .thenCompose(outcome -> response(txn, Responses.value(outcome), memory, toResponse));
+  }
+
+  private static <T> CompletableFuture<Supplier<T>> response(
+      Txn txn,
+      ExecutedRequest executed,
+      CallMemory memory,
+      Function<Result.Committed, T> toResponse) {
+    Supplier<T> build = () -> toResponse.apply(committed(executed, txn, MAX_BYTES));
+    CompletableFuture<ResultSize> size;
+    if (executed.state() != null) {
+      size = memory.compute(() -> executed.state().size(txn, executed.result()));
+    } else {
+      ResultSize known = ResultSize.of(committed(executed, txn, MAX_BYTES).result());
+      if (memory.bytesToBuild(known) <= CallMemory.SMALL_BYTES) {
+        return CompletableFuture.completedFuture(build);
+      }
+      size = CompletableFuture.completedFuture(known);
+    }
+    return size.thenCompose(measured -> reserve(txn, measured, memory))
+        .thenCompose(granted -> memory.compute(build))
+        .thenApply(response -> () -> response);
+  }
+
+  private static CompletableFuture<Void> reserve(Txn txn, ResultSize size, CallMemory memory) {
+    long bytes = memory.bytesToBuild(size);
+    if (bytes <= CallMemory.SMALL_BYTES) {
+      return CompletableFuture.completedFuture(null);
+    } else if (!txn.isReadOnly()) { // It has taken effect, so a refusal would be false.
+      return memory.reserve(Math.min(bytes, memory.capacityBytes()), false);
+    } else if (size.bytes() > MAX_BYTES) {
+      throw EtcdError.REQUEST_TOO_LARGE.exception();
+    }
+    return memory.reserve(bytes, true);
+  }
+
+  private CompletableFuture<Outcome<ExecutedRequest>> execute(
+      Txn txn, boolean linearizable, CallMemory memory) {
     if (txn.isReadOnly()) {
       return nodes.all().query(txn, linearizable).thenCompose(this::withOwnState);
     }
-    return fits(txn)
+    return fits(txn, memory)
         .thenCompose(
             fits -> {
               if (!fits) {
@@ -80,18 +133,25 @@ final class WholeAnswers {
             });
   }
 
-  /** Tries a transaction out on a copy of the keys, unless it can't return too much. */
-  private CompletableFuture<Boolean> fits(Txn txn) {
-    if (mostBytes(txn, MAX_BYTES) <= maxBytesOfChange) {
+  /** Measures the answer on a copy of the keys, unless it can't be too large. */
+  private CompletableFuture<Boolean> fits(Txn txn, CallMemory memory) {
+    Predicate<ResultSize> fits =
+        size ->
+            size.bytes() <= maxBytesOfChange && memory.bytesToBuild(size) <= memory.capacityBytes();
+    LongPredicate alwaysFits =
+        allBytes -> fits.test(new ResultSize(0, mostBytes(txn, allBytes), 0));
+    if (alwaysFits.test(MAX_BYTES)) {
       return CompletableFuture.completedFuture(true); // It returns no range.
     }
     return nodes
         .status()
         .thenCompose(
             status ->
-                mostBytes(txn, status.usedBytes()) <= maxBytesOfChange
+                alwaysFits.test(status.usedBytes())
                     ? CompletableFuture.completedFuture(true)
-                    : images.get().thenApplyAsync(image -> image.fits(txn, maxBytesOfChange)));
+                    : images
+                        .get()
+                        .thenCompose(image -> memory.compute(() -> fits.test(image.sizeOf(txn)))));
   }
 
   /**

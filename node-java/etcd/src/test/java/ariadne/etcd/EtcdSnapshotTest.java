@@ -18,6 +18,7 @@ import ariadne.kv.TxnOperation.KeyPut;
 import ariadne.kv.TxnOperation.RangeDelete;
 import ariadne.repair.InitialState;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,10 +56,18 @@ class EtcdSnapshotTest {
     apply(new Command.Transact(Txn.of(new RangeDelete(KeyRange.of(bytes(key)), false))));
   }
 
+  private static void write(Path file, BoltWriter.BucketSource source) throws IOException {
+    AtomicLong announcedBytes = new AtomicLong();
+    try (OutputStream out = Files.newOutputStream(file)) {
+      BoltWriter.write(source, out, announcedBytes::set);
+    }
+    assertThat(file).hasSize(announcedBytes.get());
+  }
+
   /** The file as a client gets it. */
   private Path save() throws IOException {
     Path file = dir.resolve("snapshot");
-    new StoredVersions(store.image()).write(file);
+    write(file, new StoredVersions(store.image())::write);
     byte[] hash = EtcdSnapshot.newDigest().digest(Files.readAllBytes(file));
     Files.write(file, hash, StandardOpenOption.APPEND);
     return file;
@@ -129,12 +139,14 @@ class EtcdSnapshotTest {
   void theKeysOfAClusterWithUsersAreRefused() throws IOException {
     for (byte enabled = 0; enabled < 2; enabled++) {
       Path file = dir.resolve("users" + enabled);
-      try (BoltWriter out = new BoltWriter(file)) {
-        try (BoltWriter.Bucket users = out.bucket("auth")) {
-          users.put("authEnabled".getBytes(StandardCharsets.US_ASCII), new byte[] {enabled});
-        }
-        out.finish();
-      }
+      byte[] flag = {enabled};
+      write(
+          file,
+          out -> {
+            try (BoltWriter.Bucket users = out.bucket("auth")) {
+              users.put("authEnabled".getBytes(StandardCharsets.US_ASCII), flag);
+            }
+          });
       byte[] hash = EtcdSnapshot.newDigest().digest(Files.readAllBytes(file));
       Files.write(file, hash, StandardOpenOption.APPEND);
     }

@@ -291,4 +291,19 @@ class TransactionAnswersTest {
     assertThat(found(keys.range(request.setSortOrder(SortOrder.ASCEND).setLimit(1).build())))
         .containsExactly("order/c");
   }
+
+  @Test
+  void keysThatASortedReadDiscardsDoNotCutTheNextRead() {
+    for (int valueBytes : new int[] {1000, 300_000}) {
+      for (int i = 0; i < 10; i++) {
+        keys.put(put("cut/" + i, "v".repeat(valueBytes)));
+      }
+      TxnResponse response =
+          keys.txn(
+              txn(
+                  range(all("cut/").setSortOrder(SortOrder.DESCEND).setLimit(1)),
+                  range(all("cut/"))));
+      assertThat(found(response.getResponses(1).getResponseRange())).hasSize(10);
+    }
+  }
 }

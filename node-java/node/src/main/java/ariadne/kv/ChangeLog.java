@@ -3,6 +3,8 @@ package ariadne.kv;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Which key changed at which revision, oldest first. It also knows how much the versions that ended
@@ -170,11 +172,13 @@ final class ChangeLog {
   }
 
   /** The keys that changed at a revision, in the order of the changes. */
-  List<byte[]> keysAt(long revision) {
-    List<byte[]> keys = new ArrayList<>();
-    for (long i = indexAfter(revision - 1); i < end && revision(i) == revision; i++) {
-      keys.add(part(i).keys[(int) (i & PART - 1)]);
-    }
-    return keys;
+  Stream<byte[]> keysAt(long revision) {
+    return LongStream.iterate(
+            indexAfter(revision - 1), i -> i < end && revision(i) == revision, i -> i + 1)
+        .mapToObj(i -> part(i).keys[(int) (i & PART - 1)]);
+  }
+
+  long countAt(long revision) {
+    return indexAfter(revision) - indexAfter(revision - 1);
   }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * All keys with their values, sorted, and the versions that they had before.
@@ -436,18 +437,22 @@ public final class KeyTable {
    *
    * @param at from {@link #firstChange} to {@link #revision}
    */
-  public List<WatchEvent> changesAt(long at) {
-    List<WatchEvent> found = new ArrayList<>();
-    for (byte[] key : changes.keysAt(at)) {
-      Item before = old.get(key, at);
-      Item after = items(KeyRange.of(Bytes.of(key)), at).get();
-      found.add(
-          new WatchEvent(
-              after == null ? KeyValue.deleted(Bytes.of(key), at) : after.keyValue(),
-              after == null,
-              before == null ? null : before.keyValue()));
-    }
-    return found;
+  public Stream<WatchEvent> changesAt(long at, KeyRange range) {
+    return changes.keysAt(at).map(Bytes::of).filter(range::contains).map(key -> change(key, at));
+  }
+
+  /** The number of keys that changed at a revision. */
+  public long changeCount(long at) {
+    return changes.countAt(at);
+  }
+
+  private WatchEvent change(Bytes key, long at) {
+    Item before = old.get(key.array(), at);
+    Item after = items(KeyRange.of(key), at).get();
+    return new WatchEvent(
+        after == null ? KeyValue.deleted(key, at) : after.keyValue(),
+        after == null,
+        before == null ? null : before.keyValue());
   }
 
   /** A table that has only the keys of these ranges, as they were at a revision. */

@@ -4,4 +4,7 @@ package ariadne.kv;
 public interface LongResult {
   /** See {@link ExecutedRequest#whole}. */
   Result whole(Txn txn, Result first, Position at, long maxBytes);
+
+  /** Bounds the size of {@link #whole} without computing it. This may take long too. */
+  ResultSize size(Txn txn, Result first);
 }

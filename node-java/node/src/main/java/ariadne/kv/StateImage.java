@@ -31,12 +31,9 @@ public record StateImage(
     return executed.with(new ExecutedState(entries, rules.at(executed.position())));
   }
 
-  /**
-   * Tries out whether all that a transaction would return has at most about so many bytes of keys
-   * and values. This changes the keys, so the image is of no use afterwards.
-   */
-  public boolean fits(Txn txn, long maxBytes) {
-    return TxnExecution.resultFits(entries, txn, maxBytes, rules.current());
+  /** Bounds the size of the result that a transaction would have in this state. */
+  public ResultSize sizeOf(Txn txn) {
+    return ResultSizer.sizeOf(entries, entries.revision(), txn);
   }
 
   /**

@@ -189,6 +189,11 @@ public class Store {
     return TxnExecution.query(entries, txn, maxResultBytes, rules());
   }
 
+  /** As {@link #query}, but a result that is too long is left out instead of cut. */
+  public Result queryUncut(Txn txn, long maxResultBytes) {
+    return TxnExecution.queryUncut(entries, txn, maxResultBytes, rules());
+  }
+
   private Result compact(long revision) {
     entries.keepVersions();
     if (revision <= entries.oldestRevision()) {

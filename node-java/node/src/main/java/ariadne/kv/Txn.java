@@ -57,6 +57,11 @@ public record Txn(List<Compare> comparisons, List<TxnOperation> then, List<TxnOp
     return succeeds ? then : otherwise;
   }
 
+  /** Whether any comparison or operation covers more than one key. */
+  public boolean hasRange() {
+    return !ranges().allMatch(KeyRange::isSingle);
+  }
+
   /** Everything that this transaction may read or change. */
   Stream<KeyRange> ranges() {
     return Stream.concat(

@@ -84,6 +84,11 @@ final class TxnExecution {
     return query(keys, txn, new TxnLimits(maxResultBytes, MAX_WORK, true), rules);
   }
 
+  /** The same, but a result that is too long is left out instead of cut. */
+  static Result queryUncut(KeyTable keys, Txn txn, long maxResultBytes, int rules) {
+    return query(keys, txn, new TxnLimits(maxResultBytes, MAX_WORK, false), rules);
+  }
+
   private static Result query(KeyTable keys, Txn txn, TxnLimits limits, int rules) {
     return new TxnExecution(keys, keys, null, Position.NONE, limits, rules).decideAndRun(txn);
   }
@@ -148,15 +153,7 @@ final class TxnExecution {
     return repeat(committed, txn, new TxnExecution(past, keys, null, at, limits, rules));
   }
 
-  /** See {@link StateImage#fits}. */
-  static boolean resultFits(KeyTable keys, Txn txn, long maxBytes, int rules) {
-    TxnLimits limits = new TxnLimits(maxBytes, Long.MAX_VALUE, false);
-    Position at = new Position(Long.MAX_VALUE, 0);
-    Result result = new TxnExecution(keys, keys, null, at, limits, rules).decideAndRun(txn);
-    return !(result instanceof Result.Committed committed && committed.result() == null);
-  }
-
-  private static long revisionBefore(Result.Committed first) {
+  static long revisionBefore(Result.Committed first) {
     return first.revision() - (first.changed() ? 1 : 0);
   }
 
@@ -184,7 +181,7 @@ final class TxnExecution {
       if (!hasTimeFor(compare.keys(), 0, Long.MAX_VALUE, 1)) {
         return AbortReason.TOO_MUCH_WORK;
       }
-      succeeds &= holds(compare);
+      succeeds &= holds(compare, keys, keys.revision());
     }
     decisions.add(succeeds);
     for (TxnOperation operation : txn.operations(succeeds)) {
@@ -207,8 +204,8 @@ final class TxnExecution {
     return null;
   }
 
-  private boolean holds(Compare compare) {
-    Supplier<Item> items = keys.items(compare.keys(), keys.revision());
+  static boolean holds(Compare compare, KeyTable keys, long revision) {
+    Supplier<Item> items = keys.items(compare.keys(), revision);
     Item item = items.get();
     if (item == null) {
       return compare.holdsForAbsentKey();

@@ -1,11 +1,12 @@
 package ariadne.kv;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
  * The answer to a {@link WatchQuery}.
  *
- * @param events in the order of their revisions
+ * @param events in the order of their revisions. A long list computes them as it is iterated
  * @param nextRevision where the next query begins: all changes below it are in this answer or in
  *     earlier ones
  * @param revision of the node's state
@@ -15,6 +16,6 @@ import java.util.List;
 public record WatchEvents(
     List<WatchEvent> events, long nextRevision, long revision, long compactedRevision) {
   public WatchEvents {
-    events = List.copyOf(events);
+    events = Collections.unmodifiableList(events);
   }
 }

@@ -30,6 +30,7 @@ import ariadne.wire.ClientResponse;
 import ariadne.wire.Frame;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,9 @@ final class ClientRequests {
    * its limit must be told so.
    */
   private static final int SMALL_BYTES = 1 << 10;
+
+  /** A front end computes longer ranges itself, once it has reserved the memory for them. */
+  private static final int LOCAL_RANGE_BYTES = 16 << 10;
 
   private static final String NO_LESSOR = "this node does not lead, so it counts for no lease";
 
@@ -415,13 +419,15 @@ final class ClientRequests {
         }
       }
       case ClientRequest.AskLease ask -> serveLease(read.client(), read.requestId(), ask);
-      case ClientRequest.ListLeases all ->
+      case ClientRequest.ListLeases all -> {
+        List<Long> ids = stateMachine.store.leases().stream().map(Lease::id).toList();
+        if (admitsResponse(read.client(), read.requestId(), (long) Long.BYTES * ids.size())) {
           respond(
               read.client(),
               read.requestId(),
-              new ClientResponse.LeaseList(
-                  stateMachine.store.leases().stream().map(Lease::id).toList(),
-                  stateMachine.store.entries().revision()));
+              new ClientResponse.LeaseList(ids, stateMachine.store.entries().revision()));
+        }
+      }
       case ClientRequest.Query query -> serveQuery(read.client(), read.requestId(), query.txn());
       default ->
           respond(
@@ -478,7 +484,10 @@ final class ClientRequests {
   }
 
   private void serveQuery(Connection client, long requestId, Txn txn) {
-    Result result = stateMachine.store.query(txn, maxResultBytes());
+    Result result =
+        client instanceof LocalConnection && txn.hasRange()
+            ? stateMachine.store.queryUncut(txn, LOCAL_RANGE_BYTES)
+            : stateMachine.store.query(txn, maxResultBytes());
     if (admitsResponse(client, requestId, bytes(result))) {
       Position read = new Position(stateMachine.applied(), 0);
       ExecutedRequest executed = withState(client, new ExecutedRequest(result, read, false));

@@ -1,21 +1,26 @@
 package ariadne.server;
 
 import ariadne.kv.Bytes;
+import ariadne.kv.KeyRange;
 import ariadne.kv.KeyTable;
 import ariadne.kv.KeyValue;
 import ariadne.kv.Store;
 import ariadne.kv.WatchEvent;
 import ariadne.kv.WatchEvents;
 import ariadne.kv.WatchQuery;
+import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Answers the queries of watchers from the history of the keys. A query is a cursor: a range and
@@ -27,6 +32,36 @@ import java.util.function.Consumer;
 public class Watchers implements WatchService {
   /** Most revisions that all cursors together read from the history in a turn. */
   static final int REVISIONS_PER_TURN = 2_000;
+
+  /** The events of a revision with more changes are not collected for a range. */
+  static final int MAX_COLLECTED_CHANGES = 256;
+
+  /** Reading so many changes from the history counts as one more revision. */
+  private static final int CHANGES_PER_REVISION = 8;
+
+  /** Computes its events anew for each iteration, so it takes no memory while a watcher waits. */
+  private static final class LazyEvents extends AbstractList<WatchEvent> {
+    private final Supplier<Stream<WatchEvent>> events;
+
+    LazyEvents(Supplier<Stream<WatchEvent>> events) {
+      this.events = events;
+    }
+
+    @Override
+    public Iterator<WatchEvent> iterator() {
+      return events.get().iterator();
+    }
+
+    @Override
+    public WatchEvent get(int index) {
+      return events.get().skip(index).findFirst().orElseThrow(IndexOutOfBoundsException::new);
+    }
+
+    @Override
+    public int size() {
+      return (int) events.get().count();
+    }
+  }
 
   private static final class Cursor {
     final WatchQuery query;
@@ -44,12 +79,26 @@ public class Watchers implements WatchService {
       this.query = query;
     }
 
+    private boolean wantsKind(WatchEvent event) {
+      return event.deleted() ? query.deletes() : query.puts();
+    }
+
+    private WatchEvent trimmed(WatchEvent event) {
+      return query.returnsPrevious()
+          ? event
+          : new WatchEvent(event.keyValue(), event.deleted(), null);
+    }
+
+    Stream<WatchEvent> eventsAt(KeyTable keys, long revision) {
+      return keys.changesAt(revision, query.keys()).filter(this::wantsKind).map(this::trimmed);
+    }
+
     void compare(WatchEvent event) {
       if (event.keyValue().modRevision() >= nextRevision
-          && (event.deleted() ? query.deletes() : query.puts())
+          && wantsKind(event)
           && query.keys().contains(event.keyValue().key())) {
-        KeyValue previous = query.returnsPrevious() ? event.previous() : null;
-        found.add(new WatchEvent(event.keyValue(), event.deleted(), previous));
+        found.add(trimmed(event));
+        KeyValue previous = found.getLast().previous();
         foundBytes += event.keyValue().bytes() + (previous == null ? 0 : previous.bytes());
       }
     }
@@ -152,7 +201,17 @@ public class Watchers implements WatchService {
       fallBehind();
     }
     while (seenRevision < keys.revision()) {
-      keys.changesAt(++seenRevision).forEach(this::onChange);
+      if (keys.changeCount(++seenRevision) > MAX_COLLECTED_CHANGES && !ofRanges.isEmpty()) {
+        KeyTable copy = keys.copy();
+        for (Cursor cursor : List.copyOf(ofRanges)) {
+          if (completeLazily(cursor, seenRevision, () -> copy)) {
+            remove(cursor);
+          }
+        }
+      }
+      if (!byKey.isEmpty() || !ofRanges.isEmpty()) {
+        keys.changesAt(seenRevision, KeyRange.ALL).forEach(this::onChange);
+      }
       List.copyOf(ready).stream().filter(Cursor::isFull).forEach(this::complete);
     }
   }
@@ -193,6 +252,18 @@ public class Watchers implements WatchService {
     cursor.future.complete(new WatchEvents(cursor.found, seenRevision + 1, keys().revision(), 0));
   }
 
+  /** Answers with the events up to a large revision, unless it has none for this cursor. */
+  private boolean completeLazily(Cursor cursor, long revision, Supplier<KeyTable> copyOfKeys) {
+    if (revision < cursor.nextRevision || cursor.eventsAt(keys(), revision).findAny().isEmpty()) {
+      return false;
+    }
+    KeyTable copy = copyOfKeys.get();
+    List<WatchEvent> events =
+        new LazyEvents(() -> Stream.concat(cursor.found.stream(), cursor.eventsAt(copy, revision)));
+    cursor.future.complete(new WatchEvents(events, revision + 1, copy.revision(), 0));
+    return true;
+  }
+
   /** Answers what has found something, once a turn. */
   void turn() {
     List.copyOf(ready).forEach(this::complete);
@@ -211,7 +282,7 @@ public class Watchers implements WatchService {
     }
   }
 
-  /** Returns how many revisions were read. */
+  /** Returns the work that it did, in revisions. */
   private int readHistory(Cursor cursor, int most) {
     KeyTable keys = keys();
     if (cursor.nextRevision < keys.firstChange()) {
@@ -221,9 +292,14 @@ public class Watchers implements WatchService {
     }
     int read = 0;
     while (read < most && cursor.nextRevision <= seenRevision && !cursor.isFull()) {
-      keys.changesAt(cursor.nextRevision).forEach(cursor::compare);
+      long changes = keys.changeCount(cursor.nextRevision);
+      read += 1 + (int) (changes / CHANGES_PER_REVISION);
+      if (changes <= MAX_COLLECTED_CHANGES) {
+        keys.changesAt(cursor.nextRevision, cursor.query.keys()).forEach(cursor::compare);
+      } else if (completeLazily(cursor, cursor.nextRevision, keys::copy)) {
+        return read;
+      }
       cursor.nextRevision++;
-      read++;
     }
     if (!cursor.found.isEmpty()) {
       cursor.future.complete(new WatchEvents(cursor.found, cursor.nextRevision, seenRevision, 0));

@@ -195,7 +195,7 @@ class KeyTableTest {
     }
     TreeMap<Bytes, Entry> after = states.get(revision);
     TreeMap<Bytes, Entry> replayed = new TreeMap<>(before);
-    for (WatchEvent event : entries.changesAt(revision)) {
+    for (WatchEvent event : entries.changesAt(revision, KeyRange.ALL).toList()) {
       Bytes key = event.keyValue().key();
       Entry old = before.get(key);
       assertThat(event.previous() == null ? null : event.previous().value())
@@ -219,10 +219,10 @@ class KeyTableTest {
     for (int number : new int[] {2, 1, 3}) {
       entries.put(key(number), key(0), new Position(1, 0));
     }
-    assertThat(entries.changesAt(2))
+    assertThat(entries.changesAt(2, KeyRange.ALL).toList())
         .extracting(event -> event.keyValue().key())
         .containsExactly(key(2), key(1), key(3));
-    assertThat(restored(entries).changesAt(2))
+    assertThat(restored(entries).changesAt(2, KeyRange.ALL).toList())
         .extracting(event -> event.keyValue().key())
         .containsExactly(key(1), key(2), key(3));
   }

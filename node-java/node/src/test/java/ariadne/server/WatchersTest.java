@@ -285,4 +285,37 @@ class WatchersTest {
     assertThat(revision).isCompletedWithValue(Watchers.REVISIONS_PER_TURN + 2L);
     assertThat(next).isNotDone();
   }
+
+  @Test
+  void aLargeRevisionComesWholeEvenIfItIsCompactedBeforeItIsRead() {
+    int count = Watchers.MAX_COLLECTED_CHANGES + 1;
+    List<Command> chain = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      Bytes key = Bytes.of(("k" + i).getBytes(StandardCharsets.UTF_8));
+      chain.add(new Command.Transact(Txn.of(new KeyPut(key, key))));
+    }
+    chain.add(new Command.Transact(Txn.of(new RangeDelete(KeyRange.ALL, false))));
+    chain.add(chain.getFirst());
+    chain.add(new Command.Compact(count + 3));
+    WatchedNode node = new WatchedNode();
+    node.apply(chain, count - 1);
+    WatchQuery fromLastPut = new WatchQuery(KeyRange.ALL, count + 1, true, true, true, 1000);
+    CompletableFuture<WatchEvents> atTip = node.watchers.next(fromLastPut);
+    CompletableFuture<WatchEvents> onlyPuts =
+        node.watchers.next(new WatchQuery(KeyRange.ALL, count + 2, true, false, false, 1000));
+    node.turn();
+    node.apply(chain, count + 1);
+    CompletableFuture<WatchEvents> behind = node.watchers.next(fromLastPut);
+    node.turn();
+    assertThat(onlyPuts).isNotDone();
+    node.apply(chain, chain.size());
+    for (WatchEvents answer : List.of(atTip.resultNow(), behind.resultNow())) {
+      assertThat(answer.nextRevision()).isEqualTo(count + 3);
+      assertThat(answer.events().getFirst().deleted()).isFalse();
+      assertThat(answer.events().stream().skip(1))
+          .hasSize(count)
+          .allMatch(
+              event -> event.deleted() && event.previous().value().equals(event.keyValue().key()));
+    }
+  }
 }
