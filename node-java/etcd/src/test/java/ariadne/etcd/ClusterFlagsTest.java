@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
 import ariadne.settings.NodeConfig;
+import ariadne.settings.NodeLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -91,5 +92,14 @@ class ClusterFlagsTest {
     assertThatThrownBy(() -> start("http://127.0.0.1:1"))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("is damaged");
+  }
+
+  @Test
+  void logLimitsSelectsTheRetention() {
+    assertThat(start("http://127.0.0.1:1").retention()).isEqualTo(NodeConfig.Retention.STANDARD);
+    assertThat(start("http://127.0.0.1:1", "--log-limits=small").retention().limits())
+        .isEqualTo(NodeLimits.SHORT_LOG);
+    assertThatThrownBy(() -> start("http://127.0.0.1:1", "--log-limits=tiny"))
+        .hasMessageContaining("standard or small");
   }
 }

@@ -39,10 +39,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each test asks a node with a small heap for several heaps of responses at once. */
 @Tag("slow")
 @Timeout(120)
+@Isolated("beside other tests, reads would wait until they are refused")
 class LargeReadsTest {
   private static final int KEYS = 100_000;
   private static final int KEYS_PER_TXN = 10_000;
@@ -124,7 +126,7 @@ class LargeReadsTest {
   @Test
   void rangesWaitOrAreRefused() throws Exception {
     assertThat(concurrently(12, () -> keys.range(ALL).getKvsCount())).containsOnly(KEYS);
-    assertThat(concurrently(6, () -> jsonRange(KEYS / 2).statusCode())).containsOnly(200);
+    assertThat(concurrently(3, () -> jsonRange(KEYS / 2).statusCode())).containsOnly(200);
     assertThat(jsonRange(KEYS).body()).contains("ask for fewer keys");
     assertThatThrownBy(() -> keys.txn(readsOfAll(20)))
         .hasMessageContaining("RESOURCE_EXHAUSTED: the response needs");

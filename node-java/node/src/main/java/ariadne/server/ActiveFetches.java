@@ -20,12 +20,14 @@ final class ActiveFetches {
   /** More fetches at one time are ignored. Members and others each have this limit. */
   static final int MAX_FETCHES = NodeConfig.MAX_NODES;
 
-  /** Long, because a node requests nothing while it installs a large snapshot. */
-  static final long EXPIRY_NANOS = 60_000_000_000L;
-
   private record Fetch(boolean member, long height, long nanos) {}
 
   private final Map<Connection, Fetch> fetches = new HashMap<>();
+  private final long expiryNanos;
+
+  ActiveFetches(NodeConfig.Retention retention) {
+    expiryNanos = retention.fetchExpiryNanos();
+  }
 
   /** A connection requests blocks from this height on, or the snapshot right below it. */
   void recordFetch(Connection connection, boolean member, long height, long nowNanos) {
@@ -41,7 +43,7 @@ final class ActiveFetches {
   }
 
   private void removeExpired(long nowNanos) {
-    fetches.values().removeIf(fetch -> nowNanos - fetch.nanos > EXPIRY_NANOS);
+    fetches.values().removeIf(fetch -> nowNanos - fetch.nanos > expiryNanos);
     removeDisconnected();
   }
 

@@ -104,7 +104,7 @@ public final class Node implements AutoCloseable {
   private final Lessor lessor;
   private final Watchers watchers;
   private final ClientRequests clientRequests;
-  private final ActiveFetches fetches = new ActiveFetches();
+  private final ActiveFetches fetches;
   private final ChainReader chainReader;
   private final MessageValidator validator;
   private final FailedLinks failedLinks;
@@ -137,6 +137,7 @@ public final class Node implements AutoCloseable {
     this.config = config;
     this.environment = factory.environment(machine);
     this.chain = chain;
+    this.fetches = new ActiveFetches(config.retention());
     this.disk = factory.disk(chain);
     NodeLimits limits = environment.limits();
     RandomGenerator random = environment.random();

@@ -71,13 +71,17 @@ public record NodeConfig(
    *
    * @param snapshotBlocks applied between two snapshots
    * @param limits among them the size of a segment, and how much of the log survives a snapshot
+   * @param fetchExpiryNanos how long compaction waits for a node that catches up. The node requests
+   *     nothing while it installs a large snapshot
    */
-  public record Retention(long snapshotBlocks, CompactionMode compaction, NodeLimits limits) {
+  public record Retention(
+      long snapshotBlocks, CompactionMode compaction, NodeLimits limits, long fetchExpiryNanos) {
     public static final Retention STANDARD =
-        new Retention(10_000, CompactionMode.ARCHIVE, NodeLimits.STANDARD);
+        new Retention(10_000, CompactionMode.ARCHIVE, NodeLimits.STANDARD, 60_000_000_000L);
 
     /** For tests: a node that was down for seconds has to fetch a snapshot. */
-    static final Retention SMALL = new Retention(100, CompactionMode.ARCHIVE, NodeLimits.SHORT_LOG);
+    static final Retention SMALL =
+        new Retention(100, CompactionMode.ARCHIVE, NodeLimits.SHORT_LOG, 2_000_000_000L);
   }
 
   private static final int ADMIN_PORT_OFFSET = 100;
@@ -386,7 +390,8 @@ public record NodeConfig(
     return new Retention(
         Long.parseLong(blocks),
         CompactionMode.valueOf(log.toUpperCase(Locale.ROOT)),
-        defaults.limits());
+        defaults.limits(),
+        defaults.fetchExpiryNanos());
   }
 
   private static Path path(String key, String text) {

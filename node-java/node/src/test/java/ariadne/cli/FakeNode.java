@@ -118,6 +118,34 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
     }
   }
 
+  private Map<String, String> status() {
+    Map<String, String> entries =
+        new HashMap<>(
+            Map.of(
+                "follows",
+                "n1",
+                "votes",
+                "yes",
+                "alarm",
+                "",
+                "leads",
+                "0.1.1",
+                "applied",
+                "" + height,
+                "promised",
+                "0.1.1",
+                "tip-hash",
+                "0123456789abcdef",
+                "state-hash",
+                "fedcba9876543210",
+                "keys",
+                "" + store.keys(),
+                "warning",
+                ""));
+    entries.putAll(statusOverrides);
+    return entries;
+  }
+
   private ClientResponse respond(ClientRequest request) throws WireException, InterruptedException {
     return switch (request) {
       case ClientRequest.Submit write when full ->
@@ -137,31 +165,8 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
           pendingStatusRequests.countDown();
         }
         pendingStatusRequests.await();
-        Map<String, String> entries =
-            new HashMap<>(
-                Map.of(
-                    "follows",
-                    "n1",
-                    "votes",
-                    "yes",
-                    "alarm",
-                    "",
-                    "leads",
-                    "0.1.1",
-                    "applied",
-                    "" + height,
-                    "promised",
-                    "0.1.1",
-                    "tip-hash",
-                    "0123456789abcdef",
-                    "state-hash",
-                    "fedcba9876543210",
-                    "keys",
-                    "" + store.keys(),
-                    "warning",
-                    ""));
-        entries.putAll(statusOverrides);
-        yield new ClientResponse.StatusReport(entries);
+
+        yield new ClientResponse.StatusReport(status());
       }
       case ClientRequest.Members members -> {
         ClusterConfig first = ClusterConfig.first(List.of(new Member(1, "n1", address)));

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ariadne.chain.ChainStore;
+import ariadne.client.AriadneClient;
+import ariadne.client.Outcome;
+import ariadne.kv.Bytes;
 import ariadne.server.NodeFactory;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -47,5 +52,26 @@ final class ServerProcessTest {
 
   private static Throwable sleep(Duration time) {
     return catchThrowable(() -> Thread.sleep(time));
+  }
+
+  @Test
+  void withSmallLogLimitsAnAbsentNodeNeedsASnapshot(@TempDir Path dir) throws Exception {
+    try (ProcessCluster cluster =
+        new ProcessCluster(dir, 3, new Random(), List.of("log.limits=small"))) {
+      cluster.start(0);
+      cluster.start(1);
+      AriadneClient client = cluster.client(0);
+      Bytes bytes = Bytes.of(new byte[1000]);
+      for (int i = 0; i < 400; i++) {
+        assertThat(AriadneClient.await(client.put(bytes, bytes))).isInstanceOf(Outcome.Ok.class);
+        sleep(Duration.ofMillis(10)); // Fetches from before the first election must expire.
+      }
+      cluster.start(2);
+      assertThat(
+              ProcessCluster.await(
+                  () -> Files.readString(cluster.log(2)),
+                  log -> log.contains("installed snapshot")))
+          .contains("installed snapshot");
+    }
   }
 }

@@ -2,6 +2,7 @@ package ariadne.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.settings.NodeConfig.Retention;
 import ariadne.transport.Connection;
 import ariadne.transport.LocalConnection;
 import java.lang.reflect.Proxy;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ActiveFetchesTest {
   private static final long NOBODY = Long.MAX_VALUE;
 
-  private final ActiveFetches fetches = new ActiveFetches();
+  private final ActiveFetches fetches = new ActiveFetches(Retention.STANDARD);
 
   private static Connection peer() {
     return (Connection)
@@ -36,8 +37,9 @@ class ActiveFetchesTest {
     assertThat(fetches.isFetchingSnapshot(50)).isFalse();
     fetches.recordFetch(slow, true, 95, 9);
     assertThat(fetches.lowestHeight(0, 9)).isEqualTo(90);
-    assertThat(fetches.lowestHeight(0, 6 + ActiveFetches.EXPIRY_NANOS)).isEqualTo(95);
-    assertThat(fetches.lowestHeight(0, 10 + ActiveFetches.EXPIRY_NANOS)).isEqualTo(NOBODY);
+    assertThat(fetches.lowestHeight(0, 6 + Retention.STANDARD.fetchExpiryNanos())).isEqualTo(95);
+    assertThat(fetches.lowestHeight(0, 10 + Retention.STANDARD.fetchExpiryNanos()))
+        .isEqualTo(NOBODY);
   }
 
   @Test
