@@ -1,38 +1,37 @@
 package ariadne.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.InputStream;
-import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.SocketException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+/** Netty logs a stack trace for each exception that escapes during the handover to gRPC. */
 class EarlyCloseTest {
+  private final FirstBytes handler = new FirstBytes(null, false);
+  private final EmbeddedChannel connection = new EmbeddedChannel(handler);
+
   @Test
-  void connectionsThatCloseEarlyLeaveNoStackTrace(@TempDir Path dir) throws Exception {
-    byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    try (EtcdProcesses node = new EtcdProcesses(dir, 1)) {
-      URI url = URI.create(node.url(1) + "/version");
-      for (int i = 0; i < 500; i++) {
-        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
-          socket.setSoLinger(i % 2 == 0, 0);
-          socket.getOutputStream().write(preface, 0, i % (preface.length + 1));
-        }
-      }
-      for (int i = 0; i < 10; i++) {
-        try (InputStream page = url.toURL().openStream()) {
-          assertThat(page).asString(StandardCharsets.UTF_8).contains("etcdserver");
-        }
-      }
-      assertThat(Files.readAllLines(node.log(1)))
-          .filteredOn(line -> line.contains("Exception"))
-          .isEmpty();
-    }
+  void aHandoverMayCompleteAfterTheConnectionHasClosed() {
+    ChannelHandlerContext context = connection.pipeline().context(handler);
+    connection.close();
+    assertThatCode(() -> handler.onLookupComplete(context, connection.newSucceededFuture()))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void aResetClosesTheConnectionQuietly() {
+    connection.pipeline().fireExceptionCaught(new SocketException("Connection reset"));
+    assertThatCode(connection::checkException).doesNotThrowAnyException();
+    assertThat(connection.isOpen()).isFalse();
+  }
+
+  @Test
+  void otherExceptionsAreNotHidden() {
+    connection.pipeline().fireExceptionCaught(new IllegalStateException("a bug"));
+    assertThatThrownBy(connection::checkException).hasMessage("a bug");
   }
 }

@@ -17,6 +17,7 @@ import ariadne.etcd.api.WatchGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -150,18 +150,21 @@ class LargeReadsTest {
         .getCreateRequestBuilder()
         .setKey(ALL.getKey())
         .setRangeEnd(ALL.getRangeEnd())
+        .setPrevKv(true)
         .setStartRevision(revision);
-    WatchRequest create = request.build();
-    assertThat(
-            concurrently(
-                12,
-                () -> {
-                  Iterator<WatchResponse> watch =
-                      ClientCalls.blockingServerStreamingCall(
-                          channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT, create);
-                  assertThat(watch.next().getCreated()).isTrue();
-                  return watch.next().getEventsCount();
-                }))
-        .containsOnly(KEYS);
+    BlockingClientCall<WatchRequest, WatchResponse> stream =
+        ClientCalls.blockingBidiStreamingCall(
+            channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+    int watchers = 16;
+    for (int i = 0; i < watchers; i++) {
+      stream.write(request.build());
+    }
+    while (watchers > 0) {
+      WatchResponse response = stream.read();
+      if (!response.getCreated()) {
+        assertThat(response.getEventsCount()).isEqualTo(KEYS);
+        watchers--;
+      }
+    }
   }
 }
