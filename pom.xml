@@ -14,6 +14,7 @@
   <modules>
     <module>rules</module>
     <module>common/cli</module>
+    <module>common/json</module>
     <module>common/pages</module>
     <module>node-java</module>
     <module>chaos-java</module>
@@ -61,6 +62,12 @@
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-faults</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-report</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-disk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-json</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-verdict</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-hosts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-clients</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-engine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-crash</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-databases</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-mutants</artifactId><version>${project.version}</version></dependency>

@@ -18,6 +18,11 @@
     <module>faults</module>
     <module>simulator</module>
     <module>disk</module>
+    <module>verdict</module>
+    <module>hosts</module>
+    <module>clients</module>
+    <module>engine</module>
+    <module>crash</module>
     <module>lab</module>
     <module>databases</module>
     <module>mutants</module>

@@ -14,51 +14,25 @@
 
   <description>Starts any database, causes faults, judges what clients saw. No database is in it.</description>
   <dependencies>
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-cli</artifactId></dependency>
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-checker</artifactId></dependency>
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-report</artifactId></dependency>
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-faults</artifactId></dependency>
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-disk</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
-    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId></dependency>
-    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId></dependency>
-    <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-engine</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-crash</artifactId></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version><scope>test</scope></dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <version>1.28.0</version>
-      <exclusions>
-        <!-- For other formats than tar. -->
-        <exclusion><groupId>commons-codec</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The databases that the lab knows by name. -->
-      <resource>
-        <directory>../databases</directory>
-        <targetPath>databases</targetPath>
-        <excludes><exclude>pom.xml</exclude><exclude>src/**</exclude><exclude>target/**</exclude></excludes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What an earlier version has left there would run instead of the module "report". -->
+            <!-- What an earlier version has left there would run instead of the other modules. -->
             <id>moved</id>
             <phase>generate-resources</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <delete dir="${project.build.outputDirectory}/ariadne/chaos/report"/>
+                <delete dir="${project.build.outputDirectory}/databases"/>
+                <delete dir="${project.build.outputDirectory}/ariadne/chaos" excludes="api/,cli/,hunt/,shrink/" quiet="true"/>
                 <delete dir="${project.build.testOutputDirectory}/ariadne/chaos/report"/>
               </target>
             </configuration>

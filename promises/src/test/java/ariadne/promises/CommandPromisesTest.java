@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,14 +62,28 @@ final class CommandPromisesTest {
             });
   }
 
-  /** The word is promised, and not its place: a class may have moved to a neighbouring package. */
+  /**
+   * The word is promised, and not its place: a class may have moved to another package or module.
+   */
   private static Path current(Path listed) throws IOException {
     if (Files.exists(listed) || !listed.toString().endsWith(".java")) {
       return listed;
     }
-    try (Stream<Path> files = Files.walk(listed.getParent().getParent(), 2)) {
-      return files.filter(file -> file.endsWith(listed.getFileName())).findFirst().orElse(listed);
+    Path product = listed.subpath(0, 2);
+    try (DirectoryStream<Path> modules =
+        Files.newDirectoryStream(
+            product, module -> Files.isDirectory(module.resolve("src/main")))) {
+      for (Path module : modules) {
+        try (Stream<Path> files = Files.walk(module.resolve("src/main"))) {
+          Optional<Path> moved =
+              files.filter(file -> file.endsWith(listed.getFileName())).findFirst();
+          if (moved.isPresent()) {
+            return moved.get();
+          }
+        }
+      }
     }
+    return listed;
   }
 
   /** With a program in place of Java, which prints how it is called. */

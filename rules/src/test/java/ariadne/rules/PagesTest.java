@@ -131,7 +131,7 @@ class PagesTest {
   void eachVariableHasARow() throws IOException {
     Set<String> given = new TreeSet<>();
     for (Path file : ProjectSources.find().java()) {
-      if (file.toString().contains("lab/src/main/")) {
+      if (file.toString().contains("src/main/java/ariadne/chaos/")) {
         Pattern.compile("\"(LAB_[A-Z]+)\"")
             .matcher(Files.readString(file))
             .results()
@@ -145,7 +145,7 @@ class PagesTest {
 
   @Test
   void eachKeyOfAFileHasARow() throws IOException {
-    String lab = "chaos-java/lab/src/main/java/ariadne/chaos/plan/TargetFolder.java";
+    String lab = "chaos-java/engine/src/main/java/ariadne/chaos/plan/TargetFolder.java";
     assertThat(rows("docs/databases.md", "Keys of `target.properties`"))
         .containsExactlyInAnyOrderElementsOf(constants(lab, "PROPERTIES"));
     String node = "node-java/node/src/main/java/ariadne/settings/NodeConfig.java";

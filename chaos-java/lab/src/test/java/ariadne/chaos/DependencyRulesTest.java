@@ -5,8 +5,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.lab.Lab;
-import ariadne.chaos.report.ReportPage;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
 import ariadne.command.Launcher;
@@ -16,8 +14,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,13 +149,10 @@ final class DependencyRulesTest {
         .toList();
   }
 
-  // From where one of them lies, so that no test is among them.
   private static final JavaClasses CLASSES =
-      new ClassFileImporter().importUrls(List.of(location(Lab.class), location(ReportPage.class)));
-
-  private static URL location(Class<?> type) {
-    return type.getProtectionDomain().getCodeSource().getLocation();
-  }
+      new ClassFileImporter()
+          .withImportOption(new DoNotIncludeTests())
+          .importPackages("ariadne.chaos");
 
   static final List<String> packages = ALLOWED.keySet().stream().sorted().toList();
 
@@ -180,31 +175,6 @@ final class DependencyRulesTest {
         .should()
         .onlyDependOnClassesThat(onItsList)
         .check(CLASSES);
-  }
-
-  /** A layer uses only itself and the layers before it, so each can be a module. */
-  @Test
-  void theLayersDependInOneDirection() {
-    List<String> shared = uses("json report page");
-    List<String> clients = uses("workload clients http jdbc tested");
-    List<String> visible = new ArrayList<>(shared);
-    assertLayer(clients, new ArrayList<>(shared));
-    assertLayer(uses("evidence verdict"), visible);
-    assertLayer(uses("lab local process network clock logs image ssh"), visible);
-    visible.addAll(clients);
-    assertLayer(
-        uses("plan targets cluster nemesis runner analysis results terminal maelstrom"), visible);
-    assertLayer(uses("crash"), visible);
-  }
-
-  private static void assertLayer(List<String> layer, List<String> visible) {
-    visible.addAll(layer);
-    for (String name : layer) {
-      assertThat(ALLOWED.get(name.substring("ariadne.chaos.".length())))
-          .as(name)
-          .filteredOn(used -> used.startsWith("ariadne.chaos."))
-          .isSubsetOf(visible);
-    }
   }
 
   @Test

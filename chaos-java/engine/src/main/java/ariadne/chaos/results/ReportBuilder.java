@@ -38,7 +38,7 @@ import java.util.Properties;
 /** Turns the result of a test into the data of the report page. */
 final class ReportBuilder {
   /** Maven writes it into each jar. */
-  private static final String BUILD = "/META-INF/maven/ariadne/ariadne-lab/pom.properties";
+  private static final String BUILD = "/META-INF/maven/ariadne/ariadne-engine/pom.properties";
 
   /** Before and after each operation of a counterexample. */
   private static final long AROUND_NANOS = 2_000_000_000;

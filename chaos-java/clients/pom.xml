@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>ariadne</groupId>
+    <artifactId>ariadne-chaos-java</artifactId>
+    <version>0.4.0</version>
+  </parent>
+  <artifactId>ariadne-clients</artifactId>
+  <packaging>jar</packaging>
+  <name>Ariadne clients</name>
+
+  <description>Workloads, and the clients that send their operations to a database.</description>
+  <dependencies>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-cli</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-checker</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-json</artifactId></dependency>
+  </dependencies>
+</project>
