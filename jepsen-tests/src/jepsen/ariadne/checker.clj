@@ -39,8 +39,8 @@
     (check [_ test history _] (f test (operations history)))))
 
 (defn with-indices
-  "Builds the indices that a history otherwise builds on first use. Elle 0.2.7 uses them inside a
-  fold, and deadlocks if that has to start another fold."
+  "Builds the indices that a history otherwise builds on first use. Elle and the latency charts use
+  them inside a fold, and deadlock if that has to start another fold."
   [history]
   (some->> (first history) :index (h/get-index history))
   (h/ensure-pair-index history))
@@ -50,7 +50,7 @@
   [convert inner]
   (reify checker/Checker
     (check [_ test history opts]
-      (checker/check inner test (h/history (convert (operations history))) opts))))
+      (checker/check inner test (with-indices (h/history (convert (operations history)))) opts))))
 
 (defn in-directory
   "Lets `inner` write its files to a directory of its own."

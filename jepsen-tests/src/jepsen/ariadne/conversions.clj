@@ -91,15 +91,18 @@
 
 (defn registers-of-transactions
   "Splits transactions into operations on [key value], as the register workload has them. In a
-  strict serializable history each key is linearizable. The operations get new indices."
+  strict serializable history each key is linearizable. The operations get new indices, and new
+  processes, since a process has one open operation at most."
   [history]
-  (->> (for [[_ op :as call] (calls history)
-             :when (not= :fail (:type op))
-             mops (vals (group-by second (:value op)))]
-         (key-call call mops))
-       operations
-       (map-indexed #(assoc %2 :index %1))
-       vec))
+  (let [transactions (calls history)
+        width (reduce max 1 (map (comp count :value second) transactions))]
+    (->> (for [[_ op :as call] transactions
+               :when (not= :fail (:type op))
+               [i mops] (map-indexed vector (vals (group-by second (:value op))))]
+           (key-call (map #(assoc % :process (+ i (* width (:process op)))) call) mops))
+         operations
+         (map-indexed #(assoc %2 :index %1))
+         vec)))
 
 (defn bank
   "The bank's operations as the transactions in their :txn. A transfer that was refused for lack of

@@ -17,19 +17,15 @@
    :key-count          keys-at-a-time
    :max-writes-per-key ops-per-key})
 
-(defn- register-checker
+(def ^:private register-checker
   "Elle's check of registers. A register does not tell in which order its values came, as a list
   does. So each write must follow a read of what it replaces, and :wfr-keys? lets Elle use that. Its
   option :linearizable-keys? would do without, but in Elle 0.2.7 it finds cycles that are not there."
-  []
-  (reify checker/Checker
-    (check [_ test history opts]
-      (checker/check (wr/checker {:consistency-models [:strict-serializable], :wfr-keys? true})
-                     test (ariadne/with-indices history) opts))))
+  (wr/checker {:consistency-models [:strict-serializable], :wfr-keys? true}))
 
 (def register-checkers
   "The checkers of transactions that read and write registers."
-  {:elle    (register-checker)
+  {:elle    register-checker
    :knossos knossos/registers-of-transactions
    :ariadne (ariadne/witness :rw-register)})
 

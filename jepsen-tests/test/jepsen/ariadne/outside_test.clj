@@ -31,6 +31,18 @@
     (:valid? (checker/check (get-in ((core/workloads workload) options) [:checker checker-name])
                             options (ariadne/with-indices (h/history keyed)) {}))))
 
+(deftest a-fold-can-look-up-completions-in-a-converted-history
+  (let [completions (reify checker/Checker
+                      (check [_ _ history _]
+                        (h/fold (h/map #(if (h/invoke? %) (h/completion history %) %) history)
+                                {:reducer-identity vector, :reducer #(conj %1 (:index %2))
+                                 :post-reducer identity})))
+        without-second-call #(remove (comp #{2 3} :index) %)
+        history (h/history (serial [:ok :write 1] [:ok :write 2] [:ok :read 2]))
+        result (future (checker/check (ariadne/converting without-second-call completions)
+                                      {} history {}))]
+    (is (= [1 1 5 5] (deref result 20000 :deadlock)))))
+
 (deftest registers
   (are [valid? calls] (= valid? (verdict :register :knossos (apply serial calls)))
     false [[:ok :write 1] [:ok :read nil]]
