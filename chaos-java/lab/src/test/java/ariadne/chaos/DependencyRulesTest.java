@@ -33,6 +33,7 @@ final class DependencyRulesTest {
   private static final String EDN = "ariadne.checker.edn";
   private static final String DISK = "ariadne.disk";
   private static final String JSON = "com.fasterxml.jackson.core..";
+  private static final String IO = "org.apache.commons.io..";
   private static final String FAULTS = "ariadne.faults";
   private static final String LOG = "org.apache.logging.log4j..";
 
@@ -50,20 +51,20 @@ final class DependencyRulesTest {
       Map.ofEntries(
           entry("report", List.of()),
           entry("page", uses("report", CHECKER, "org.teavm.jso")),
-          entry("clock", List.of()),
+          entry("clock", uses("lab", IO)),
           entry("json", List.of(JSON)),
           entry("tested", List.of()),
           entry("evidence", List.of(EDN, FAULTS, DISK, "ariadne.command")),
           entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
-          entry("logs", List.of()),
+          entry("logs", List.of(IO)),
           entry("terminal", uses("report")),
           entry("shrink", uses("evidence results verdict", FAULTS)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
-          entry("process", uses("evidence lab logs", LOG, "org.jline.utils..")),
-          entry("network", uses("lab process", FAULTS, LOG)),
-          entry("local", uses("clock evidence lab logs network process", FAULTS, DISK, LOG)),
+          entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
+          entry("network", uses("lab process", FAULTS, LOG, IO)),
+          entry("local", uses("clock evidence lab logs network process", FAULTS, DISK, LOG, IO)),
           entry("image", uses("lab json", "org.apache.commons..")),
-          entry("ssh", uses("evidence lab logs process", FAULTS, "com.jcraft.jsch..", LOG)),
+          entry("ssh", uses("evidence lab logs network process", FAULTS, "com.jcraft.jsch..", LOG)),
           entry("nemesis", uses("lab", FAULTS, LOG)),
           entry("api", uses("cli plan tested")),
           entry("workload", uses("tested", CHECKER, JSON)),
@@ -137,6 +138,7 @@ final class DependencyRulesTest {
                   CHECKER,
                   FAULTS,
                   "picocli..",
+                  IO,
                   "javax.tools",
                   "com.sun.management",
                   "javax.xml.stream",

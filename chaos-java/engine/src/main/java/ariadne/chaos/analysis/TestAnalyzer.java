@@ -50,11 +50,6 @@ public final class TestAnalyzer {
   }
 
   static Analysis analyze(
-      List<Op> ops, SequentialModel model, List<NodeChain> chains, List<NodeState> samples) {
-    return analyze(ops, model, chains, samples, IsolationLevel.STRICT_SERIALIZABLE);
-  }
-
-  static Analysis analyze(
       List<Op> ops,
       SequentialModel model,
       List<NodeChain> chains,
@@ -153,6 +148,7 @@ public final class TestAnalyzer {
    */
   private static List<String> regressions(List<NodeState> samples) {
     List<String> anomalies = new ArrayList<>();
+    String wentBack = "The %s of %s went back from %s to %s.";
     Map<String, NodeState> previous = new HashMap<>();
     for (NodeState now : samples) {
       NodeState last = previous.put(now.node(), now);
@@ -160,24 +156,11 @@ public final class TestAnalyzer {
         continue; // A new member with the same name has made no promise yet.
       }
       if (NodeState.isLower(now.promised(), last.promised())) {
-        anomalies.add(
-            "The promise of "
-                + now.node()
-                + " went back from "
-                + last.promised()
-                + " to "
-                + now.promised()
-                + ".");
+        anomalies.add(wentBack.formatted("promise", now.node(), last.promised(), now.promised()));
       }
       if (now.decided() < last.decided() && now.process() == last.process()) {
         anomalies.add(
-            "The decided height of "
-                + now.node()
-                + " went back from "
-                + last.decided()
-                + " to "
-                + now.decided()
-                + ".");
+            wentBack.formatted("decided height", now.node(), last.decided(), now.decided()));
       }
     }
     return anomalies;

@@ -214,7 +214,7 @@ public final class AnyCluster implements ClusterUnderTest {
     Path log = directory(node).resolve("ready.log");
     int exitCode = run(program.ready(), node, log, READY_SECONDS);
     if (exitCode == 0) {
-      return new Database.Reply(ReplyStatus.OK, null, null, null, "");
+      return new Database.Reply(ReplyStatus.OK, null, "");
     }
     String reason =
         exitCode < 0
@@ -223,7 +223,7 @@ public final class AnyCluster implements ClusterUnderTest {
     try {
       String said = LogReason.of(new NodeLog(log).since(0), pid -> false);
       return new Database.Reply(
-          ReplyStatus.FAILED, null, null, null, said.isEmpty() ? reason : reason + ": " + said);
+          ReplyStatus.FAILED, null, said.isEmpty() ? reason : reason + ": " + said);
     } catch (IOException e) {
       throw new LabException("can't read " + log, e);
     }

@@ -6,9 +6,4 @@ import java.util.function.LongSupplier;
 public interface TestClock extends LongSupplier {
   /** Waits until the given time of the test. Returns at once if it has passed. */
   void waitUntil(long timeNanos) throws InterruptedException;
-
-  /** A clock whose time 0 is now. */
-  static RoundClock startedNow() {
-    return new RoundClock();
-  }
 }

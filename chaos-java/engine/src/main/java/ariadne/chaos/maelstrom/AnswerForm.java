@@ -53,6 +53,12 @@ enum AnswerForm {
     this.example = example;
   }
 
+  /** The result in an answer of this form. */
+  Object valueIn(Map<String, Object> answer) {
+    Object value = answer.get(field.isEmpty() ? "value" : field);
+    return value == null && (this == MESSAGES || this == MEMBERS) ? List.of() : value;
+  }
+
   static boolean isNumber(Object value) {
     return value instanceof Long || value instanceof BigInteger;
   }
@@ -114,23 +120,13 @@ enum AnswerForm {
     Set<String> unknown = new TreeSet<>(answer.keySet());
     unknown.removeAll(COMMON);
     unknown.remove(field);
+    String refusal = "Maelstrom refuses answers to " + request + " %s: " + node + " sent %s";
     if (!(request + "_ok").equals(answer.get("type"))) {
-      return "Maelstrom refuses answers to "
-          + request
-          + " of another type than "
-          + request
-          + "_ok: "
-          + node
-          + " sent "
-          + JsonValues.print(answer.get("type"));
+      return refusal.formatted(
+          "of another type than " + request + "_ok", JsonValues.print(answer.get("type")));
     }
     return unknown.isEmpty()
         ? ""
-        : "Maelstrom refuses answers to "
-            + request
-            + " with other fields than it knows: "
-            + node
-            + " sent "
-            + String.join(", ", unknown);
+        : refusal.formatted("with other fields than it knows", String.join(", ", unknown));
   }
 }

@@ -75,10 +75,6 @@ final class MaelstromClient implements Database {
     return answer;
   }
 
-  private static Reply reply(ReplyStatus status, String value, String reason) {
-    return new Reply(status, value, null, null, reason);
-  }
-
   private static Map<String, Object> request(String type, Object... fields) {
     Map<String, Object> request = new LinkedHashMap<>();
     request.put("type", type);
@@ -106,10 +102,10 @@ final class MaelstromClient implements Database {
   public Reply get(String key) throws InterruptedException {
     NodeAnswer answer = ask(AnswerForm.VALUE, request("read", "key", number(key)));
     if (answer.hasCode(MessageService.NO_SUCH_KEY)) {
-      return reply(ReplyStatus.OK, null, "");
+      return new Reply(ReplyStatus.OK, null, "");
     }
     return answer.isOk()
-        ? reply(ReplyStatus.OK, stored(answer.body().get("value")), "")
+        ? new Reply(ReplyStatus.OK, stored(answer.body().get("value")), "")
         : answer.failed();
   }
 
@@ -117,24 +113,24 @@ final class MaelstromClient implements Database {
   public Reply put(String key, String value) throws InterruptedException {
     Map<String, Object> request = request("write", "key", number(key), "value", number(value));
     NodeAnswer answer = ask(AnswerForm.DONE, request);
-    return answer.isOk() ? reply(ReplyStatus.OK, null, "") : answer.failed();
+    return answer.isOk() ? new Reply(ReplyStatus.OK, null, "") : answer.failed();
   }
 
   /** {@inheritDoc} Maelstrom asks for none if the key is absent. */
   @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     if (expected == null) {
-      return reply(ReplyStatus.FAILED, null, "not asked: no value is known yet");
+      return new Reply(ReplyStatus.FAILED, null, "not asked: no value is known yet");
     }
     Map<String, Object> request =
         request("cas", "key", number(key), "from", number(expected), "to", number(value));
     NodeAnswer answer = ask(AnswerForm.DONE, request);
     if (answer.hasCode(MessageService.OTHER_VALUE)) {
-      return reply(ReplyStatus.MISMATCH_VALUE_LOST, null, answer.reason());
+      return new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, answer.reason());
     } else if (answer.hasCode(MessageService.NO_SUCH_KEY)) {
-      return reply(ReplyStatus.MISMATCH, null, answer.reason());
+      return new Reply(ReplyStatus.MISMATCH, null, answer.reason());
     }
-    return answer.isOk() ? reply(ReplyStatus.OK, null, "") : answer.failed();
+    return answer.isOk() ? new Reply(ReplyStatus.OK, null, "") : answer.failed();
   }
 
   @Override
@@ -201,7 +197,7 @@ final class MaelstromClient implements Database {
         return commit.failed();
       }
     }
-    return reply(ReplyStatus.OK, Edn.print(elements), "");
+    return new Reply(ReplyStatus.OK, Edn.print(elements), "");
   }
 
   private static Object field(Object fields, String name) {
@@ -209,21 +205,9 @@ final class MaelstromClient implements Database {
   }
 
   private static Reply answered(String function, Map<String, Object> body) {
-    Object result =
-        switch (function) {
-          case "echo" -> body.get("echo");
-          case "generate" -> body.get("id");
-          case "messages" -> list(body.get("messages"));
-          case "members" -> list(body.get("value"));
-          case "send" -> body.get("offset");
-          default -> body.get("value");
-        };
-    return reply(ReplyStatus.OK, function.equals("generate") ? id(result) : Edn.print(result), "");
-  }
-
-  /** Go prints an empty list as null. */
-  private static Object list(Object value) {
-    return value == null ? List.of() : value;
+    Object result = form(function).valueIn(body);
+    return new Reply(
+        ReplyStatus.OK, function.equals("generate") ? id(result) : Edn.print(result), "");
   }
 
   /** The text of an id without quotes, unless it could be taken for another value then. */
@@ -243,7 +227,7 @@ final class MaelstromClient implements Database {
     Map<String, Object> request = request("txn", "txn", sent);
     NodeAnswer answer = ask(AnswerForm.STEPS, request);
     return answer.isOk()
-        ? reply(ReplyStatus.OK, Edn.print(steps.reads(request, answer.body())), "")
+        ? new Reply(ReplyStatus.OK, Edn.print(steps.reads(request, answer.body())), "")
         : answer.failed();
   }
 

@@ -6,7 +6,8 @@ import ariadne.chaos.lab.FaultCapability.Available;
 import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.process.PipedPrograms;
+import ariadne.chaos.process.ProcessFamily;
+import ariadne.chaos.process.ProcessScope;
 import ariadne.command.BadInput;
 import ariadne.faults.ClockSetting;
 import ariadne.faults.DirectedLink;
@@ -32,7 +33,7 @@ final class MaelstromLab implements Lab, FaultWitness {
   /** Nobody waits longer for {@code init} than the caller of {@link #awaitReady}. */
   private static final long INIT_MILLIS = 3_600_000;
 
-  private final PipedPrograms programs = new PipedPrograms();
+  private final ProcessScope scope = new ProcessScope(true, "");
   private final MessageNetwork network;
   private final Map<String, PipedNode> nodes = new LinkedHashMap<>();
   private final Map<String, List<String>> topology;
@@ -69,7 +70,8 @@ final class MaelstromLab implements Lab, FaultWitness {
     for (String name : names) {
       nodes.put(
           name,
-          new PipedNode(name, command, directory.resolve(name), programs, network, this::problem));
+          new PipedNode(
+              name, command, directory.resolve(name), scope.family(name), network, this::problem));
     }
     for (String name : MessageService.NAMES) {
       MessageService service = MessageService.create(name, random);
@@ -189,12 +191,7 @@ final class MaelstromLab implements Lab, FaultWitness {
                 + " s, see "
                 + node.log());
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new LabException("interrupted while waiting for " + name, e);
-      }
+      LabException.sleepOrThrow(POLL_MILLIS, name);
     }
   }
 
@@ -206,14 +203,14 @@ final class MaelstromLab implements Lab, FaultWitness {
   @Override
   public void pause(String name) {
     if (node(name).isRunning()) {
-      programs.pause(name);
+      node(name).family().pause();
     }
   }
 
   @Override
   public void resume(String name) {
     if (node(name).isRunning()) {
-      programs.resume(name);
+      node(name).family().resume();
     }
   }
 
@@ -245,18 +242,13 @@ final class MaelstromLab implements Lab, FaultWitness {
   }
 
   @Override
-  public void replace(String name, int id) {
-    mechanism(FaultKind.MEMBERSHIP); // Says why it can't.
-  }
-
-  @Override
   public boolean isRunning(String name) {
     return node(name).isRunning();
   }
 
   @Override
   public boolean answers(String name) {
-    return programs.runs(name);
+    return node(name).family().runs();
   }
 
   @Override
@@ -287,11 +279,6 @@ final class MaelstromLab implements Lab, FaultWitness {
   }
 
   @Override
-  public Path dataDir(String name) {
-    return node(name).directory();
-  }
-
-  @Override
   public Map<FaultKind, FaultCapability> capabilities() {
     Map<FaultKind, FaultCapability> all = FaultCapability.ofLab(name());
     all.put(FaultKind.PARTITION, new Available("messages from node to node are dropped"));
@@ -303,7 +290,8 @@ final class MaelstromLab implements Lab, FaultWitness {
   @Override
   public void close() {
     nodes.values().forEach(PipedNode::kill);
-    programs.close();
+    ProcessFamily.killAll(scope.test());
+    scope.close();
     network.close();
   }
 }

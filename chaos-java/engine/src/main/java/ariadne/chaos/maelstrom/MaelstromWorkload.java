@@ -1,27 +1,27 @@
 package ariadne.chaos.maelstrom;
 
+import ariadne.chaos.evidence.EdnRecords;
 import ariadne.command.BadInput;
 import java.util.Arrays;
 import java.util.List;
 
 /** Maelstrom's workloads, and what they are here. */
 public enum MaelstromWorkload {
-  ECHO("echo", "echo"),
-  UNIQUE_IDS("unique-ids", "unique-ids"),
-  BROADCAST("broadcast", "broadcast"),
-  G_SET("g-set", "broadcast:g-set"),
-  G_COUNTER("g-counter", "final-counter"),
-  PN_COUNTER("pn-counter", "final-counter:both-ways"),
-  LIN_KV("lin-kv", "register"),
-  KAFKA("kafka", "log"),
-  TXN_LIST_APPEND("txn-list-append", "append"),
-  TXN_RW_REGISTER("txn-rw-register", "wr");
+  ECHO("echo"),
+  UNIQUE_IDS("unique-ids"),
+  BROADCAST("broadcast"),
+  G_SET("broadcast:g-set"),
+  G_COUNTER("final-counter"),
+  PN_COUNTER("final-counter:both-ways"),
+  LIN_KV("register"),
+  KAFKA("log"),
+  TXN_LIST_APPEND("append"),
+  TXN_RW_REGISTER("wr");
 
-  private final String label;
   private final String workload;
 
-  MaelstromWorkload(String label, String workload) {
-    this.label = label;
+  MaelstromWorkload(String workload) {
+
     this.workload = workload;
   }
 
@@ -32,7 +32,7 @@ public enum MaelstromWorkload {
 
   /** Their names in Maelstrom. */
   public static List<String> labels() {
-    return Arrays.stream(values()).map(each -> each.label).toList();
+    return Arrays.stream(values()).map(each -> EdnRecords.keyword(each).name()).toList();
   }
 
   /**
@@ -41,9 +41,9 @@ public enum MaelstromWorkload {
    * @throws BadInput if there is none
    */
   public static MaelstromWorkload of(String label) {
-    return Arrays.stream(values())
-        .filter(each -> each.label.equals(label))
-        .findFirst()
-        .orElseThrow(() -> BadInput.unknown("workload", label, labels()));
+    if (!labels().contains(label)) {
+      throw BadInput.unknown("workload", label, labels());
+    }
+    return values()[labels().indexOf(label)];
   }
 }

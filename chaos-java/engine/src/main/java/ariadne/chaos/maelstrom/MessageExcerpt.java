@@ -20,8 +20,13 @@ import java.util.stream.Collectors;
 /**
  * Chooses the messages that explain a counterexample: the requests of its operations with their
  * answers, what else names their values, and what the asked nodes said meanwhile.
+ *
+ * @param startNanos when the clock of the test began
+ * @param processes of the clients that the history knows, by their names in messages
+ * @param clients number of clients: process i is client i modulo that
  */
-final class MessageExcerpt {
+record MessageExcerpt(
+    MessageJournal journal, long startNanos, Map<String, Long> processes, int clients) {
   static final int MOST_MESSAGES = 40;
 
   /** Of one operation. A client may ask often until it has all of a log. */
@@ -31,24 +36,6 @@ final class MessageExcerpt {
   private static final long AROUND_NANOS = 2_000_000;
 
   private static final Set<String> NUMBERS_OF_MESSAGES = Set.of("msg_id", "in_reply_to");
-
-  private final MessageJournal journal;
-  private final long startNanos;
-  private final Map<String, Long> processes;
-  private final int clients;
-
-  /**
-   * @param startNanos when the clock of the test began
-   * @param processes of the clients that the history knows, by their names in messages
-   * @param clients number of clients: process i is client i modulo that
-   */
-  MessageExcerpt(
-      MessageJournal journal, long startNanos, Map<String, Long> processes, int clients) {
-    this.journal = journal;
-    this.startNanos = startNanos;
-    this.processes = processes;
-    this.clients = clients;
-  }
 
   /** How much a message tells: the lower, the more. */
   private enum Reason {

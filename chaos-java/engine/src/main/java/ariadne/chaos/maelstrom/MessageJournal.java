@@ -3,6 +3,7 @@ package ariadne.chaos.maelstrom;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The last messages of a test, for the drawing of those around a wrong answer. */
 final class MessageJournal {
@@ -16,49 +17,24 @@ final class MessageJournal {
   private long chars;
   private boolean isWhole = true;
 
-  /** One message, and what became of it. */
-  static final class JournaledMessage {
-    private final String from;
-    private final String to;
-    private final String json;
-    private final long sentNanos = System.nanoTime();
+  /** When a message arrived or was lost, and why it was lost. */
+  record MessageFate(long nanos, String lost) {}
 
-    /** Null while the message is under way. */
-    private volatile String lost;
-
-    private volatile long endNanos;
-
-    JournaledMessage(String from, String to, String json) {
-      this.from = from;
-      this.to = to;
-      this.json = json;
-    }
-
-    String from() {
-      return from;
-    }
-
-    String to() {
-      return to;
-    }
-
-    /** The body; of a long one only its beginning. */
-    String json() {
-      return json;
-    }
-
-    long sentNanos() {
-      return sentNanos;
-    }
-
+  /**
+   * One message, and what became of it.
+   *
+   * @param json the body; of a long one only its beginning
+   */
+  record JournaledMessage(
+      String from, String to, String json, long sentNanos, AtomicReference<MessageFate> fate) {
     /** When it arrived or was lost; if neither happened, when it was sent. */
     long endNanos() {
-      return lost == null ? sentNanos : endNanos;
+      return fate.get().nanos;
     }
 
     /** Why it did not arrive; empty if it did, or was still under way. */
     String lost() {
-      return lost == null ? "" : lost;
+      return fate.get().lost;
     }
 
     /**
@@ -67,19 +43,21 @@ final class MessageJournal {
      * @param reason why it is lost; empty if it arrived
      */
     void end(String reason) {
-      endNanos = System.nanoTime();
-      lost = reason;
+      fate.set(new MessageFate(System.nanoTime(), reason));
     }
   }
 
   /** Keeps a message that is sent now. */
   JournaledMessage add(MaelstromMessage message) {
     String json = message.json();
+    long now = System.nanoTime();
     JournaledMessage entry =
         new JournaledMessage(
             message.sender(),
             message.dest(),
-            json.length() <= MOST_BODY_CHARS ? json : json.substring(0, MOST_BODY_CHARS));
+            json.length() <= MOST_BODY_CHARS ? json : json.substring(0, MOST_BODY_CHARS),
+            now,
+            new AtomicReference<>(new MessageFate(now, "")));
     synchronized (this) {
       entries.add(entry);
       chars += entry.json.length();

@@ -5,8 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.DelayQueue;
-import java.util.concurrent.Delayed;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,12 +29,12 @@ final class MessageNetwork implements AutoCloseable {
   private final Set<DirectedLink> cuts = ConcurrentHashMap.newKeySet();
   private final Map<DirectedLink, Long> delays = new ConcurrentHashMap<>();
   private final Map<DirectedLink, Double> losses = new ConcurrentHashMap<>();
-  private final DelayQueue<LateMessage> late = new DelayQueue<>();
   private final AtomicLong order = new AtomicLong();
   private final LongAdder requests = new LongAdder();
   private final LongAdder sentBetweenNodes = new LongAdder();
-  private final Thread delivery =
-      Thread.ofPlatform().daemon().name("late messages").unstarted(this::deliverLate);
+  private final ScheduledExecutorService delivery =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().daemon().name("late messages").factory(), new DiscardPolicy());
 
   /**
    * @param problems gets a sentence for a message that nobody can get
@@ -42,24 +43,6 @@ final class MessageNetwork implements AutoCloseable {
     this.latency = latency;
     this.random = random;
     this.problems = problems;
-    delivery.start();
-  }
-
-  private record LateMessage(
-      long atNanos, long order, MaelstromMessage message, MessageJournal.JournaledMessage entry)
-      implements Delayed {
-    @Override
-    public long getDelay(TimeUnit unit) {
-      return unit.convert(atNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    }
-
-    @Override
-    public int compareTo(Delayed delayed) {
-      LateMessage other = (LateMessage) delayed;
-      return atNanos != other.atNanos
-          ? Long.signum(atNanos - other.atNanos)
-          : Long.compare(order, other.order);
-    }
   }
 
   MessageJournal journal() {
@@ -102,7 +85,7 @@ final class MessageNetwork implements AutoCloseable {
     long nanos =
         latency.nanos(random) + TimeUnit.MILLISECONDS.toNanos(delays.getOrDefault(link, 0L));
     if (nanos > 0) {
-      late.add(new LateMessage(System.nanoTime() + nanos, order.incrementAndGet(), message, entry));
+      var unused = delivery.schedule(() -> deliver(message, entry), nanos, TimeUnit.NANOSECONDS);
     } else {
       deliver(message, entry);
     }
@@ -140,17 +123,6 @@ final class MessageNetwork implements AutoCloseable {
     problems.accept(sentence);
   }
 
-  private void deliverLate() {
-    try {
-      while (true) {
-        LateMessage next = late.take();
-        deliver(next.message(), next.entry());
-      }
-    } catch (InterruptedException e) {
-      // It is closed.
-    }
-  }
-
   void cut(DirectedLink link) {
     cuts.add(link);
   }
@@ -185,6 +157,6 @@ final class MessageNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    delivery.interrupt();
+    delivery.shutdownNow();
   }
 }

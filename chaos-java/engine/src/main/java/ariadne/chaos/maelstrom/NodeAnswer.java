@@ -35,7 +35,6 @@ record NodeAnswer(String request, Map<String, Object> body) {
   /** The reply to a request that did not succeed. */
   Reply failed() {
     boolean isDefinite = READS.contains(request) || DEFINITE.stream().anyMatch(this::hasCode);
-    return new Reply(
-        isDefinite ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE, null, null, null, reason());
+    return new Reply(isDefinite ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE, null, reason());
   }
 }

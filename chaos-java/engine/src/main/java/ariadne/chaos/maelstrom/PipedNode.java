@@ -3,7 +3,7 @@ package ariadne.chaos.maelstrom;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.NodeLog;
-import ariadne.chaos.process.PipedPrograms;
+import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.RunLog;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** A node: a program that reads and prints messages. */
 final class PipedNode {
@@ -35,7 +34,7 @@ final class PipedNode {
   private final String name;
   private final List<String> command;
   private final Path directory;
-  private final PipedPrograms programs;
+  private final ProcessFamily family;
   private final MessageNetwork network;
   private final Consumer<String> problems;
   private final RunLog runs;
@@ -73,13 +72,13 @@ final class PipedNode {
       String name,
       List<String> command,
       Path directory,
-      PipedPrograms programs,
+      ProcessFamily family,
       MessageNetwork network,
       Consumer<String> problems) {
     this.name = name;
     this.command = command;
     this.directory = directory;
-    this.programs = programs;
+    this.family = family;
     this.network = network;
     this.problems = problems;
     this.runs = new RunLog(name, log(), pid -> false);
@@ -96,8 +95,8 @@ final class PipedNode {
     return directory.resolve(NodeLog.NAME);
   }
 
-  Path directory() {
-    return directory;
+  ProcessFamily family() {
+    return family;
   }
 
   List<NodeRun> runs() {
@@ -136,8 +135,10 @@ final class PipedNode {
       return false;
     }
     hadRun = run != null;
-    PipedProcess started =
-        new PipedProcess(runs.start(() -> programs.start(name, command, directory, log())));
+    family.kill(); // What an earlier start has left.
+    ProcessBuilder builder = family.builder(command).directory(directory.toFile());
+    builder.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()));
+    PipedProcess started = new PipedProcess(runs.start(() -> family.start(builder)));
     run = started;
     var unused = started.process.onExit().thenRun(() -> started.input.add(END));
     Thread.ofPlatform().daemon().name(name + " in").start(() -> write(started));
@@ -157,15 +158,10 @@ final class PipedNode {
 
   /** Of what it printed to standard error, as a part of a sentence. */
   private String lastLine() {
-    try (Stream<String> lines = new NodeLog(log()).lines()) {
-      return lines
-          .filter(line -> !line.isBlank())
-          .reduce((earlier, later) -> later)
-          .map(line -> "; last it wrote to stderr: " + shortened(line.strip()))
-          .orElse("");
-    } catch (IOException e) {
-      return "";
-    }
+    return new NodeLog(log())
+        .lastLine(0)
+        .map(line -> "; last it wrote to stderr: " + shortened(line))
+        .orElse("");
   }
 
   synchronized void kill() {
@@ -173,7 +169,7 @@ final class PipedNode {
       runs.aboutToKill();
       run.wasKilled = true;
       run.isReady = false;
-      programs.kill(name);
+      family.kill();
     }
   }
 

@@ -26,20 +26,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the files of a test into its directory: what was asked, what happened, what was found. */
-public final class TestFiles {
+public record TestFiles(TestSpec plan, StoreDirectory store) {
   /** Has what mattered to no node, too. */
   static final String UNFORCED = "unforced.txt";
 
   /** A line for each round of a test. */
   static final String ROUNDS = "rounds.edn";
-
-  private final TestSpec plan;
-  private final StoreDirectory store;
-
-  public TestFiles(TestSpec plan, StoreDirectory store) {
-    this.plan = plan;
-    this.store = store;
-  }
 
   /** Writes all options before the test. */
   public void write(LocalDateTime now, LabFactory lab) throws IOException {

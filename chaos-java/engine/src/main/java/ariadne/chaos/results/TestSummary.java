@@ -30,7 +30,6 @@ import ariadne.checker.verdict.Verdict;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
-import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -346,7 +345,7 @@ public final class TestSummary {
 
   /** What was asked for, and the test was too short or the nodes too slow for it. */
   private List<String> absentKinds() {
-    return NemesisChoice.parse(String.join(",", plan.nemeses())).stream()
+    return plan.choices().stream()
         .map(choice -> choice.kind().label())
         .filter(kind -> result.test().faults().stream().noneMatch(it -> it.kind().equals(kind)))
         .toList();

@@ -4,7 +4,6 @@ import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
-import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
@@ -24,7 +23,7 @@ final class TestRounds {
   private final Lab lab;
   private final ClusterUnderTest.Connector connector;
   private final TestOutput output;
-  private final RoundClock clock = TestClock.startedNow();
+  private final RoundClock clock = new RoundClock();
 
   /** Judges a round while the cluster runs on. */
   @FunctionalInterface

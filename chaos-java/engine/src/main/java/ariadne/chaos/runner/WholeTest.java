@@ -147,7 +147,7 @@ public final class WholeTest {
                 "lab-" + plan.seed(),
                 store.path(),
                 plan.snapshotBlocks())) {
-      lab.requireSupported(plan.choices());
+      plan.choices().forEach(it -> lab.mechanism(it.kind()));
       Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class); // Later rounds may draw others.
       plan.choices().forEach(it -> kinds.add(it.kind()));
       FaultSchedule schedule = NemesisRecorder.schedule(plan, lab.nodes());

@@ -9,6 +9,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongFunction;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -28,13 +29,8 @@ final class Worker implements Runnable {
    */
   private static final long SILENCE_NANOS = 30_000_000_000L;
 
-  /** Creates the client of a process. */
-  interface Clients {
-    Database open(long process);
-  }
-
   private final Workload workload;
-  private final Clients clients;
+  private final LongFunction<Database> clients;
   private final HistoryRecorder recorder;
   private final Random random;
   private final TestClock clock;
@@ -57,7 +53,7 @@ final class Worker implements Runnable {
       long number,
       TestSpec plan,
       Workload workload,
-      Clients clients,
+      LongFunction<Database> clients,
       HistoryRecorder recorder,
       TestClock clock,
       long endNanos) {
@@ -160,7 +156,7 @@ final class Worker implements Runnable {
 
   private void open() {
     if (database == null) {
-      database = clients.open(process);
+      database = clients.apply(process);
     }
   }
 

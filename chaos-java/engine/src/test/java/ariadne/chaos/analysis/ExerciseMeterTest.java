@@ -181,7 +181,9 @@ final class ExerciseMeterTest {
                         fault.resolve(NODES, List.of()),
                         "",
                         fault.startMillis() * MILLI,
-                        OptionalLong.of(fault.endMillis() * MILLI)))
+                        OptionalLong.of(fault.endMillis() * MILLI),
+                        "",
+                        ""))
             .toList();
     return ExerciseMeter.measure(ops, faults, NODES, Exercise.UNKNOWN, 0, SECONDS * 1000 * MILLI);
   }

@@ -45,7 +45,8 @@ final class HistoryChecksTest {
             List.of());
     List<LossWindow> windows = LossAllowance.parse("2").windows(List.of(cut), 1);
     return HistoryChecks.of(
-            TestAnalyzer.analyze(ops, model, List.of(), List.of()),
+            TestAnalyzer.analyze(
+                ops, model, List.of(), List.of(), IsolationLevel.STRICT_SERIALIZABLE),
             windows,
             model,
             IsolationLevel.STRICT_SERIALIZABLE)

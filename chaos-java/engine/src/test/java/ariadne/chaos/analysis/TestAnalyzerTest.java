@@ -8,6 +8,7 @@ import ariadne.checker.history.ChainPosition;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpId;
 import ariadne.checker.model.SequentialModel;
+import ariadne.checker.transactions.IsolationLevel;
 import ariadne.checker.verdict.Verdict;
 import java.util.Arrays;
 import java.util.List;
@@ -155,7 +156,12 @@ final class TestAnalyzerTest {
   }
 
   private static TestAnalyzer.Analysis analyze(List<Op> ops, List<NodeState> samples) {
-    return TestAnalyzer.analyze(ops, SequentialModel.CAS_REGISTER, List.of(CHAIN), samples);
+    return TestAnalyzer.analyze(
+        ops,
+        SequentialModel.CAS_REGISTER,
+        List.of(CHAIN),
+        samples,
+        IsolationLevel.STRICT_SERIALIZABLE);
   }
 
   private static NodeState state(String node, String promised, long decided) {

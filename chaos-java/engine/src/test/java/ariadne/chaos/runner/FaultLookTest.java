@@ -86,7 +86,7 @@ final class FaultLookTest {
             .faults()
             .getFirst()
             .resolve(lab.nodes(), List.of());
-    NemesisEvent start = new NemesisEvent(fault, "", ++nanos, OptionalLong.empty());
+    NemesisEvent start = new NemesisEvent(fault, "", ++nanos, OptionalLong.empty(), "", "");
     recorder.onFaultStart(start);
     recorder.onFaultCaused(start, "");
     return start;
@@ -95,7 +95,7 @@ final class FaultLookTest {
   private void end(NemesisEvent start) {
     recorder.onFaultEnding(start);
     recorder.onFaultEnd(
-        new NemesisEvent(start.fault(), "", start.startNanos(), OptionalLong.of(++nanos)));
+        new NemesisEvent(start.fault(), "", start.startNanos(), OptionalLong.of(++nanos), "", ""));
   }
 
   private String nextLine() throws InterruptedException {

@@ -1,8 +1,8 @@
 package ariadne.chaos.clock;
 
+import ariadne.chaos.lab.KernelFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Why a kernel does not let the lab change the clock of a program, and the way out. */
@@ -12,15 +12,9 @@ final class ClockRefusal {
   private ClockRefusal() {}
 
   static String reason(IOException e) {
-    return e instanceof AccessDeniedException ? ofYama(scope()) : String.valueOf(e.getMessage());
-  }
-
-  private static String scope() {
-    try {
-      return Files.readString(YAMA).strip();
-    } catch (IOException e) {
-      return "";
-    }
+    return e instanceof AccessDeniedException
+        ? ofYama(KernelFiles.read(YAMA).strip())
+        : String.valueOf(e.getMessage());
   }
 
   static String ofYama(String scope) {

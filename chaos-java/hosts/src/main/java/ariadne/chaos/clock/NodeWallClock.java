@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.commons.io.IOUtils;
 
 /** The wall clock that all processes of one node see, also those that it starts later. */
 public final class NodeWallClock {
@@ -115,11 +116,7 @@ public final class NodeWallClock {
   }
 
   private static boolean close(Map.Entry<Long, PatchedProcess> process) {
-    try {
-      process.getValue().close();
-    } catch (IOException e) {
-      // It was only read and written by calls that have returned.
-    }
+    IOUtils.closeQuietly(process.getValue());
     return true;
   }
 

@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
-import java.nio.channels.CompletionHandler;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.AbstractExecutorService;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -77,57 +75,21 @@ final class ProcessMemory implements Closeable {
 
   private int writeSome(long address, ByteBuffer bytes) throws IOException {
 
-    CompletableFuture<Integer> written = new CompletableFuture<>();
-    writes.write(
-        bytes,
-        address,
-        null,
-        new CompletionHandler<Integer, Void>() {
-          @Override
-          public void completed(Integer count, Void unused) {
-            written.complete(count);
-          }
-
-          @Override
-          public void failed(Throwable failure, Void unused) {
-            written.completeExceptionally(failure);
-          }
-        });
-    try {
-      return written.join();
-    } catch (CompletionException e) {
-      return writeAsTracer(address, bytes);
-    }
+    Future<Integer> written = writes.write(bytes, address); // Done at once, by CallingThread.
+    return written.state() == Future.State.SUCCESS
+        ? written.resultNow()
+        : writeAsTracer(address, bytes);
   }
 
   /** No other thread: to wait for one would take longer than to write. */
-  private static final class CallingThread extends AbstractExecutorService {
+  private static final class CallingThread extends ThreadPoolExecutor {
+    CallingThread() {
+      super(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>());
+    }
+
     @Override
     public void execute(Runnable task) {
       task.run();
-    }
-
-    @Override
-    public void shutdown() {}
-
-    @Override
-    public List<Runnable> shutdownNow() {
-      return List.of();
-    }
-
-    @Override
-    public boolean isShutdown() {
-      return false;
-    }
-
-    @Override
-    public boolean isTerminated() {
-      return false;
-    }
-
-    @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) {
-      return false;
     }
   }
 

@@ -1,5 +1,6 @@
 package ariadne.chaos.clock;
 
+import ariadne.chaos.lab.KernelFiles;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -91,13 +92,8 @@ final class ProcessStops implements AutoCloseable {
 
   /** The letter that ps prints; Z also for a process that is gone. */
   private static char state(long pid) {
-    try {
-      String stat =
-          Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
-      return stat.charAt(stat.lastIndexOf(')') + 2);
-    } catch (IOException | StringIndexOutOfBoundsException e) {
-      return 'Z';
-    }
+    String stat = KernelFiles.read(Path.of("/proc/" + pid + "/stat"));
+    return stat.isEmpty() ? 'Z' : stat.charAt(stat.lastIndexOf(')') + 2);
   }
 
   /** Whether a process has no memory left. Its number may last longer. */

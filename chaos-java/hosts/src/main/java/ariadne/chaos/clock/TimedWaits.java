@@ -2,7 +2,7 @@ package ariadne.chaos.clock;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -24,18 +24,22 @@ record TimedWaits(int room, Map<Integer, Boolean> places) {
   private static final Pattern C_LIBRARY = Pattern.compile(".*/(libc|libpthread)[-.][^/]*");
 
   /** mov $202,%eax; syscall. */
-  private static final byte[] CALL = HexFormat.of().parseHex("b8ca0000000f05");
+  private static final String CALL = instructions("b8ca0000000f05");
 
   /** push $202; xor %r8d,%r8d; call: as glibc does since 2.41 where threads can be cancelled. */
-  private static final byte[] CALL_BY_FUNCTION = HexFormat.of().parseHex("68ca0000004531c0e8");
+  private static final String CALL_BY_FUNCTION = instructions("68ca0000004531c0e8");
 
   /** xor %r10d,%r10d, a little before the call: this one waits for ever. */
-  private static final byte[] FOR_EVER = HexFormat.of().parseHex("4531d2");
+  private static final String FOR_EVER = instructions("4531d2");
 
   private static final int BEFORE = 40;
 
   /** What leads from each place to the new code and back. */
   private static final int BRIDGE = 24;
+
+  private static String instructions(String hex) {
+    return new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
+  }
 
   static boolean mayBeIn(MappedFile file) {
     return C_LIBRARY.matcher(file.name()).matches();
@@ -57,30 +61,18 @@ record TimedWaits(int room, Map<Integer, Boolean> places) {
     while (end > 0 && code[end - 1] == 0) {
       end--;
     }
+    String text = new String(code, StandardCharsets.ISO_8859_1);
     Map<Integer, Boolean> places = new TreeMap<>();
-    for (int i = BEFORE; i < end - CALL_BY_FUNCTION.length; i++) {
-      if (isAt(code, i, CALL) && !contains(code, i - BEFORE, i, FOR_EVER)) {
+    for (int i = BEFORE; i < end - CALL_BY_FUNCTION.length(); i++) {
+      if (text.startsWith(CALL, i) && text.indexOf(FOR_EVER, i - BEFORE, i) < 0) {
         places.put(i, false);
-      } else if (isAt(code, i, CALL_BY_FUNCTION)) {
+      } else if (text.startsWith(CALL_BY_FUNCTION, i)) {
         places.put(i, true);
       }
     }
     int room = (end + 16 + 63) / 64 * 64;
     boolean fits = room + CODE.length() + places.size() * BRIDGE <= code.length;
     return places.isEmpty() || !fits ? Optional.empty() : Optional.of(new TimedWaits(room, places));
-  }
-
-  private static boolean isAt(byte[] code, int at, byte[] part) {
-    return Arrays.equals(code, at, at + part.length, part, 0, part.length);
-  }
-
-  private static boolean contains(byte[] code, int from, int to, byte[] part) {
-    for (int i = from; i <= to - part.length; i++) {
-      if (isAt(code, i, part)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** For a process that has the code of the library at this address. */
@@ -107,7 +99,7 @@ record TimedWaits(int room, Map<Integer, Boolean> places) {
         .put(HexFormat.of().parseHex("488d642480e8")) // lea -128(%rsp),%rsp; call
         .putInt(Math.toIntExact(entry - bridge - 10))
         .put(HexFormat.of().parseHex("488da42480000000")) // lea 128(%rsp),%rsp
-        .put(LibraryPatch.jump(bridge + 18, from + CALL.length))
+        .put(LibraryPatch.jump(bridge + 18, from + CALL.length()))
         .array();
   }
 
@@ -119,7 +111,7 @@ record TimedWaits(int room, Map<Integer, Boolean> places) {
     return LibraryPatch.little(BRIDGE)
         .put(HexFormat.of().parseHex("68ca0000004989ca4531c0e8")) // push; mov %rcx,%r10; xor; call
         .putInt(Math.toIntExact(entry - bridge - 16))
-        .put(LibraryPatch.jump(bridge + 16, from + CALL_BY_FUNCTION.length + 4))
+        .put(LibraryPatch.jump(bridge + 16, from + CALL_BY_FUNCTION.length() + 4))
         .array();
   }
 }

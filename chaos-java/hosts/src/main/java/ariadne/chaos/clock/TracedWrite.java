@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * Writes to a process's read-only memory as its tracer. Since Linux 7.1, the default configuration
@@ -23,18 +24,13 @@ final class TracedWrite {
       sysseek($memory, $address, 0) && syswrite($memory, $bytes) == length($bytes) or die "$!\\n";
       """;
 
-  /** Throws if the memory that the caller means is gone. */
-  interface MemoryCheck {
-    void run() throws IOException;
-  }
-
   private TracedWrite() {}
 
   /**
-   * @param isSameProgram runs once Perl has opened the memory: the process may have executed
-   *     another program, in which the address means something else
+   * @param isSameProgram runs once Perl has opened the memory, and throws if that is gone: the
+   *     process may have executed another program, in which the address means something else
    */
-  static void write(long pid, long address, byte[] bytes, MemoryCheck isSameProgram)
+  static void write(long pid, long address, byte[] bytes, IORunnable isSameProgram)
       throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(

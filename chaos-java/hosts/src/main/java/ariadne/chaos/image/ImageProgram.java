@@ -190,11 +190,6 @@ public final class ImageProgram implements NodeProgram {
   }
 
   @Override
-  public List<String> formatCommand(NodeContext node) {
-    return List.of();
-  }
-
-  @Override
   public List<String> startCommand(NodeContext node) {
     ImageTree tree = new ImageTree(node.directory().resolve("root"), IdRange.here());
     try {
@@ -305,11 +300,6 @@ public final class ImageProgram implements NodeProgram {
 
   @Override
   public boolean readsLabClock() {
-    return false;
-  }
-
-  @Override
-  public boolean canBeReplaced() {
     return false;
   }
 }

@@ -17,8 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the image for this machine, in either form in which tools store images. */
-final class ImageReader {
+/**
+ * Finds the image for this machine, in either form in which tools store images.
+ *
+ * @param name for messages
+ * @param machine as images name it
+ */
+record ImageReader(String name, ImageFiles files, String machine) {
   /** Of a text in an image; each has some KB. */
   private static final int MOST_BYTES = 1 << 22;
 
@@ -27,20 +32,6 @@ final class ImageReader {
   /** What Java calls a machine, and images. */
   private static final Map<String, String> MACHINES =
       Map.of("x86_64", "amd64", "aarch64", "arm64", "x86", "386", "i386", "386");
-
-  private final String name;
-  private final ImageFiles files;
-  private final String machine;
-
-  /**
-   * @param name for messages
-   * @param machine as images name it
-   */
-  ImageReader(String name, ImageFiles files, String machine) {
-    this.name = name;
-    this.files = files;
-    this.machine = machine;
-  }
 
   /** What images call this machine. */
   static String thisMachine() {

@@ -17,25 +17,12 @@ import java.util.stream.Collectors;
  * A folder with the files of an image. Its links lead where they would if the folder were the whole
  * file system, never out of it. Nothing of the image may run meanwhile: it could change a link
  * between a look and a step.
+ *
+ * @param root an existing folder
+ * @param owners get what is made here
  */
-final class ImageTree {
+record ImageTree(Path root, FileOwners owners) {
   private static final int MOST_LINKS = 40;
-
-  private final Path root;
-  private final FileOwners owners;
-
-  /**
-   * @param root an existing folder
-   * @param owners get what is made here
-   */
-  ImageTree(Path root, FileOwners owners) {
-    this.root = root;
-    this.owners = owners;
-  }
-
-  Path root() {
-    return root;
-  }
 
   /** Whether something is there; a link is something, wherever it leads. */
   static boolean exists(Path path) {

@@ -1,14 +1,14 @@
 package ariadne.chaos.image;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** An archive whose reader keeps names and other headers in memory, whatever length they claim. */
-final class LimitedHeaders extends FilterInputStream {
+final class LimitedHeaders extends ProxyInputStream {
   private static final long MOST_BYTES = 1 << 20;
 
   private boolean isInHeader;
@@ -37,13 +37,6 @@ final class LimitedHeaders extends FilterInputStream {
   }
 
   @Override
-  public int read() throws IOException {
-    int read = super.read();
-    count(read < 0 ? 0 : 1);
-    return read;
-  }
-
-  @Override
   public long skip(long bytes) throws IOException {
     long skipped = super.skip(bytes);
     position += skipped;
@@ -51,13 +44,8 @@ final class LimitedHeaders extends FilterInputStream {
   }
 
   @Override
-  public int read(byte[] bytes, int offset, int length) throws IOException {
-    int read = super.read(bytes, offset, length);
-    count(Math.max(0, read));
-    return read;
-  }
-
-  private void count(int bytes) throws IOException {
+  protected void afterRead(int read) throws IOException {
+    int bytes = Math.max(0, read);
     position += bytes;
     headerBytes += bytes;
     if (isInHeader && headerBytes > MOST_BYTES) {

@@ -4,6 +4,7 @@ import static ariadne.chaos.image.ImageConfig.at;
 import static ariadne.chaos.image.ImageConfig.text;
 
 import ariadne.chaos.json.JsonValues;
+import ariadne.chaos.lab.LabException;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -157,12 +157,7 @@ final class Registry {
           || seconds > MAX_RETRY_SECONDS) {
         return answer;
       }
-      try {
-        TimeUnit.SECONDS.sleep(seconds);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
-      }
+      LabException.sleepOrThrow(Math.max(0, seconds) * 1000L, image.host());
     }
   }
 

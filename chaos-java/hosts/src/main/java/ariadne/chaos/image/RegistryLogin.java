@@ -12,16 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Finds the names and passwords that {@code docker login} and {@code podman login} keep. */
-final class RegistryLogin {
-  private final Map<String, String> environment;
-
-  /**
-   * @param environment of this process, which says where the files are
-   */
-  RegistryLogin(Map<String, String> environment) {
-    this.environment = environment;
-  }
+/**
+ * Finds the names and passwords that {@code docker login} and {@code podman login} keep.
+ *
+ * @param environment of this process, which says where the files are
+ */
+record RegistryLogin(Map<String, String> environment) {
 
   private List<Path> files() {
     return Stream.of(

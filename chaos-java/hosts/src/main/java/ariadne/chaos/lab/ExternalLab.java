@@ -76,11 +76,6 @@ public final class ExternalLab implements Lab {
     return NodeLog.of(directory, node).file();
   }
 
-  @Override
-  public Path dataDir(String node) {
-    return directory.resolve(node).resolve("data");
-  }
-
   // It runs, and has no fault to end.
 
   @Override
@@ -131,10 +126,5 @@ public final class ExternalLab implements Lab {
   @Override
   public void setClock(String node, ClockSetting setting) {
     mechanism(FaultKind.CLOCK);
-  }
-
-  @Override
-  public void replace(String node, int id) {
-    mechanism(FaultKind.MEMBERSHIP);
   }
 }

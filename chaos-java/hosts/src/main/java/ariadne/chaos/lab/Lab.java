@@ -8,7 +8,6 @@ import ariadne.faults.DiskTrouble;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultInjector;
 import ariadne.faults.FaultKind;
-import ariadne.faults.NemesisChoice;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
@@ -40,6 +39,16 @@ public interface Lab extends FaultInjector, AutoCloseable {
       throw BadInput.unknown("node", nodes().contains(from) ? to : from, nodes());
     } else if (from.equals(to)) {
       throw new IllegalArgumentException("no link from " + from + " to itself");
+    }
+  }
+
+  /** Also refuses a delay or loss that this lab lacks. The amount 0 ends one, in any lab. */
+  default void requireLink(String from, String to, FaultKind kind, double amount) {
+    requireLink(from, to);
+    if (!(amount >= 0) || kind == FaultKind.LOSS && amount > 1) {
+      throw new IllegalArgumentException("a " + kind.label() + " of " + amount);
+    } else if (amount > 0) {
+      mechanism(kind);
     }
   }
 
@@ -94,7 +103,9 @@ public interface Lab extends FaultInjector, AutoCloseable {
    * Kills the node, moves its data away and starts it with an empty directory, formatted as a new
    * member with this id.
    */
-  void replace(String node, int id);
+  default void replace(String node, int id) {
+    mechanism(FaultKind.MEMBERSHIP);
+  }
 
   /**
    * Tells the lab that the data directory of a stopped node was exchanged.
@@ -170,9 +181,6 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** What the node printed since the test began. For a remote node: the copy fetched last. */
   Path logFile(String node);
 
-  /** The node's data. For a remote node: the copy fetched last. */
-  Path dataDir(String node);
-
   /** Has an entry for every kind of fault. */
   Map<FaultKind, FaultCapability> capabilities();
 
@@ -190,13 +198,6 @@ public interface Lab extends FaultInjector, AutoCloseable {
     };
   }
 
-  /**
-   * @throws BadInput if this lab does not support one of them, with the reason
-   */
-  default void requireSupported(List<NemesisChoice> choices) {
-    choices.forEach(choice -> mechanism(choice.kind()));
-  }
-
   /** Starts all nodes and waits until each serves; each has the whole time-out. */
   default void startAll(long timeoutMillis) {
     ParallelTasks.forEach(nodes(), this::start);
@@ -204,8 +205,8 @@ public interface Lab extends FaultInjector, AutoCloseable {
   }
 
   /**
-   * Ends all faults, and the processes that this lab started. Afterwards {@link #logFile} and
-   * {@link #dataDir} exist on this machine. A second call does nothing. Ctrl-C does the same.
+   * Ends all faults, and the processes that this lab started. Afterwards the logs and data of the
+   * nodes are on this machine. A second call does nothing. Ctrl-C does the same.
    */
   @Override
   void close();

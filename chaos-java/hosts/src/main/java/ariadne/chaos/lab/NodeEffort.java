@@ -4,11 +4,7 @@ import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,27 +50,9 @@ public record NodeEffort(
 
   public static NodeEffort of(Collection<Long> processes, Path log, long logStart) {
     Map<Long, ProcessorUse> processors = new HashMap<>();
-    processes.forEach(pid -> processors.put(pid, use(pid)));
-    long end;
-    try {
-      end = Files.size(log);
-    } catch (IOException e) {
-      end = logStart;
-    }
+    processes.forEach(pid -> processors.put(pid, use(KernelFiles.ofThreads(pid, "schedstat"))));
+    long end = Math.max(logStart, log.toFile().length());
     return new NodeEffort(System.nanoTime(), processors, log, logStart, end);
-  }
-
-  private static ProcessorUse use(long pid) {
-    List<String> lines = new ArrayList<>();
-    try (DirectoryStream<Path> threads =
-        Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
-      for (Path thread : threads) {
-        lines.add(Files.readString(thread.resolve("schedstat")));
-      }
-    } catch (IOException | DirectoryIteratorException e) {
-      // It has ended, or this system does not tell.
-    }
-    return use(lines);
   }
 
   private static ProcessorUse use(List<String> schedstat) {

@@ -41,7 +41,9 @@ public interface NodeProgram {
   void prepare(NodeContext node) throws IOException;
 
   /** Runs once, before the first start. Empty if there is nothing to do. */
-  List<String> formatCommand(NodeContext node);
+  default List<String> formatCommand(NodeContext node) {
+    return List.of();
+  }
 
   List<String> startCommand(NodeContext node);
 
@@ -92,5 +94,7 @@ public interface NodeProgram {
   boolean readsLabClock();
 
   /** Whether an empty node can take the place of one that lost its data. */
-  boolean canBeReplaced();
+  default boolean canBeReplaced() {
+    return false;
+  }
 }

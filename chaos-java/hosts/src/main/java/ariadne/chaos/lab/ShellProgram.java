@@ -62,11 +62,6 @@ public record ShellProgram(
   }
 
   @Override
-  public List<String> formatCommand(NodeContext node) {
-    return List.of();
-  }
-
-  @Override
   public List<String> startCommand(NodeContext node) {
     return List.of("/bin/sh", "-c", start);
   }
@@ -121,10 +116,5 @@ public record ShellProgram(
         ? ""
         : "; its command names no $LAB_ variable: write it in single quotes, since between double"
             + " quotes your shell has replaced them";
-  }
-
-  @Override
-  public boolean canBeReplaced() {
-    return false;
   }
 }

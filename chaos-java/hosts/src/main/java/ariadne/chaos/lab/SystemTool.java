@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs programs of the operating system. Errors quote their output. */
 public final class SystemTool {
+  public static final int TIMED_OUT = -1;
   private static final long TIMEOUT_MILLIS = 20_000;
 
   private SystemTool() {}
@@ -72,7 +73,15 @@ public final class SystemTool {
       // and we would wait forever.
       Path output = Files.createTempFile("ariadne-tool", ".txt");
       try {
-        return attempt(builder, timeoutMillis, output);
+        int exitCode = await(logged(builder, output).start(), timeoutMillis);
+        if (exitCode == TIMED_OUT) {
+          throw new LabException(
+              String.join(" ", builder.command()) + " takes longer than " + timeoutMillis + " ms");
+        }
+        return new ToolResult(
+            exitCode, new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        return new ToolResult(127, e.getMessage());
       } finally {
         Files.deleteIfExists(output);
       }
@@ -81,28 +90,34 @@ public final class SystemTool {
     }
   }
 
-  private static ToolResult attempt(ProcessBuilder builder, long timeoutMillis, Path output)
-      throws IOException {
-    List<String> command = builder.command();
-    Process process;
+  /** Gives a program no input, and appends all its output to a file. */
+  public static ProcessBuilder logged(ProcessBuilder builder, Path log) {
+    return builder
+        .redirectErrorStream(true)
+        .redirectInput(Path.of("/dev/null").toFile())
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+  }
+
+  /** Runs a program, and returns its exit code or {@link #TIMED_OUT}. Its daemons run on. */
+  public static int exitCode(ProcessBuilder builder, long timeoutMillis) {
     try {
-      process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+      return await(builder.start(), timeoutMillis);
     } catch (IOException e) {
-      return new ToolResult(127, e.getMessage());
+      throw new LabException(e.getMessage(), e);
     }
+  }
+
+  private static int await(Process process, long millis) {
     try {
-      process.getOutputStream().close();
-      if (!process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
-        throw new LabException(
-            String.join(" ", command) + " takes longer than " + timeoutMillis + " ms");
-      }
-      return new ToolResult(
-          process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+      return process.waitFor(millis, TimeUnit.MILLISECONDS) ? process.exitValue() : TIMED_OUT;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LabException("interrupted in " + String.join(" ", command), e);
+      throw new LabException("interrupted while waiting for process " + process.pid(), e);
     } finally {
-      process.destroyForcibly();
+      if (process.isAlive()) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+      }
     }
   }
 }

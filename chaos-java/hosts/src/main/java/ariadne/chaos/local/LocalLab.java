@@ -7,14 +7,14 @@ import ariadne.chaos.lab.FaultMechanism;
 import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
-import ariadne.chaos.process.ControlGroup;
 import ariadne.chaos.process.ProcessFamily;
+import ariadne.chaos.process.ProcessScope;
 import ariadne.chaos.process.ProcessTable;
-import ariadne.chaos.process.Watchdog;
 import ariadne.command.BadInput;
 import ariadne.disk.AffectedCalls;
 import ariadne.disk.UnforcedFile;
@@ -27,7 +27,6 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,28 +37,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /** Runs the nodes as processes of this machine, on one of two networks. */
 final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
-  private static final Logger LOG = LogManager.getLogger(LocalLab.class);
 
   private final LabSettings settings;
   private final LocalNetwork network;
   private final ClientLinks clientLinks;
 
-  /** In the marks of all processes of this test. */
-  private final String test = Long.toHexString(new SecureRandom().nextLong());
-
-  private final Optional<ControlGroup> group;
-  private final Watchdog watchdog;
+  private final ProcessScope scope;
   private final LocalClocks clocks;
   private final NodeDisks disks;
   private final LocalMechanisms mechanisms;
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final Thread shutdownHook = new Thread(this::closeAtExit, "close the lab");
 
   /**
    * Owns the network: closes it with the lab, and also when this constructor fails.
@@ -67,33 +58,27 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
    * @param usesGroup whether the nodes are in a cgroup if there can be one
    */
   LocalLab(LabSettings settings, LocalNetwork network, boolean usesGroup) {
-    group = usesGroup ? ControlGroup.create() : Optional.empty();
+
     this.settings = settings;
     this.network = network;
     clientLinks = new ClientLinks(network);
     clocks = new LocalClocks(settings.program().readsLabClock());
-    watchdog = new Watchdog(test, group, settings.program().cleanUpCommand(settings));
+    scope = new ProcessScope(usesGroup, settings.program().cleanUpCommand(settings));
     // Before any node: it gets the mounts that are there when it starts.
-    disks = NodeDisks.open(settings, test);
+    disks = NodeDisks.open(settings, scope.test());
     try {
       for (String node : settings.nodes()) {
         processes.put(
             node,
             new NodeProcess(
-                node,
-                settings,
-                network.nodeNetwork(node),
-                test,
-                group,
-                watchdog,
-                disks.data(node)));
+                node, settings, network.nodeNetwork(node), scope.family(node), disks.data(node)));
       }
       List<FaultMechanism> all = new ArrayList<>(clientLinks.mechanisms());
       all.add(new ProgramMechanism(this, network, settings));
       mechanisms = new LocalMechanisms(all);
-      Runtime.getRuntime().addShutdownHook(shutdownHook);
+      Runtime.getRuntime().addShutdownHook(new Thread(this::closeAtExit, "close the lab"));
     } catch (RuntimeException e) {
-      closeOnce();
+      close();
       throw e;
     }
   }
@@ -132,7 +117,7 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   @Override
   public Map<String, String> environment(String node) {
     Map<String, String> environment = new HashMap<>(process(node).environment());
-    environment.putAll(ProcessFamily.environment(test, ""));
+    environment.putAll(ProcessFamily.environment(scope.test(), ""));
     return environment;
   }
 
@@ -284,30 +269,16 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
 
   @Override
   public void setDelay(String from, String to, long millis) {
-    if (millis < 0) {
-      throw new IllegalArgumentException("a delay of " + millis + " ms");
-    }
-    requireLink(from, to);
-    if (millis > 0) {
-      mechanism(FaultKind.DELAY);
-    }
-    if (network.delayCapability() instanceof FaultCapability.Available) {
-      network.setDelay(from, to, millis);
-    }
+    requireLink(from, to, FaultKind.DELAY, millis);
+
+    network.setDelay(from, to, millis);
   }
 
   @Override
   public void setLoss(String from, String to, double probability) {
-    if (!(probability >= 0 && probability <= 1)) {
-      throw new IllegalArgumentException("a loss probability of " + probability);
-    }
-    requireLink(from, to);
-    if (probability > 0) {
-      mechanism(FaultKind.LOSS);
-    }
-    if (network.lossCapability() instanceof FaultCapability.Available) {
-      network.setLoss(from, to, probability);
-    }
+    requireLink(from, to, FaultKind.LOSS, probability);
+
+    network.setLoss(from, to, probability);
   }
 
   @Override
@@ -376,23 +347,21 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
     return process(node).log();
   }
 
-  @Override
-  public Path dataDir(String node) {
-    process(node);
+  Path dataDir(String node) {
     return disks.data(node);
   }
 
   @Override
   public Map<FaultKind, FaultCapability> capabilities() {
     Map<FaultKind, FaultCapability> all = FaultCapability.ofLab(name());
-    all.put(FaultKind.PARTITION, network.partitionCapability());
+    all.putAll(network.capabilities());
     all.put(
         FaultKind.KILL,
         new FaultCapability.Available("SIGKILL to " + ofANode() + ", then a restart"));
     all.put(
         FaultKind.PAUSE,
         new FaultCapability.Available(
-            group.isPresent()
+            scope.hasGroup()
                 ? "the cgroup of the node is frozen, with all of its processes"
                 : "SIGSTOP to " + ofANode() + ", then SIGCONT"));
     all.put(FaultKind.CLOCK, clocks.capability());
@@ -404,69 +373,36 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
                     + ofANode()
                     + " and loss of its data; an empty node of that name joins under a new id")
             : new FaultCapability.Unavailable("the lab can't add nodes to this database"));
-    all.put(FaultKind.DELAY, network.delayCapability());
-    all.put(FaultKind.LOSS, network.lossCapability());
     all.putAll(disks.capabilities());
     all.putAll(mechanisms.capabilities());
     return all;
   }
 
   private String ofANode() {
-    return group.isPresent() || ProcessTable.seesEnvironments()
+    return scope.hasGroup() || ProcessTable.seesEnvironments()
         ? "all processes of the node"
         : "the node's process and its descendants (not to daemons, which can't be found here)";
   }
 
-  @Override
-  public void close() {
-    closeOnce();
-    try {
-      Runtime.getRuntime().removeShutdownHook(shutdownHook);
-    } catch (IllegalStateException e) {
-      LOG.debug("closed while the JVM exits");
-    }
-  }
-
   /** Other threads may still start programs, so the watchdog must outlive this process. */
   private void closeAtExit() {
-    watchdog.keepUntilExit();
-    closeOnce();
+    scope.keepUntilExit();
+    close();
   }
 
-  private void closeOnce() {
+  @Override
+  public void close() {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    RuntimeException failure = null;
+    List<Runnable> steps = new ArrayList<>();
     if (mechanisms != null) { // Else the constructor failed.
-      failure = runAndCollect(mechanisms::endAll, failure);
+      steps.add(mechanisms::endAll);
     }
-    for (NodeProcess process : processes.values()) {
-      failure = runAndCollect(process::close, failure);
-    }
-    clocks.close();
-    failure = runAndCollect(() -> ProcessFamily.killAll(test), failure);
-    failure = runAndCollect(disks::close, failure);
-    group.ifPresent(ControlGroup::remove);
-    failure = runAndCollect(clientLinks::close, failure);
-    failure = runAndCollect(network::close, failure);
-    watchdog.close();
-    if (failure != null) {
-      throw failure;
-    }
-  }
-
-  private static RuntimeException runAndCollect(Runnable step, RuntimeException earlier) {
-    try {
-      step.run();
-      return earlier;
-    } catch (RuntimeException e) {
-      if (earlier == null) {
-        return e;
-      }
-      earlier.addSuppressed(e);
-      return earlier;
-    }
+    processes.values().forEach(process -> steps.add(process::close));
+    steps.addAll(List.of(clocks::close, () -> ProcessFamily.killAll(scope.test()), disks::close));
+    steps.addAll(List.of(clientLinks::close, network::close, scope::close));
+    LabException.attemptAll(steps);
   }
 
   private NodeProcess process(String node) {

@@ -10,6 +10,7 @@ import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.network.ProxyNetwork;
 import ariadne.command.BadInput;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Which of the two labs of this machine to use.
@@ -39,14 +40,11 @@ public record LocalLabChoice(String lab, String reason) {
                           "namespaces",
                           "network namespaces work here, so the kernel itself loses packets"));
       case "namespaces" -> {
-        NetworkNamespaces.unavailableReason()
-            .ifPresent(
-                reason -> {
-                  throw new BadInput(
-                      "--lab namespaces: they are refused here ("
-                          + reason
-                          + "); --lab proxy works everywhere");
-                });
+        Optional<String> reason = NetworkNamespaces.unavailableReason();
+        BadInput.require(
+            reason.isEmpty(),
+            "--lab namespaces: they are refused here (%s); --lab proxy works everywhere"
+                .formatted(reason.orElse("")));
         yield new LocalLabChoice("namespaces", "asked for");
       }
       case "proxy" -> new LocalLabChoice("proxy", "asked for");
@@ -54,11 +52,6 @@ public record LocalLabChoice(String lab, String reason) {
           throw new BadInput("--lab ssh needs --inventory FILE, which names the machines");
       default -> throw BadInput.unknown("lab", wanted, NAMES);
     };
-  }
-
-  /** Whether this process must first restart itself by {@link NetworkNamespaces#reexec}. */
-  public boolean needsReexec() {
-    return lab.equals("namespaces") && !NetworkNamespaces.isInside();
   }
 
   /** A factory for labs whose nodes run this program, on the disks of this machine. */

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOFunction;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -135,25 +137,17 @@ final class NodeDisks implements AutoCloseable {
         : new FaultCapability.Available(mechanism);
   }
 
-  private interface DiskStep {
-    void send(DiskControl control) throws IOException;
-  }
-
-  private interface Question<T> {
-    T ask(DiskControl control) throws IOException;
-  }
-
-  private void send(DiskStep command) {
+  private void send(IOConsumer<DiskControl> command) {
     ask(
         control -> {
-          command.send(control);
+          command.accept(control);
           return true;
         });
   }
 
-  private <T> T ask(Question<T> question) {
+  private <T> T ask(IOFunction<DiskControl, T> question) {
     try {
-      return question.ask(process.control());
+      return question.apply(process.control());
     } catch (IOException e) {
       throw new LabException("a request to the lab's file system failed: " + e.getMessage(), e);
     }
@@ -161,18 +155,9 @@ final class NodeDisks implements AutoCloseable {
 
   void sync(boolean all) {
     if (process != null) {
-      settings
-          .nodes()
-          .forEach(
-              node ->
-                  send(
-                      control -> {
-                        if (all) {
-                          control.sync(node);
-                        } else {
-                          control.syncSettings(node);
-                        }
-                      }));
+      for (String node : settings.nodes()) {
+        send(all ? control -> control.sync(node) : control -> control.syncSettings(node));
+      }
     }
   }
 

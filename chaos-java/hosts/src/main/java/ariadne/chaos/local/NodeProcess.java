@@ -8,15 +8,14 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.LocalNetwork;
-import ariadne.chaos.process.ControlGroup;
 import ariadne.chaos.process.FamilyNumbers;
 import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.RunLog;
 import ariadne.chaos.process.TcpTable;
-import ariadne.chaos.process.Watchdog;
 import ariadne.faults.ClockSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,9 +50,7 @@ final class NodeProcess {
   private final String name;
   private final LabSettings settings;
   private final LocalNetwork.NodeNetwork nodeNetwork;
-  private final String test;
   private final ProcessFamily family;
-  private final Watchdog watchdog;
   private final Path directory;
   private final Path data;
   private final RunLog runs;
@@ -79,17 +76,13 @@ final class NodeProcess {
       String name,
       LabSettings settings,
       LocalNetwork.NodeNetwork nodeNetwork,
-      String test,
-      Optional<ControlGroup> testGroup,
-      Watchdog watchdog,
+      ProcessFamily family,
       Path data) {
     this.name = name;
     this.data = data;
     this.settings = settings;
     this.nodeNetwork = nodeNetwork;
-    this.test = test;
-    family = ProcessFamily.ofNode(name, test, testGroup);
-    this.watchdog = watchdog;
+    this.family = family;
     directory = settings.directory().resolve(name);
     runs = new RunLog(name, log(), pid -> family.pids().contains(pid));
     try {
@@ -111,10 +104,6 @@ final class NodeProcess {
 
   Path log() {
     return directory.resolve(NodeLog.NAME);
-  }
-
-  Path data() {
-    return data;
   }
 
   List<NodeRun> runs() {
@@ -142,12 +131,9 @@ final class NodeProcess {
     List<String> command = new ArrayList<>(nodeNetwork.launcher());
     command.addAll(settings.program().startCommand(context()));
     firstStart = firstStart == null ? Instant.now() : firstStart;
-    Process started = runs.start(() -> launch(command));
+    Process started = runs.start(() -> family.start(builder(command)));
     process = started;
     killedNanos = OptionalLong.empty();
-    family.started(started);
-    watchdog.watch(started.pid());
-    var unused = started.onExit().thenAccept(ended -> watchdog.unwatch(ended.pid()));
     Thread.ofPlatform().daemon().name(name + " starts").start(() -> watchPort(started));
     LOG.debug("{} started, pid {}", name, process.pid());
   }
@@ -159,14 +145,6 @@ final class NodeProcess {
   /** As {@link NodeProgram#dataHint}, once it has started. */
   String dataHint() {
     return settings.program().dataHint(context(), firstStart);
-  }
-
-  private Process launch(List<String> command) {
-    try {
-      return builder(command).start();
-    } catch (IOException e) {
-      throw new LabException(name + " cannot be started: " + e.getMessage(), e);
-    }
   }
 
   /** Notes when a process begins to listen. */
@@ -186,48 +164,24 @@ final class NodeProcess {
   // The marker is outside of the data directory: a node that lost its data must not be formatted
   // again.
   private void format() {
-    Path formattedMarker = formattedMarker();
-    if (Files.exists(formattedMarker)) {
+    if (Files.exists(formattedMarker())) {
       return;
     }
     List<String> command = settings.program().formatCommand(context());
-    try {
-      if (command.isEmpty()) {
-        Files.createFile(formattedMarker);
-        return;
-      }
-      Process format = builder(command).start();
-      try {
-        if (!format.waitFor(formatMillis, TimeUnit.MILLISECONDS)) {
-          throw new LabException(
-              "formatting " + name + " takes longer than " + formatMillis + " ms, see " + log());
-        }
-      } finally {
-        format.destroyForcibly();
-      }
-      if (format.exitValue() != 0) {
-        throw new LabException(
-            "formatting " + name + " failed with exit code " + format.exitValue() + logExcerpt());
-      }
-      Files.createFile(formattedMarker);
-    } catch (IOException e) {
-      throw new LabException(name + " cannot be formatted: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LabException("interrupted while formatting " + name, e);
+    int exitCode = command.isEmpty() ? 0 : SystemTool.exitCode(builder(command), formatMillis);
+    if (exitCode == SystemTool.TIMED_OUT) {
+      throw new LabException(
+          "formatting " + name + " takes longer than " + formatMillis + " ms, see " + log());
+    } else if (exitCode != 0) {
+      throw new LabException(
+          "formatting " + name + " failed with exit code " + exitCode + logExcerpt());
     }
+    setFormatted(true);
   }
 
   private ProcessBuilder builder(List<String> command) {
-    List<String> words = new ArrayList<>(ProcessFamily.ownSession());
-    words.addAll(family.command(command));
-    ProcessBuilder builder =
-        new ProcessBuilder(words)
-            .redirectErrorStream(true)
-            .redirectInput(Path.of("/dev/null").toFile())
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+    ProcessBuilder builder = SystemTool.logged(family.builder(command), log());
     builder.environment().putAll(environment());
-    builder.environment().putAll(ProcessFamily.environment(test, name));
     return builder;
   }
 
@@ -266,15 +220,9 @@ final class NodeProcess {
         && TcpTable.of(now.pid()).connects(family.sockets(), other.address().getPort());
   }
 
-  private void connect(InetSocketAddress address) throws IOException {
-    try (Socket socket = nodeNetwork.socket()) {
-      socket.connect(address, 500);
-    }
-  }
-
   boolean listens() {
-    try {
-      connect(address());
+    try (Socket socket = nodeNetwork.socket()) {
+      socket.connect(address(), 500);
       return true;
     } catch (IOException e) {
       return false;
@@ -283,8 +231,7 @@ final class NodeProcess {
 
   void awaitReady(long timeoutMillis) {
     long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
-    InetSocketAddress address = address();
-    while (true) {
+    while (!isRunning() || !listens()) {
       if (!isRunning()) {
         throw new LabException(
             name
@@ -294,31 +241,21 @@ final class NodeProcess {
                 + settings.program().commandHint()
                 + logExcerpt());
       }
-      try {
-        connect(address);
-        Optional.ofNullable(running()).ifPresent(runs::listens);
-        return;
-      } catch (IOException e) {
-        if (System.nanoTime() - deadline >= 0) {
-          throw new LabException(
-              name
-                  + " does not listen on "
-                  + nodeNetwork.listen()
-                  + " after "
-                  + timeoutMillis
-                  + " ms"
-                  + settings.program().addressHint(address.getPort(), listeningPorts())
-                  + logExcerpt(),
-              e);
-        }
+
+      if (System.nanoTime() - deadline >= 0) {
+        throw new LabException(
+            name
+                + " does not listen on "
+                + nodeNetwork.listen()
+                + " after "
+                + timeoutMillis
+                + " ms"
+                + settings.program().addressHint(address().getPort(), listeningPorts())
+                + logExcerpt());
       }
-      try {
-        Thread.sleep(20);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new LabException("interrupted while waiting for " + name, e);
-      }
+      LabException.sleepOrThrow(20, name);
     }
+    Optional.ofNullable(running()).ifPresent(runs::listens);
   }
 
   /** Zero if it runs, or ended by itself. */
@@ -365,8 +302,8 @@ final class NodeProcess {
     joinId = newId;
     try {
       Files.deleteIfExists(formattedMarker());
-      if (Files.exists(data())) {
-        Files.move(data(), data().resolveSibling("data-before-" + newId));
+      if (Files.exists(data)) {
+        Files.move(data, data.resolveSibling("data-before-" + newId));
       }
       settings.program().prepare(context());
     } catch (IOException e) {
@@ -421,7 +358,7 @@ final class NodeProcess {
         throw new NoEffectException(name + ": " + problem);
       }
     } else {
-      replace(labClock(), setting.labClockLine());
+      replace(context().labClock(), setting.labClockLine());
     }
   }
 
@@ -440,10 +377,6 @@ final class NodeProcess {
         nodeNetwork.members(),
         joinId,
         settings);
-  }
-
-  private Path labClock() {
-    return context().labClock();
   }
 
   private static void replace(Path file, String text) {

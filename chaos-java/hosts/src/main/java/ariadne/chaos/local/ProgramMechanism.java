@@ -5,6 +5,7 @@ import ariadne.chaos.lab.FaultFolder;
 import ariadne.chaos.lab.FaultMechanism;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.LocalNetwork;
 import ariadne.chaos.process.ProcessFamily;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -110,12 +110,8 @@ final class ProgramMechanism implements FaultMechanism {
   }
 
   private boolean serves(String node) {
-    try {
-      lab.awaitReady(node, 0);
-      return lab.answers(node); // The kernel accepts connections for a paused one, too.
-    } catch (LabException e) {
-      return false;
-    }
+    // The kernel accepts connections for a paused node, too.
+    return lab.isRunning(node) && lab.listens(node) && lab.answers(node);
   }
 
   /**
@@ -133,15 +129,16 @@ final class ProgramMechanism implements FaultMechanism {
       command.addAll(network.besides(program.node));
       String call = ShellQuotes.quote(file.toString()) + " " + verb + " " + program.node;
       command.addAll(List.of("/bin/sh", "-c", call));
-      ProcessBuilder builder =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectInput(Path.of("/dev/null").toFile())
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+      ProcessBuilder builder = SystemTool.logged(new ProcessBuilder(command), log);
       builder.environment().putAll(environment(program.node));
-      String problem = problem(builder.start(), log, before);
-      if (!problem.isEmpty() && serves(program.node)) {
-        throw new LabException("the fault \"" + words + "\" " + problem + "; see " + log);
+      int exitCode = SystemTool.exitCode(builder, LIMIT_SECONDS * 1000L);
+      if (exitCode != 0 && serves(program.node)) {
+        String problem =
+            exitCode == SystemTool.TIMED_OUT
+                ? "takes longer than " + LIMIT_SECONDS + " s"
+                : "failed with exit code " + exitCode;
+        throw new LabException(
+            "the fault \"" + words + "\" " + problem + lastLine(log, before) + "; see " + log);
       }
     } catch (IOException e) {
       throw new LabException("the fault \"" + words + "\" can't run: " + e.getMessage(), e);
@@ -158,37 +155,10 @@ final class ProgramMechanism implements FaultMechanism {
     return environment;
   }
 
-  /**
-   * Waits for its end. What it left in the background goes on.
-   *
-   * @param before the length of its log at the start
-   * @return why it failed, with its last line; empty if all is well
-   */
-  private static String problem(Process process, Path log, long before) throws IOException {
-    try {
-      if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        return "takes longer than " + LIMIT_SECONDS + " s" + lastLine(log, before);
-      }
-      return process.exitValue() == 0
-          ? ""
-          : "failed with exit code " + process.exitValue() + lastLine(log, before);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return "was interrupted";
-    } finally {
-      if (process.isAlive()) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-      }
-    }
-  }
-
-  private static String lastLine(Path log, long before) throws IOException {
+  private static String lastLine(Path log, long before) {
     return new NodeLog(log)
-        .since(before).stream()
-            .filter(line -> !line.isBlank())
-            .reduce((line, later) -> later)
-            .map(line -> ": " + line.strip())
-            .orElse(", and printed nothing");
+        .lastLine(before)
+        .map(line -> ": " + line)
+        .orElse(", and printed nothing");
   }
 }

@@ -3,7 +3,6 @@ package ariadne.chaos.logs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 
 /** Reads the log of a node, which may be huge, missing, or no valid UTF-8. */
 public record NodeLog(Path file) {
@@ -43,6 +43,18 @@ public record NodeLog(Path file) {
     }
   }
 
+  /** The last line after an offset that is not blank; empty also if the log can't be read. */
+  public Optional<String> lastLine(long offset) {
+    try {
+      return since(offset).reversed().stream()
+          .filter(it -> !it.isBlank())
+          .findFirst()
+          .map(String::strip);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
   /** The lines within so many bytes of the end. The first one may be incomplete. */
   public List<String> tail(int bytes) throws IOException {
     return since(Math.max(0, file.toFile().length() - bytes));
@@ -57,7 +69,7 @@ public record NodeLog(Path file) {
     BufferedReader reader =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
-    return reader.lines().onClose(() -> close(reader));
+    return reader.lines().onClose(() -> IOUtils.closeQuietly(reader));
   }
 
   /** The first line that is wanted, anywhere in the log. */
@@ -67,19 +79,9 @@ public record NodeLog(Path file) {
     }
   }
 
-  private static void close(BufferedReader reader) {
-    try {
-      reader.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private static List<String> read(FileChannel channel, long from, long to) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
-    while (bytes.hasRemaining() && channel.read(bytes, from + bytes.position()) > 0) {
-      // A read may be short.
-    }
+    IOUtils.read(channel.position(from), bytes);
     return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).lines().toList();
   }
 }

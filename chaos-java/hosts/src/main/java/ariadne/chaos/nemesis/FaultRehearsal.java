@@ -14,14 +14,7 @@ import java.util.List;
  * event.
  */
 final class FaultRehearsal {
-  private static final NemesisListener NOBODY =
-      new NemesisListener() {
-        @Override
-        public void onFaultStart(NemesisEvent event) {}
-
-        @Override
-        public void onFaultEnd(NemesisEvent event) {}
-      };
+  private static final NemesisListener NOBODY = new NemesisListener() {};
 
   private FaultRehearsal() {}
 

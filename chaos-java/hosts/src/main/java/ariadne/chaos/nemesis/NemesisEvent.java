@@ -19,10 +19,6 @@ public record NemesisEvent(
     OptionalLong endNanos,
     String notReal,
     String cause) {
-  /** A fault that does what it says, as far as is known. */
-  public NemesisEvent(Fault fault, String mechanism, long startNanos, OptionalLong endNanos) {
-    this(fault, mechanism, startNanos, endNanos, "", "");
-  }
 
   /** What it was when it started. */
   public NemesisEvent asStarted() {

@@ -6,7 +6,7 @@ import ariadne.faults.Fault;
 public interface NemesisListener {
 
   /** The fault is about to start. */
-  void onFaultStart(NemesisEvent event);
+  default void onFaultStart(NemesisEvent event) {}
 
   /** A fault that a user wrote does not happen. */
   default void onFaultSkipped(Fault fault, String why) {}
@@ -26,7 +26,7 @@ public interface NemesisListener {
   default void onFaultEnding(NemesisEvent start) {}
 
   /** The fault has ended. Called once for each that started, even if the test is interrupted. */
-  void onFaultEnd(NemesisEvent event);
+  default void onFaultEnd(NemesisEvent event) {}
 
   /** Whether clients were served before, and wait now for longer than an election takes. */
   default boolean isRecovering() {

@@ -1,8 +1,9 @@
 package ariadne.chaos.network;
 
+import static org.apache.commons.io.IOUtils.closeQuietly;
+
 import ariadne.chaos.lab.LabException;
 import ariadne.faults.DirectedLink;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -41,18 +43,12 @@ public final class LinkProxy implements AutoCloseable {
 
   private final Map<DirectedLink, LinkRule> rules = new HashMap<>();
   private final Set<ProxiedConnection> connections = new HashSet<>();
-  private final Queue<ProxyTask> tasks = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(64 << 10);
   private final Selector selector;
   private final Thread thread = new Thread(this::run, "link proxy");
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean closed;
-
-  /** What happens to the bytes of a link. */
-  enum LinkMode {
-    PASS,
-    STALL,
-    DROP
-  }
 
   /**
    * What happens to everything that one node sends to another.
@@ -61,8 +57,8 @@ public final class LinkProxy implements AutoCloseable {
    * @param passing how many of so many bytes pass. If not all do, the connection ends after them;
    *     if none does, it is reset
    */
-  record LinkRule(LinkMode mode, long delayNanos, IntUnaryOperator passing) {
-    static final LinkRule NORMAL = new LinkRule(LinkMode.PASS, 0, IntUnaryOperator.identity());
+  record LinkRule(boolean isStalled, long delayNanos, IntUnaryOperator passing) {
+    static final LinkRule NORMAL = new LinkRule(false, 0, IntUnaryOperator.identity());
   }
 
   /**
@@ -71,21 +67,6 @@ public final class LinkProxy implements AutoCloseable {
    * @param source from where the proxy connects to the target; null for anywhere
    */
   record LinkListener(DirectedLink link, InetSocketAddress target, InetAddress source) {}
-
-  private record ProxyTask(Runnable action, CompletableFuture<Void> done) {
-    void run() {
-      try {
-        action.run();
-        done.complete(null);
-      } catch (RuntimeException e) {
-        done.completeExceptionally(e);
-      }
-    }
-
-    void reject() {
-      done.completeExceptionally(new IllegalStateException("closed"));
-    }
-  }
 
   public LinkProxy() {
     try {
@@ -116,53 +97,41 @@ public final class LinkProxy implements AutoCloseable {
    * @return the port
    */
   int open(LinkListener listener, InetSocketAddress address) {
-    CompletableFuture<Integer> port = new CompletableFuture<>();
-    runOnProxyThread(() -> port.complete(listen(listener, address)));
-    return port.join();
+    return onProxyThread(() -> listen(listener, address));
   }
 
   /** Holds everything back until {@link #heal}. */
   void stall(String from, String to) {
-    changeRule(from, to, old -> new LinkRule(LinkMode.STALL, old.delayNanos(), old.passing()));
-  }
-
-  /**
-   * Drops everything until {@link #heal}. Then connections that lost bytes are reset, because the
-   * receiver could not make sense of the rest.
-   */
-  void drop(String from, String to) {
-    changeRule(from, to, old -> new LinkRule(LinkMode.DROP, old.delayNanos(), old.passing()));
+    changeRule(from, to, old -> new LinkRule(true, old.delayNanos(), old.passing()));
   }
 
   /** Delays everything that is sent from now on; 0 ends it. */
   public void setDelay(String from, String to, long millis) {
-    changeRule(from, to, old -> new LinkRule(old.mode(), millis * 1_000_000, old.passing()));
+    changeRule(from, to, old -> new LinkRule(old.isStalled(), millis * 1_000_000, old.passing()));
   }
 
   /** From now on asks how much of what arrives may pass, on the thread of the proxy. */
   void setPassing(String from, String to, IntUnaryOperator passing) {
-    changeRule(from, to, old -> new LinkRule(old.mode(), old.delayNanos(), passing));
+    changeRule(from, to, old -> new LinkRule(old.isStalled(), old.delayNanos(), passing));
   }
 
-  /** Ends {@link #stall} and {@link #drop}; what was held back is delivered. */
+  /** Ends {@link #stall}; what was held back is delivered. */
   void heal(String from, String to) {
-    changeRule(from, to, old -> new LinkRule(LinkMode.PASS, old.delayNanos(), old.passing()));
+    changeRule(from, to, old -> new LinkRule(false, old.delayNanos(), old.passing()));
   }
 
   /** What it does now to all that one node sends to the other. */
   LinkRule rule(String from, String to) {
-    CompletableFuture<LinkRule> rule = new CompletableFuture<>();
-    runOnProxyThread(() -> rule.complete(ruleOf(new DirectedLink(from, to))));
-    return rule.join();
+    return onProxyThread(() -> ruleOf(new DirectedLink(from, to)));
   }
 
   private void changeRule(String from, String to, UnaryOperator<LinkRule> change) {
-    runOnProxyThread(
+    onProxyThread(
         () -> {
-          rules.compute(
-              new DirectedLink(from, to),
-              (link, old) -> change.apply(old == null ? LinkRule.NORMAL : old));
-          transferAll();
+          DirectedLink link = new DirectedLink(from, to);
+          rules.put(link, change.apply(ruleOf(link)));
+          connections.forEach(ProxiedConnection::transfer);
+          return null;
         });
   }
 
@@ -187,15 +156,12 @@ public final class LinkProxy implements AutoCloseable {
     }
   }
 
-  private void runOnProxyThread(Runnable action) {
-    ProxyTask task = new ProxyTask(action, new CompletableFuture<>());
-    tasks.add(task);
+  private <T> T onProxyThread(Supplier<T> action) {
+    CompletableFuture<T> result = CompletableFuture.supplyAsync(action, tasks::add);
     selector.wakeup();
-    if (closed) {
-      task.reject();
-    }
     try {
-      task.done().join();
+      CompletableFuture.anyOf(result, ended).join();
+      return result.join();
     } catch (CompletionException e) {
       throw new LabException("link proxy: " + e.getCause().getMessage(), e.getCause());
     }
@@ -233,7 +199,7 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   private void runOnce() throws IOException {
-    for (ProxyTask task = tasks.poll(); task != null; task = tasks.poll()) {
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
     for (SelectionKey key : selector.selectedKeys()) {
@@ -264,12 +230,6 @@ public final class LinkProxy implements AutoCloseable {
     }
   }
 
-  private void transferAll() {
-    for (ProxiedConnection connection : connections) {
-      connection.transfer();
-    }
-  }
-
   private long nanosUntilNextDue() {
     long due = Long.MAX_VALUE;
     for (ProxiedConnection connection : connections) {
@@ -283,16 +243,6 @@ public final class LinkProxy implements AutoCloseable {
       closeQuietly(key.channel());
     }
     closeQuietly(selector);
-    for (ProxyTask task = tasks.poll(); task != null; task = tasks.poll()) {
-      task.reject();
-    }
-  }
-
-  private static void closeQuietly(Closeable closeable) {
-    try {
-      closeable.close();
-    } catch (IOException e) {
-      LOG.debug("while closing: {}", e.toString());
-    }
+    ended.completeExceptionally(new IllegalStateException("closed"));
   }
 }

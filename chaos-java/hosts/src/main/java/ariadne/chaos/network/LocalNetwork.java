@@ -3,6 +3,7 @@ package ariadne.chaos.network;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -75,11 +76,8 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
   /** 0 ends the loss. */
   void setLoss(String from, String to, double probability);
 
-  FaultCapability partitionCapability();
-
-  FaultCapability delayCapability();
-
-  FaultCapability lossCapability();
+  /** Of partitions, delays and losses. The methods above get only 0 for an unavailable one. */
+  Map<FaultKind, FaultCapability> capabilities();
 
   @Override
   void close();

@@ -6,6 +6,7 @@ import ariadne.chaos.lab.ParallelTasks;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -257,9 +258,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
-  public void setDelay(String from, String to, long millis) {
-    throw new BadInput("the lab \"namespaces\" cannot delay");
-  }
+  public void setDelay(String from, String to, long millis) {}
 
   @Override
   public void setLoss(String from, String to, double probability) {
@@ -267,20 +266,16 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
-  public FaultCapability partitionCapability() {
-    return new FaultCapability.Available(
-        "a wrong link-layer address (ip neigh) in the sender's network"
-            + " namespace: the kernel loses each packet, silently and in one direction");
-  }
-
-  @Override
-  public FaultCapability delayCapability() {
-    return new FaultCapability.Unavailable("only the lab \"proxy\" delays; few kernels have netem");
-  }
-
-  @Override
-  public FaultCapability lossCapability() {
-    return filters.values().iterator().next().capability();
+  public Map<FaultKind, FaultCapability> capabilities() {
+    return Map.of(
+        FaultKind.PARTITION,
+        new FaultCapability.Available(
+            "a wrong link-layer address (ip neigh) in the sender's network"
+                + " namespace: the kernel loses each packet, silently and in one direction"),
+        FaultKind.DELAY,
+        new FaultCapability.Unavailable("only the lab \"proxy\" delays; few kernels have netem"),
+        FaultKind.LOSS,
+        filters.values().iterator().next().capability());
   }
 
   /** Removes what it can. The kernel removes the rest together with the namespaces. */

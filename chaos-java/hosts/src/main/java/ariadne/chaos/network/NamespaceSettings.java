@@ -1,5 +1,6 @@
 package ariadne.chaos.network;
 
+import ariadne.chaos.lab.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,11 @@ public record NamespaceSettings(Path root, boolean isRoot) {
   /** Who refuses namespaces to ordinary users, and the way out; empty if none of these does. */
   public String advice() {
     return REFUSALS.stream()
-        .filter(refusal -> !isRoot && refusal.value.equals(value(refusal.setting)))
+        .filter(
+            refusal ->
+                !isRoot
+                    && refusal.value.equals(
+                        KernelFiles.read(root.resolve(refusal.setting)).strip()))
         .findFirst()
         .map(
             refusal ->
@@ -44,14 +49,6 @@ public record NamespaceSettings(Path root, boolean isRoot) {
       return Files.getAttribute(ownedByThisUser, "unix:uid").equals(0);
     } catch (IOException | UnsupportedOperationException e) {
       return false; // Elsewhere than on Linux there are no such settings.
-    }
-  }
-
-  private String value(String setting) {
-    try {
-      return Files.readString(root.resolve(setting)).strip();
-    } catch (IOException e) {
-      return ""; // Most kernels lack some of them.
     }
   }
 }

@@ -3,9 +3,6 @@ package ariadne.chaos.network;
 import ariadne.chaos.lab.LabException;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +23,6 @@ final class NeighbourTable implements AutoCloseable {
   private final String namespace;
   private final Set<String> blocked = new HashSet<>();
   private Process ip;
-  private BufferedReader output;
 
   NeighbourTable(String namespace) {
     this.namespace = namespace;
@@ -56,11 +52,13 @@ final class NeighbourTable implements AutoCloseable {
   private void execute(String command) {
     try {
       if (ip == null || !ip.isAlive()) {
-        open();
+        ip =
+            new ProcessBuilder("ip", "-o", "-n", namespace, "-batch", "-")
+                .redirectErrorStream(true)
+                .start();
       }
-      OutputStream input = ip.getOutputStream();
-      input.write((command + "\n" + END_COMMAND + "\n").getBytes(StandardCharsets.US_ASCII));
-      input.flush();
+      ip.outputWriter().append(command + "\n" + END_COMMAND + "\n").flush();
+      BufferedReader output = ip.inputReader();
       List<String> errors = new ArrayList<>();
       String line = output.readLine();
       while (line != null && !line.startsWith(END_OUTPUT)) {
@@ -68,22 +66,12 @@ final class NeighbourTable implements AutoCloseable {
         line = output.readLine();
       }
       if (line == null || !errors.isEmpty()) {
-        close();
-        throw new LabException(
-            "ip -n " + namespace + " " + command + ": " + String.join(" ", errors));
+        throw new IOException(String.join(" ", errors));
       }
     } catch (IOException e) {
       close();
-      throw new LabException("ip -n " + namespace + " " + command + ": " + e, e);
+      throw new LabException("ip -n " + namespace + " " + command + ": " + e.getMessage(), e);
     }
-  }
-
-  private void open() throws IOException {
-    ip =
-        new ProcessBuilder(List.of("ip", "-o", "-n", namespace, "-batch", "-"))
-            .redirectErrorStream(true)
-            .start();
-    output = new BufferedReader(new InputStreamReader(ip.getInputStream(), StandardCharsets.UTF_8));
   }
 
   @Override

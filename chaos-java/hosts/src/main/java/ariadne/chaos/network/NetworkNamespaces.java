@@ -62,7 +62,7 @@ public final class NetworkNamespaces {
   private static final long STOP_SECONDS = 30;
   private static final long PARENT_POLL_NANOS = 200_000_000;
 
-  private static volatile NamespaceProbe cachedProbe;
+  private static NamespaceProbe cachedProbe;
 
   private record NamespaceProbe(List<String> unshare, Optional<String> unavailableReason) {}
 
@@ -83,13 +83,11 @@ public final class NetworkNamespaces {
     return isInside() ? Optional.empty() : probe().unavailableReason();
   }
 
-  private static NamespaceProbe probe() {
-    NamespaceProbe result = cachedProbe;
-    if (result == null) {
-      result = tryToEnter();
-      cachedProbe = result;
+  private static synchronized NamespaceProbe probe() {
+    if (cachedProbe == null) {
+      cachedProbe = tryToEnter();
     }
-    return result;
+    return cachedProbe;
   }
 
   private static NamespaceProbe tryToEnter() {
@@ -111,13 +109,9 @@ public final class NetworkNamespaces {
   /**
    * A command that runs the given one in new namespaces.
    *
+   * @param withUsers whether programs there can be other users than root
    * @throws BadInput if the kernel refuses them
    */
-  public static List<String> command(List<String> command) {
-    return command(command, false);
-  }
-
-  /** With {@code withUsers}, programs in the namespaces can be other users than root. */
   public static List<String> command(List<String> command, boolean withUsers) {
     NamespaceProbe probe = probe();
     if (probe.unavailableReason().isPresent()) {
@@ -147,17 +141,9 @@ public final class NetworkNamespaces {
   public static int reexec(ProcessBuilder command) {
     try {
       Process child = command.inheritIO().start();
-      Thread hook = new Thread(() -> stop(child), "stop the lab in its namespaces");
-      Runtime.getRuntime().addShutdownHook(hook);
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(child), "stop the lab"));
       InterruptHandler.onEach(() -> forwardInterrupt(child));
-      int exitCode = child.waitFor();
-      try {
-        Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException e) {
-        // This JVM is exiting. The hook runs, and finds that the child has ended.
-        return exitCode;
-      }
-      return exitCode;
+      return child.waitFor();
     } catch (IOException e) {
       throw new LabException("cannot start in new namespaces: " + e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Rules of iptables by which one network namespace drops incoming packets at random. */
-final class PacketFilter {
+public final class PacketFilter {
   private static final String UNUSED_ADDRESS = "192.0.2.1";
 
   private final String namespace;
@@ -56,24 +56,12 @@ final class PacketFilter {
   }
 
   private List<String> command(String action, String address, double probability) {
-    return List.of(
-        "ip",
-        "netns",
-        "exec",
-        namespace,
-        "iptables",
-        "-w",
-        action,
-        "INPUT",
-        "-s",
-        address,
-        "-m",
-        "statistic",
-        "--mode",
-        "random",
-        "--probability",
-        String.format(Locale.ROOT, "%.4f", probability),
-        "-j",
-        "DROP");
+    String rule = action + " INPUT -s " + address + " " + randomMatch(probability) + " -j DROP";
+    return List.of(("ip netns exec " + namespace + " iptables -w " + rule).split(" "));
+  }
+
+  /** Matches each packet with this probability. */
+  public static String randomMatch(double probability) {
+    return String.format(Locale.ROOT, "-m statistic --mode random --probability %.4f", probability);
   }
 }

@@ -1,5 +1,7 @@
 package ariadne.chaos.network;
 
+import static org.apache.commons.io.IOUtils.closeQuietly;
+
 import ariadne.faults.DirectedLink;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,7 +94,7 @@ final class ProxiedConnection {
 
   // Like a lost SYN: no connection to the target while nothing from the client may arrive there.
   private void connect() throws IOException {
-    if (proxy.ruleOf(link).mode() == LinkProxy.LinkMode.PASS) {
+    if (!proxy.ruleOf(link).isStalled()) {
       target = SocketChannel.open();
       open(target, SelectionKey.OP_CONNECT);
       if (listener.source() != null) {
@@ -140,17 +142,6 @@ final class ProxiedConnection {
       }
     } catch (IOException e) {
       closeQuietly(channel);
-    }
-  }
-
-  private static void closeQuietly(SocketChannel channel) {
-    try {
-      if (channel != null) {
-        channel.close();
-      }
-    } catch (IOException e) {
-      // It is closed anyway.
-      return;
     }
   }
 }

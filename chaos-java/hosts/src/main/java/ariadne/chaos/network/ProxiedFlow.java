@@ -21,7 +21,6 @@ final class ProxiedFlow {
   private boolean endRead;
   private boolean sourceFailed;
   private boolean sinkFailed;
-  private boolean lostBytes;
   private boolean endForwarded;
   private boolean needsReset;
   private boolean cut;
@@ -73,34 +72,29 @@ final class ProxiedFlow {
   }
 
   int readOps() {
-    return rule.mode() != LinkProxy.LinkMode.STALL && !endRead && queuedBytes < MAX_QUEUED_BYTES
+    return !rule.isStalled() && !endRead && queuedBytes < MAX_QUEUED_BYTES
         ? SelectionKey.OP_READ
         : 0;
   }
 
   int writeOps() {
-    return rule.mode() == LinkProxy.LinkMode.PASS && sinkFull ? SelectionKey.OP_WRITE : 0;
+    return !rule.isStalled() && sinkFull ? SelectionKey.OP_WRITE : 0;
   }
 
   long dueNanos() {
-    return rule.mode() != LinkProxy.LinkMode.PASS || sinkFull || queue.isEmpty()
+    return rule.isStalled() || sinkFull || queue.isEmpty()
         ? Long.MAX_VALUE
         : queue.getFirst().dueNanos();
   }
 
   void transfer(LinkProxy.LinkRule currentRule) throws IOException {
     rule = currentRule;
-    if (rule.mode() == LinkProxy.LinkMode.STALL) {
+    if (rule.isStalled()) {
       return;
     }
     read();
-    if (rule.mode() == LinkProxy.LinkMode.DROP) {
-      lostBytes |= !queue.isEmpty();
-      queue.clear();
-      queuedBytes = 0;
-      return;
-    }
-    needsReset = lostBytes || sourceFailed;
+
+    needsReset = sourceFailed;
     if (!needsReset) {
       write();
     }

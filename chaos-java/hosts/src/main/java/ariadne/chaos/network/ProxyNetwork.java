@@ -1,8 +1,8 @@
 package ariadne.chaos.network;
 
 import ariadne.chaos.lab.FaultCapability;
-import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -90,9 +90,7 @@ public final class ProxyNetwork implements LocalNetwork {
 
   @Override
   public List<DirectedLink> carrying(Collection<DirectedLink> cuts) {
-    return cuts.stream()
-        .filter(cut -> proxy.rule(cut.from(), cut.to()).mode() == LinkProxy.LinkMode.PASS)
-        .toList();
+    return cuts.stream().filter(cut -> !proxy.rule(cut.from(), cut.to()).isStalled()).toList();
   }
 
   @Override
@@ -101,26 +99,20 @@ public final class ProxyNetwork implements LocalNetwork {
   }
 
   @Override
-  public void setLoss(String from, String to, double probability) {
-    throw new BadInput("the lab \"proxy\" cannot lose packets");
-  }
+  public void setLoss(String from, String to, double probability) {}
 
   @Override
-  public FaultCapability partitionCapability() {
-    return new FaultCapability.Available(
-        "a TCP proxy on each link holds back what is sent, each direction separately");
-  }
-
-  @Override
-  public FaultCapability delayCapability() {
-    return new FaultCapability.Available("a TCP proxy on each link delays what is sent");
-  }
-
-  @Override
-  public FaultCapability lossCapability() {
-    return new FaultCapability.Unavailable(
-        "a TCP proxy sees no packets, and TCP repairs what is lost;"
-            + " the labs namespaces and ssh lose them");
+  public Map<FaultKind, FaultCapability> capabilities() {
+    return Map.of(
+        FaultKind.PARTITION,
+        new FaultCapability.Available(
+            "a TCP proxy on each link holds back what is sent, each direction separately"),
+        FaultKind.DELAY,
+        new FaultCapability.Available("a TCP proxy on each link delays what is sent"),
+        FaultKind.LOSS,
+        new FaultCapability.Unavailable(
+            "a TCP proxy sees no packets, and TCP repairs what is lost;"
+                + " the labs namespaces and ssh lose them"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package ariadne.chaos.process;
 
+import ariadne.chaos.lab.KernelFiles;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.SystemTool;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -105,13 +105,7 @@ public record ControlGroup(Path directory) {
 
   /** The numbers of its processes; none once it is removed. */
   List<Long> pids() {
-    try {
-      return Files.readAllLines(directory.resolve("cgroup.procs")).stream()
-          .map(Long::parseLong)
-          .toList();
-    } catch (IOException e) {
-      return List.of();
-    }
+    return KernelFiles.read(directory.resolve("cgroup.procs")).lines().map(Long::valueOf).toList();
   }
 
   private List<String> events() {
@@ -132,16 +126,11 @@ public record ControlGroup(Path directory) {
 
   private void awaitEvent(String event) {
     long deadline = System.nanoTime() + TIMEOUT_NANOS;
-    try {
-      while (!events().contains(event)) {
-        if (System.nanoTime() - deadline > 0) {
-          throw new LabException(directory + " does not get \"" + event + "\" within 10 s");
-        }
-        TimeUnit.MILLISECONDS.sleep(2);
+    while (!events().contains(event)) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new LabException(directory + " does not get \"" + event + "\" within 10 s");
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LabException("interrupted while waiting for " + directory, e);
+      LabException.sleepOrThrow(2, directory);
     }
   }
 

@@ -1,10 +1,6 @@
 package ariadne.chaos.process;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
+import ariadne.chaos.lab.KernelFiles;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -61,28 +57,18 @@ public final class FamilyNumbers implements Supplier<Set<Long>> {
 
   /** Of the process or thread that began last: it stands behind the load. */
   private static String lastNumber() {
-    try {
-      String line = Files.readString(LAST_NUMBER, StandardCharsets.US_ASCII).strip();
-      return line.substring(line.lastIndexOf(' ') + 1);
-    } catch (IOException e) {
-      return "";
-    }
+    String line = KernelFiles.read(LAST_NUMBER).strip();
+    return line.substring(line.lastIndexOf(' ') + 1);
   }
 
   private static void addChildren(Set<Long> pids) {
     Deque<Long> left = new ArrayDeque<>(pids);
     while (!left.isEmpty()) {
-      Path tasks = Path.of("/proc/" + left.remove() + "/task");
-      try (DirectoryStream<Path> threads = Files.newDirectoryStream(tasks)) {
-        for (Path thread : threads) {
-          for (String child : Files.readString(thread.resolve("children")).split(" ")) {
-            if (!child.isEmpty() && pids.add(Long.parseLong(child))) {
-              left.add(Long.parseLong(child));
-            }
-          }
+      for (String child :
+          String.join(" ", KernelFiles.ofThreads(left.remove(), "children")).split(" ")) {
+        if (!child.isEmpty() && pids.add(Long.parseLong(child))) {
+          left.add(Long.parseLong(child));
         }
-      } catch (IOException | DirectoryIteratorException e) {
-        // It has ended, or this kernel does not tell.
       }
     }
   }

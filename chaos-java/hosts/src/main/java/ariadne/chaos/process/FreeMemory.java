@@ -1,7 +1,6 @@
 package ariadne.chaos.process;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import ariadne.chaos.lab.KernelFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -32,7 +31,7 @@ public record FreeMemory(long freeBytes, long totalBytes) {
                         number(meminfo, "MemAvailable: +").orElse(total) << 10, total << 10))
             .orElse(UNLIMITED);
     for (MatchResult group :
-        MEMBERSHIP.matcher(text(root.resolve("proc/self/cgroup"))).results().toList()) {
+        MEMBERSHIP.matcher(KernelFiles.read(root.resolve("proc/self/cgroup"))).results().toList()) {
       boolean isVersion2 = group.group(1).isEmpty();
       Path top = root.resolve(isVersion2 ? "sys/fs/cgroup" : "sys/fs/cgroup/memory");
       for (Path at = top.resolve(group.group(2)).normalize();
@@ -60,17 +59,10 @@ public record FreeMemory(long freeBytes, long totalBytes) {
   }
 
   /** The number behind a label at the start of a line. A limit of 19 digits means "none". */
-  private static Optional<Long> number(Path file, String label) {
-    Matcher matcher = Pattern.compile("(?m)^" + label + "(\\d{1,18})\\b").matcher(text(file));
+  static Optional<Long> number(Path file, String label) {
+    Matcher matcher =
+        Pattern.compile("(?m)^" + label + "(\\d{1,18})\\b").matcher(KernelFiles.read(file));
     return matcher.find() ? Optional.of(Long.parseLong(matcher.group(1))) : Optional.empty();
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      return "";
-    }
   }
 
   /** From 0 to 1. */

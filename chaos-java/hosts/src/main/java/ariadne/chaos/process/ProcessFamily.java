@@ -2,6 +2,7 @@ package ariadne.chaos.process;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.SystemTool;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,29 +31,20 @@ public final class ProcessFamily {
 
   private final String name;
 
-  /** What the environment of its processes has. */
+  /** The value of {@link #MARK} in its processes. One that ends with a slash is a prefix. */
   private final String mark;
 
   private final Optional<ControlGroup> group;
+  private final Watchdog watchdog;
 
   /** Of the last start; null before it. */
   private Process first;
 
-  private ProcessFamily(String name, String mark, Optional<ControlGroup> group) {
+  ProcessFamily(String name, String mark, Optional<ControlGroup> group, Watchdog watchdog) {
+    this.watchdog = watchdog;
     this.name = name;
     this.mark = mark;
     this.group = group;
-  }
-
-  /**
-   * Those of a node; none yet.
-   *
-   * @param test what no other test has in its marks
-   * @param testGroup the cgroup of the test
-   */
-  public static ProcessFamily ofNode(String node, String test, Optional<ControlGroup> testGroup) {
-    return new ProcessFamily(
-        node, MARK + "=" + test + "/" + node + "\0", testGroup.map(all -> all.child(node)));
   }
 
   /**
@@ -67,16 +58,28 @@ public final class ProcessFamily {
 
   /** Kills all that is left of a test. */
   public static void killAll(String test) {
-    new ProcessFamily("a program of the test", MARK + "=" + test + "/", Optional.empty()).kill();
+    new ProcessFamily("a program of the test", test + "/", Optional.empty(), null).kill();
   }
 
-  /** The command that starts the given one as its first process. */
-  public List<String> command(List<String> command) {
-    return group.map(own -> own.command(command)).orElse(command);
+  /** Prepares a command that runs as a member of this family. */
+  public ProcessBuilder builder(List<String> command) {
+    List<String> words = new ArrayList<>(ownSession());
+    words.addAll(group.map(own -> own.command(command)).orElse(command));
+    ProcessBuilder builder = new ProcessBuilder(words);
+    builder.environment().put(MARK, mark);
+    return builder;
   }
 
-  public void started(Process process) {
-    first = process;
+  /** Starts its first process, from a {@link #builder}. */
+  public Process start(ProcessBuilder builder) {
+    try {
+      first = builder.start();
+    } catch (IOException e) {
+      throw new LabException(name + " cannot be started: " + e.getMessage(), e);
+    }
+    watchdog.watch(first.pid());
+    var unused = first.onExit().thenAccept(ended -> watchdog.unwatch(ended.pid()));
+    return first;
   }
 
   /** Sends SIGKILL to all, and waits until none is left. */
@@ -178,7 +181,7 @@ public final class ProcessFamily {
   }
 
   private List<ProcessTable.ProcessEntry> members(Set<Long> roots) {
-    return ProcessTable.read(mark).family(roots);
+    return ProcessTable.read(MARK + "=" + mark + (mark.endsWith("/") ? "" : "\0")).family(roots);
   }
 
   /** Again and again, because a process may start another one before the signal reaches it. */
@@ -198,12 +201,7 @@ public final class ProcessFamily {
       // Their children may outlive them.
       left.forEach(process -> known.add(process.pid()));
       signal(signal, left);
-      try {
-        TimeUnit.MILLISECONDS.sleep(5);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new LabException("interrupted in SIG" + signal + " to " + name, e);
-      }
+      LabException.sleepOrThrow(5, name);
     }
   }
 

@@ -1,9 +1,11 @@
 package ariadne.chaos.process;
 
+import static java.lang.Long.parseLong;
+
+import ariadne.chaos.lab.KernelFiles;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.SystemTool;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -50,7 +52,8 @@ public record ProcessTable(List<ProcessEntry> entries) {
    * @param mark what stands in the environment of the processes that are looked for
    */
   public static ProcessTable read(String mark) {
-    return new ProcessTable(seesEnvironments() ? readProc(mark) : readPs());
+    List<ProcessEntry> all = seesEnvironments() ? readProc(mark) : readPs();
+    return new ProcessTable(all.stream().filter(it -> "ZX".indexOf(it.state) < 0).toList());
   }
 
   private static List<ProcessEntry> readProc(String mark) {
@@ -58,31 +61,17 @@ public record ProcessTable(List<ProcessEntry> entries) {
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : processes) {
         // The name of the program stands in brackets, and may have any character.
-        String stat = content(process.resolve("stat"));
+        String stat = KernelFiles.read(process.resolve("stat"));
         String[] words = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5);
         if (words.length == 5) {
-          add(
-              found,
-              process.getFileName().toString(),
-              words[1],
-              words[3],
-              words[0],
-              content(process.resolve("environ")).contains(mark));
+          boolean marked = KernelFiles.read(process.resolve("environ")).contains(mark);
+          found.add(entry(process.getFileName().toString(), words[1], words[3], words[0], marked));
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
       throw new LabException("the processes can't be listed: " + e.getMessage(), e);
     }
     return found;
-  }
-
-  /** Empty if the process has ended, or belongs to somebody else. */
-  private static String content(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      return "";
-    }
   }
 
   /** The numbers of the sockets that a process has; empty where that can't be seen. */
@@ -103,30 +92,17 @@ public record ProcessTable(List<ProcessEntry> entries) {
   }
 
   private static List<ProcessEntry> readPs() {
-    List<ProcessEntry> found = new ArrayList<>();
-    SystemTool.run("ps", "-axo", "pid=,ppid=,pgid=,stat=")
+    return SystemTool.run("ps", "-axo", "pid=,ppid=,pgid=,stat=")
         .lines()
         .map(line -> line.strip().split("\\s+"))
-        .forEach(words -> add(found, words[0], words[1], words[2], words[3], false));
-    return found;
+        .map(words -> entry(words[0], words[1], words[2], words[3], false))
+        .toList();
   }
 
-  private static void add(
-      List<ProcessEntry> found,
-      String pid,
-      String parent,
-      String session,
-      String state,
-      boolean marked) {
-    if (!state.startsWith("Z") && !state.startsWith("X")) {
-      found.add(
-          new ProcessEntry(
-              Long.parseLong(pid),
-              Long.parseLong(parent),
-              Long.parseLong(session),
-              state.charAt(0),
-              marked));
-    }
+  private static ProcessEntry entry(
+      String pid, String parent, String session, String state, boolean marked) {
+    return new ProcessEntry(
+        parseLong(pid), parseLong(parent), parseLong(session), state.charAt(0), marked);
   }
 
   /** The marked processes and the given ones, with their descendants and all in their sessions. */

@@ -95,17 +95,7 @@ public final class RunLog {
   }
 
   private NodeRun run(RunEnd end, Optional<Integer> exitCode) {
-    NodeRun run =
-        new NodeRun(
-            node,
-            startNanos,
-            listeningNanos,
-            Optional.empty(),
-            System.nanoTime(),
-            end,
-            exitCode,
-            "",
-            List.of());
+    NodeRun run = NodeRun.observed(node, startNanos, listeningNanos, end, exitCode);
     Map<Long, Boolean> own = new HashMap<>();
     try {
       return withLog(

@@ -1,9 +1,8 @@
 package ariadne.chaos.process;
 
+import ariadne.chaos.lab.KernelFiles;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,8 +30,8 @@ public record SubordinateIds(long users, long groups) {
     }
     String name = System.getProperty("user.name");
     String number = SystemTool.run("id", "-u").strip();
-    long users = first(Path.of("/etc/subuid"), name, number);
-    long groups = first(Path.of("/etc/subgid"), name, number);
+    long users = first(KernelFiles.read(Path.of("/etc/subuid")), List.of(name, number));
+    long groups = first(KernelFiles.read(Path.of("/etc/subgid")), List.of(name, number));
     if (users == 0 || groups == 0) {
       throw new BadInput(
           "--image needs "
@@ -43,14 +42,6 @@ public record SubordinateIds(long users, long groups) {
               + name);
     }
     return new SubordinateIds(users, groups);
-  }
-
-  private static long first(Path file, String name, String number) {
-    try {
-      return first(Files.readString(file, StandardCharsets.ISO_8859_1), List.of(name, number));
-    } catch (IOException e) {
-      return 0;
-    }
   }
 
   /** By lines such as {@code anna:100000:65536}; 0 if nobody of these names has enough. */

@@ -1,9 +1,9 @@
 package ariadne.chaos.process;
 
+import ariadne.chaos.lab.KernelFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 
 /** The TCP sockets of a network namespace, as Linux lists them in /proc/PID/net. */
 public record TcpTable(List<TcpConnection> connections) {
@@ -32,7 +33,7 @@ public record TcpTable(List<TcpConnection> connections) {
     return parse(
         Stream.of("tcp", "tcp6")
             .map(file -> Path.of("/proc", Long.toString(pid), "net", file))
-            .flatMap(file -> lines(file).stream()));
+            .flatMap(file -> KernelFiles.read(file).lines()));
   }
 
   /** Reads the lines of {@code tcp} and {@code tcp6} in /proc/PID/net. */
@@ -47,14 +48,6 @@ public record TcpTable(List<TcpConnection> connections) {
             .toList());
   }
 
-  private static List<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException e) {
-      return List.of();
-    }
-  }
-
   /** Of an address such as {@code 0100007F:1F90}. */
   private static int port(String address) {
     return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1), 16);
@@ -67,19 +60,11 @@ public record TcpTable(List<TcpConnection> connections) {
    * @param connections of the machine that listens; empty if no connection should succeed at all
    */
   public static boolean accepts(
-      InetSocketAddress address, Optional<Supplier<TcpTable>> connections) {
-    return accepts(Socket::new, address, connections);
-  }
-
-  /** A socket that is not connected yet. */
-  public interface SocketMaker {
-    Socket make() throws IOException;
-  }
-
-  public static boolean accepts(
-      SocketMaker sockets, InetSocketAddress address, Optional<Supplier<TcpTable>> connections) {
+      IOSupplier<Socket> sockets,
+      InetSocketAddress address,
+      Optional<Supplier<TcpTable>> connections) {
     long deadline = System.nanoTime() + ACCEPT_NANOS;
-    try (Socket client = sockets.make()) {
+    try (Socket client = sockets.get()) {
       client.connect(address, (int) (ACCEPT_NANOS / 1_000_000));
       while (connections.isPresent()) {
         if (connections.get().get().isAccepted(address.getPort(), client.getLocalPort())) {

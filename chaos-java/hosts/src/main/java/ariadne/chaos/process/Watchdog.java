@@ -2,8 +2,6 @@ package ariadne.chaos.process;
 
 import ariadne.chaos.lab.LabException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,9 +84,7 @@ public final class Watchdog implements AutoCloseable {
 
   private synchronized void send(String line) {
     try {
-      OutputStream input = shell.getOutputStream();
-      input.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
-      input.flush();
+      shell.outputWriter().append(line + "\n").flush();
     } catch (IOException e) {
       // The shell is gone. The lab still kills its nodes when it exits normally.
       shell.destroyForcibly();

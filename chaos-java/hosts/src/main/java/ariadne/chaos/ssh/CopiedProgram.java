@@ -26,7 +26,14 @@ import java.util.stream.Stream;
  * The node of any database, which the lab copies into a new directory of a machine and runs as a
  * transient unit, as the SSH user. Both are named after the test, and both are removed afterwards.
  */
-final class CopiedProgram implements RemoteProgram {
+record CopiedProgram(
+    SshMachine machine,
+    CopiedDatabase database,
+    String test,
+    int clientPort,
+    Map<String, String> hosts,
+    LabSettings settings)
+    implements RemoteProgram {
   /** Only root can write here, so whatever has the name of a test was made by a lab. */
   private static final String HOME = "/var/lib/ariadne-lab";
 
@@ -37,28 +44,8 @@ final class CopiedProgram implements RemoteProgram {
 
   private static final long REMOVE_TIMEOUT_MILLIS = 120_000;
 
-  private final SshMachine machine;
-  private final CopiedDatabase database;
-  private final String test;
-  private final String directory;
-  private final int port;
-  private final Map<String, String> addresses;
-  private final LabSettings settings;
-
-  private CopiedProgram(
-      SshMachine machine,
-      CopiedDatabase database,
-      String test,
-      int port,
-      Map<String, String> addresses,
-      LabSettings settings) {
-    this.machine = machine;
-    this.database = database;
-    this.test = test;
-    this.port = port;
-    this.addresses = addresses;
-    this.settings = settings;
-    directory = HOME + "/" + test;
+  private String directory() {
+    return HOME + "/" + test;
   }
 
   /**
@@ -69,10 +56,10 @@ final class CopiedProgram implements RemoteProgram {
   static List<RemoteProgram> on(
       List<SshMachine> machines, CopiedDatabase database, LabSettings settings) {
     Map<Integer, SshMachine> usedPorts = new HashMap<>();
-    Map<String, String> addresses = new LinkedHashMap<>();
+    Map<String, String> hosts = new LinkedHashMap<>();
     for (SshMachine machine : machines) {
       machine.sockets().listeningPorts().forEach(used -> usedPorts.putIfAbsent(used, machine));
-      addresses.put(machine.name(), address(machine.host()));
+      hosts.put(machine.name(), address(machine.host()));
     }
     int port =
         database
@@ -91,8 +78,7 @@ final class CopiedProgram implements RemoteProgram {
     }
     String test = TEST_PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
     return machines.stream()
-        .<RemoteProgram>map(
-            each -> new CopiedProgram(each, database, test, port, addresses, settings))
+        .<RemoteProgram>map(each -> new CopiedProgram(each, database, test, port, hosts, settings))
         .toList();
   }
 
@@ -134,7 +120,7 @@ final class CopiedProgram implements RemoteProgram {
 
   @Override
   public String log() {
-    return directory + "/node.log";
+    return directory() + "/node.log";
   }
 
   @Override
@@ -148,20 +134,10 @@ final class CopiedProgram implements RemoteProgram {
   }
 
   @Override
-  public Map<String, String> hosts() {
-    return addresses;
-  }
-
-  @Override
-  public int clientPort() {
-    return port;
-  }
-
-  @Override
   public Map<String, String> environment() {
     Map<String, String> members = new LinkedHashMap<>();
-    addresses.forEach((node, address) -> members.put(node, address + ":" + port));
-    Path home = Path.of(directory, "node");
+    hosts.forEach((node, address) -> members.put(node, address + ":" + clientPort));
+    Path home = Path.of(directory(), "node");
     Map<String, String> environment =
         database
             .program()
@@ -188,7 +164,7 @@ final class CopiedProgram implements RemoteProgram {
 
   @Override
   public void prepare(Map<String, String> clockVariables) {
-    String node = directory + "/node";
+    String node = directory() + "/node";
     machine.run(
         """
         umask 022 && mkdir -p %1$s && chmod 700 %1$s && cd %1$s &&
@@ -231,7 +207,7 @@ final class CopiedProgram implements RemoteProgram {
                 SystemdUnit.stopCommand(unit()),
                 unit(),
                 ShellQuotes.quote(machine.host().user()),
-                directory,
+                directory(),
                 log()),
         SystemdUnit.START_TIMEOUT_MILLIS);
   }
@@ -240,7 +216,7 @@ final class CopiedProgram implements RemoteProgram {
   @Override
   public void fetch(Path local) {
     machine.download(
-        "cd " + directory + "/node && tar -cf - data | gzip -1", local.resolve("data.tar.gz"));
+        "cd " + directory() + "/node && tar -cf - data | gzip -1", local.resolve("data.tar.gz"));
   }
 
   @Override

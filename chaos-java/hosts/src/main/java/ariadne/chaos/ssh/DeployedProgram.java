@@ -168,7 +168,7 @@ final class DeployedProgram implements RemoteProgram {
 
   @Override
   public void fetch(Path directory) {
-    machine.fetch(Deployment.CONFIG, directory.resolve("node.properties"));
+    machine.fetchTail(Deployment.CONFIG, 0, directory.resolve("node.properties"));
     machine.fetch(deployment.data(), directory.resolve("data"));
   }
 

@@ -6,6 +6,7 @@ import java.io.StringReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * What Ansible installed on a machine, as its systemd unit and its config file say.
@@ -101,15 +102,9 @@ record Deployment(
 
   /** Parses the lines {@code Name=value} that systemctl prints. */
   static Map<String, String> parseProperties(String text) {
-    Map<String, String> properties = new LinkedHashMap<>();
-    text.lines()
-        .forEach(
-            line -> {
-              int equals = line.indexOf('=');
-              if (equals > 0) {
-                properties.put(line.substring(0, equals), line.substring(equals + 1));
-              }
-            });
-    return properties;
+    return text.lines()
+        .map(line -> line.split("=", 2))
+        .filter(parts -> parts.length == 2)
+        .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, last) -> last));
   }
 }

@@ -1,15 +1,15 @@
 package ariadne.chaos.ssh;
 
+import static ariadne.chaos.network.PacketFilter.randomMatch;
+
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.command.ShellQuotes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Drops packets of other nodes on one machine, by rules in the lab's own iptables chain. The
@@ -35,66 +35,39 @@ final class Firewall {
 
   /** Tries such a rule, for an address that nobody has. */
   FaultCapability capability(String rule, String mechanism) {
+    String probe = " -s 192.0.2.1 " + rule + " -j DROP";
     RootShell.CommandResult result =
         machine.attempt(
-            createChain()
-                + "\n"
-                + IPTABLES
-                + "-A "
-                + CHAIN
-                + " -s 192.0.2.1 "
-                + rule
-                + " -j DROP && "
-                + IPTABLES
-                + "-D "
-                + CHAIN
-                + " -s 192.0.2.1 "
-                + rule
-                + " -j DROP");
+            createChain() + "\n" + iptables("-A") + probe + " && " + iptables("-D") + probe);
     return result.exitCode() == 0
         ? new FaultCapability.Available(mechanism)
         : new FaultCapability.Unavailable(
             machine.host() + ": iptables: " + SshMachine.oneLine(result.output()));
   }
 
+  /** The command that applies an action to the lab's chain. */
+  private static String iptables(String action) {
+    return IPTABLES + action + " " + CHAIN;
+  }
+
   private static String createChain() {
-    return IPTABLES
-        + "-N "
-        + CHAIN
-        + " 2>/dev/null; "
-        + IPTABLES
-        + "-C INPUT -j "
-        + CHAIN
-        + " 2>/dev/null || "
-        + IPTABLES
-        + "-I INPUT 1 -j "
-        + CHAIN;
+    return "%s 2>/dev/null; %s 2>/dev/null || %s"
+        .formatted(iptables("-N"), iptables("-C INPUT -j"), iptables("-I INPUT 1 -j"));
   }
 
   /** Removes the chain with all its rules. */
   synchronized void remove() {
     cuts.clear();
     lossProbabilities.clear();
-    machine.attempt(
-        IPTABLES
-            + "-D INPUT -j "
-            + CHAIN
-            + "; "
-            + IPTABLES
-            + "-F "
-            + CHAIN
-            + "; "
-            + IPTABLES
-            + "-X "
-            + CHAIN);
-    machine.run("! " + IPTABLES + "-S " + CHAIN + " 2>/dev/null");
+    machine.attempt(String.join("; ", iptables("-D INPUT -j"), iptables("-F"), iptables("-X")));
+    machine.run("! " + iptables("-S") + " 2>/dev/null");
   }
 
   /** Creates the chain if needed, and empties it. */
   synchronized void clear() {
     cuts.clear();
     lossProbabilities.clear();
-    machine.run(createChain() + "\n" + IPTABLES + "-F " + CHAIN);
+    machine.run(createChain() + "\n" + iptables("-F"));
   }
 
   /** Drops everything that the node sends. */
@@ -113,20 +86,8 @@ final class Firewall {
 
   /** Whether the rule of a cut is still there. Another firewall may have removed it. */
   boolean isCut(String from) {
-    return machine
-            .attempt(
-                IPTABLES
-                    + "-C INPUT -j "
-                    + CHAIN
-                    + " && "
-                    + IPTABLES
-                    + "-C "
-                    + CHAIN
-                    + " -s "
-                    + addresses.get(from)
-                    + " -j DROP")
-            .exitCode()
-        == 0;
+    String rule = iptables("-C") + " -s " + addresses.get(from) + " -j DROP";
+    return machine.attempt(iptables("-C INPUT -j") + " && " + rule).exitCode() == 0;
   }
 
   /** Drops each packet of the node with this probability; 0 ends it. */
@@ -143,10 +104,8 @@ final class Firewall {
   // Replaces all rules in one step, so that no packet passes in between.
   private void apply() {
     machine.run(
-        "printf '%s\\n' "
-            + rules(addresses, cuts, lossProbabilities).stream()
-                .map(ShellQuotes::quote)
-                .collect(Collectors.joining(" "))
+        "printf '%s\\n'"
+            + ShellQuotes.words(rules(addresses, cuts, lossProbabilities))
             + " | iptables-restore -w 10 --noflush");
   }
 
@@ -154,23 +113,11 @@ final class Firewall {
   static List<String> rules(
       Map<String, String> addresses, Set<String> cuts, Map<String, Double> lossProbabilities) {
     List<String> lines = new ArrayList<>(List.of("*filter", "-F " + CHAIN));
-    cuts.forEach(node -> lines.add("-A " + CHAIN + " -s " + addresses.get(node) + " -j DROP"));
+    String drop = "-A " + CHAIN + " -s %s -j DROP";
+    cuts.forEach(node -> lines.add(drop.formatted(addresses.get(node))));
     lossProbabilities.forEach(
-        (node, probability) ->
-            lines.add(
-                "-A "
-                    + CHAIN
-                    + " -s "
-                    + addresses.get(node)
-                    + " "
-                    + randomMatch(probability)
-                    + " -j DROP"));
+        (node, share) -> lines.add(drop.formatted(addresses.get(node) + " " + randomMatch(share))));
     lines.add("COMMIT");
     return lines;
-  }
-
-  /** Matches each packet with this probability. */
-  static String randomMatch(double probability) {
-    return String.format(Locale.ROOT, "-m statistic --mode random --probability %.4f", probability);
   }
 }

@@ -119,19 +119,17 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
     }
 
     private Optional<Path> privateKey() {
-      Optional<Path> privateKey =
-          value("ansible_ssh_private_key_file")
-              .or(() -> value("ansible_private_key_file"))
-              .map(this::path);
-      privateKey
-          .filter(path -> !Files.isReadable(path))
-          .ifPresent(
-              path -> {
-                throw badVariable(
-                    "ansible_ssh_private_key_file",
-                    "names " + path + ", and there is no such file that can be read");
-              });
-      return privateKey;
+      String variable = "ansible_ssh_private_key_file";
+      return value(variable)
+          .or(() -> value("ansible_private_key_file"))
+          .map(it -> readable(variable, "names ", path(it)));
+    }
+
+    private Path readable(String variable, String what, Path path) {
+      if (!Files.isReadable(path)) {
+        throw badVariable(variable, what + path + ", and there is no such file that can be read");
+      }
+      return path;
     }
 
     private Path knownHosts() {
@@ -139,14 +137,7 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
         Matcher matcher = KNOWN_HOSTS.matcher(value(variable).orElse(""));
         if (matcher.find()) {
           Path path = path(matcher.group(1).replace("\"", ""));
-          if (!Files.isReadable(path)) {
-            throw badVariable(
-                variable,
-                "names the known-hosts file "
-                    + path
-                    + ", and there is no such file that can be read");
-          }
-          return path;
+          return readable(variable, "names the known-hosts file ", path);
         }
       }
       return userHome().resolve(".ssh/known_hosts");

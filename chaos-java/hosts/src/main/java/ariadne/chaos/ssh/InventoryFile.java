@@ -152,10 +152,6 @@ final class InventoryFile {
     return new BadInput(file + ", line " + lineNumber + ": " + what);
   }
 
-  Path file() {
-    return file;
-  }
-
   boolean hasGroup(String group) {
     return hosts.containsKey(group);
   }

@@ -4,6 +4,7 @@ import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.logs.LogReason;
+import ariadne.chaos.network.PacketFilter;
 import ariadne.chaos.process.TcpTable;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
@@ -15,12 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /** One machine of the inventory: its node, and the faults that the lab can cause there. */
 final class RemoteNode {
-  private static final Logger LOG = LogManager.getLogger(RemoteNode.class);
 
   private final SshMachine machine;
   private final RemoteProgram program;
@@ -49,7 +47,7 @@ final class RemoteNode {
                         + " machine: its kernel drops each packet, silently and in one direction"),
             FaultKind.LOSS,
                 firewall.capability(
-                    Firewall.randomMatch(0.5),
+                    PacketFilter.randomMatch(0.5),
                     "iptables' statistic match"
                         + " on the receiver's machine: its kernel drops each packet by chance"),
             FaultKind.DELAY,
@@ -111,10 +109,6 @@ final class RemoteNode {
     return clock;
   }
 
-  long restartsByOthers() {
-    return unit.restartsByOthers();
-  }
-
   /** All except kill and pause, which every machine with systemd supports. */
   Map<FaultKind, FaultCapability> capabilities() {
     return capabilities;
@@ -145,7 +139,9 @@ final class RemoteNode {
   /** Whether the node accepts a connection, dead or paused as it may be. */
   boolean answers() {
     return TcpTable.accepts(
-        address(), unit.isRunning() ? Optional.of(machine::sockets) : Optional.empty());
+        Socket::new,
+        address(),
+        unit.isRunning() ? Optional.of(machine::sockets) : Optional.empty());
   }
 
   /** Whether this machine can connect to another node. */
@@ -177,12 +173,7 @@ final class RemoteNode {
               e);
         }
       }
-      try {
-        Thread.sleep(50);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new LabException("interrupted while waiting for " + host(), e);
-      }
+      LabException.sleepOrThrow(50, host());
     }
   }
 
@@ -206,29 +197,17 @@ final class RemoteNode {
 
   /** Ends all faults, fetches log, config and data, and releases the program. */
   void release(Path directory) {
-    RuntimeException failure = null;
-    // If one step fails, the others are still done.
-    for (Runnable step :
-        List.<Runnable>of(
-            firewall::remove,
-            traffic::remove,
-            unit::stop,
-            () -> machine.fetchTail(program.log(), logOffset, directory.resolve("node.log")),
-            () -> program.fetch(directory),
-            clock::release,
-            program::release)) {
-      try {
-        step.run();
-      } catch (RuntimeException e) {
-        LOG.debug("{}", host(), e);
-        if (failure == null) {
-          failure = e;
-        } else {
-          failure.addSuppressed(e);
-        }
-      }
-    }
-    if (failure != null) {
+    try {
+      LabException.attemptAll(
+          List.of(
+              firewall::remove,
+              traffic::remove,
+              unit::stop,
+              () -> machine.fetchTail(program.log(), logOffset, directory.resolve("node.log")),
+              () -> program.fetch(directory),
+              clock::release,
+              program::release));
+    } catch (RuntimeException failure) {
       throw new LabException(
           "not everything on " + host().name() + " was healed or fetched: " + failure.getMessage(),
           failure);

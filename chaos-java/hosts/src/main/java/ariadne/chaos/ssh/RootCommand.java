@@ -1,5 +1,6 @@
 package ariadne.chaos.ssh;
 
+import ariadne.chaos.lab.LabException;
 import ariadne.command.ShellQuotes;
 import com.jcraft.jsch.ChannelExec;
 import com.jcraft.jsch.JSchException;
@@ -40,13 +41,8 @@ final class RootCommand implements AutoCloseable {
    * @throws IOException if it failed, with what it said
    */
   void requireSuccess() throws IOException {
-    try {
-      while (!channel.isClosed()) { // JSch has no way to wait for that.
-        Thread.sleep(POLL_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
+    while (!channel.isClosed()) { // JSch has no way to wait for that.
+      LabException.sleepOrThrow(POLL_MILLIS, "a remote command");
     }
     if (channel.getExitStatus() != 0) {
       throw new IOException(

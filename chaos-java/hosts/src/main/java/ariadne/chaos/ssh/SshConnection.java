@@ -3,9 +3,7 @@ package ariadne.chaos.ssh;
 import ariadne.chaos.lab.LabException;
 import com.jcraft.jsch.AgentIdentityRepository;
 import com.jcraft.jsch.AgentProxyException;
-import com.jcraft.jsch.Channel;
 import com.jcraft.jsch.ChannelExec;
-import com.jcraft.jsch.ChannelSftp;
 import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.JSchChangedHostKeyException;
 import com.jcraft.jsch.JSchException;
@@ -42,16 +40,13 @@ final class SshConnection implements AutoCloseable {
    * @throws LabException if it fails; it names the machine and the reason
    */
   static SshConnection open(InventoryHost host, Optional<Path> agent) {
+    String key = "the host key of " + host;
     JSch jsch = new JSch();
     String keysOffered = addKeys(jsch, host, agent);
     try {
       if (!Files.isReadable(host.knownHosts())) {
         throw new LabException(
-            "the host key of "
-                + host
-                + " can't be checked: there is"
-                + " no known-hosts file "
-                + host.knownHosts());
+            key + " can't be checked: there is no known-hosts file " + host.knownHosts());
       }
       jsch.setKnownHosts(host.knownHosts().toString());
       Session session = jsch.getSession(host.user(), host.address(), host.port());
@@ -63,18 +58,16 @@ final class SshConnection implements AutoCloseable {
       session.connect(CONNECT_TIMEOUT_MILLIS);
       return new SshConnection(session);
     } catch (JSchUnknownHostKeyException e) {
-      throw new LabException(
-          "the host key of " + host + " is unknown: " + host.knownHosts() + " has none for it", e);
+      throw new LabException(key + " is unknown: " + host.knownHosts() + " has none for it", e);
     } catch (JSchChangedHostKeyException e) {
       throw new LabException(
-          "the host key of "
-              + host
+          key
               + " is not the one in "
               + host.knownHosts()
               + ": it was reinstalled, or another machine answers",
           e);
     } catch (JSchRevokedHostKeyException e) {
-      throw new LabException("the host key of " + host + " is revoked in " + host.knownHosts(), e);
+      throw new LabException(key + " is revoked in " + host.knownHosts(), e);
     } catch (JSchException e) {
       throw new LabException(describeFailure(host, keysOffered, e), e);
     }
@@ -151,23 +144,11 @@ final class SshConnection implements AutoCloseable {
 
   /** The caller connects the channel. */
   ChannelExec exec(String command) throws JSchException {
-    ChannelExec channel = (ChannelExec) channel("exec");
-    channel.setCommand(command);
-    return channel;
-  }
-
-  ChannelSftp sftp() throws JSchException {
-    ChannelSftp channel = (ChannelSftp) channel("sftp");
-    channel.connect(CONNECT_TIMEOUT_MILLIS);
-    return channel;
-  }
-
-  /** JSch returns null if the session is just being closed. */
-  private Channel channel(String type) throws JSchException {
-    Channel channel = session.openChannel(type);
-    if (channel == null) {
+    ChannelExec channel = (ChannelExec) session.openChannel("exec");
+    if (channel == null) { // The session is just being closed.
       throw new JSchException("the connection ended");
     }
+    channel.setCommand(command);
     return channel;
   }
 

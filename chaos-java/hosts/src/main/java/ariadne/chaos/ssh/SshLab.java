@@ -41,7 +41,6 @@ public final class SshLab implements Lab, FaultWitness {
   private final List<SshMachine> machines;
   private final Map<String, RemoteNode> remotes = new ConcurrentSkipListMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final Thread shutdownHook = new Thread(this::closeOnExit, "heal the machines");
   private volatile boolean movesClocks;
   private volatile boolean prepared;
   private volatile boolean jvmExiting;
@@ -124,7 +123,7 @@ public final class SshLab implements Lab, FaultWitness {
             remotes.put(
                 node, new RemoteNode(machines.get(index), programs.get(index), expectRestarts));
           });
-      Runtime.getRuntime().addShutdownHook(shutdownHook);
+      Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnExit, "heal the machines"));
     } catch (RuntimeException e) {
       machines.forEach(SshMachine::close);
       throw e;
@@ -149,7 +148,7 @@ public final class SshLab implements Lab, FaultWitness {
   }
 
   private String describeRestarts() {
-    long count = remotes.values().stream().mapToLong(RemoteNode::restartsByOthers).sum();
+    long count = remotes.values().stream().mapToLong(it -> it.unit().restartsByOthers()).sum();
     return count == 0
         ? ""
         : "; restarted " + count + (count == 1 ? " time" : " times") + " from outside the lab";
@@ -244,25 +243,13 @@ public final class SshLab implements Lab, FaultWitness {
 
   @Override
   public void setDelay(String from, String to, long millis) {
-    if (millis < 0) {
-      throw new IllegalArgumentException("a delay of " + millis + " ms");
-    }
-    requireLink(from, to);
-    if (millis > 0) {
-      mechanism(FaultKind.DELAY);
-    }
+    requireLink(from, to, FaultKind.DELAY, millis);
     runOn(from, remote -> remote.traffic().setDelay(to, millis));
   }
 
   @Override
   public void setLoss(String from, String to, double probability) {
-    if (!(probability >= 0 && probability <= 1)) {
-      throw new IllegalArgumentException("a loss of " + probability);
-    }
-    requireLink(from, to);
-    if (probability > 0) {
-      mechanism(FaultKind.LOSS);
-    }
+    requireLink(from, to, FaultKind.LOSS, probability);
     runOn(to, remote -> remote.firewall().setLoss(from, probability));
   }
 
@@ -355,16 +342,6 @@ public final class SshLab implements Lab, FaultWitness {
   }
 
   @Override
-  public Path dataDir(String node) {
-    return directory.resolve(remote(node).host().name()).resolve("data");
-  }
-
-  @Override
-  public void replace(String node, int id) {
-    mechanism(FaultKind.MEMBERSHIP); // Always throws.
-  }
-
-  @Override
   public Map<FaultKind, FaultCapability> capabilities() {
     Map<FaultKind, FaultCapability> all = FaultCapability.ofLab(name());
     all.put(
@@ -391,40 +368,24 @@ public final class SshLab implements Lab, FaultWitness {
 
   /** Supported only if both machines support it. Different mechanisms are both named. */
   private static FaultCapability combine(FaultCapability first, FaultCapability other) {
-    return switch (first) {
-      case FaultCapability.Unavailable unavailable -> unavailable;
-      case FaultCapability.Available available ->
-          switch (other) {
-            case FaultCapability.Unavailable unavailable -> unavailable;
-            case FaultCapability.Available otherAvailable ->
-                available.mechanism().contains(otherAvailable.mechanism())
-                    ? available
-                    : new FaultCapability.Available(
-                        available.mechanism() + "; or " + otherAvailable.mechanism());
-          };
-    };
-  }
-
-  @Override
-  public void close() {
-    closeOnce();
-    try {
-      Runtime.getRuntime().removeShutdownHook(shutdownHook);
-    } catch (IllegalStateException e) {
-      LOG.debug("closed while the JVM exits");
+    if (first instanceof FaultCapability.Available(String known)
+        && other instanceof FaultCapability.Available(String added)) {
+      return known.contains(added) ? first : new FaultCapability.Available(known + "; or " + added);
     }
+    return first instanceof FaultCapability.Unavailable ? first : other;
   }
 
   private void closeOnExit() {
     jvmExiting = true;
     try {
-      closeOnce();
+      close();
     } catch (RuntimeException e) {
       LOG.error("{}", e.getMessage());
     }
   }
 
-  private void closeOnce() {
+  @Override
+  public void close() {
     if (!closed.compareAndSet(false, true)) {
       return;
     }

@@ -1,19 +1,17 @@
 package ariadne.chaos.ssh;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.process.TcpTable;
 import ariadne.command.ShellQuotes;
-import com.jcraft.jsch.ChannelSftp;
 import com.jcraft.jsch.JSchException;
-import com.jcraft.jsch.SftpException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -26,15 +24,10 @@ import org.apache.logging.log4j.Logger;
 class SshMachine implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(SshMachine.class);
 
-  /** Not fetched from a directory. A node keeps reserved disk space in the last one. */
-  private static final Set<String> NOT_FETCHED = Set.of(".", "..", "reserve");
-
   private static final long COMMAND_TIMEOUT_MILLIS = 20_000;
-  private static final long FETCH_TIMEOUT_MILLIS = 60_000;
 
   private final InventoryHost host;
   private final Optional<Path> agent;
-  private final ReentrantLock lock = new ReentrantLock();
   private SshConnection connection;
   private RootShell shell;
 
@@ -60,11 +53,6 @@ class SshMachine implements AutoCloseable {
     return host.name();
   }
 
-  /** Connects and becomes root, to find out early whether that works. */
-  void connect() {
-    run("true");
-  }
-
   /**
    * Runs a command that must succeed.
    *
@@ -78,14 +66,9 @@ class SshMachine implements AutoCloseable {
   String run(String command, long timeoutMillis) {
     RootShell.CommandResult result = attempt(command, timeoutMillis);
     if (result.exitCode() != 0) {
-      throw new LabException(
-          host
-              + ": "
-              + shorten(command)
-              + ": exit code "
-              + result.exitCode()
-              + ", "
-              + oneLine(result.output()));
+      throw failure(
+          command,
+          new IOException("exit code " + result.exitCode() + ", " + result.output().strip()));
     }
     return result.output().stripTrailing();
   }
@@ -95,30 +78,17 @@ class SshMachine implements AutoCloseable {
     return attempt(command, COMMAND_TIMEOUT_MILLIS);
   }
 
-  RootShell.CommandResult attempt(String command, long timeoutMillis) {
-    lock.lock();
+  synchronized RootShell.CommandResult attempt(String command, long timeoutMillis) {
+    boolean newConnection = connection == null;
     try {
-      boolean newConnection = connection == null;
-      try {
-        return shell().run(command, timeoutMillis);
-      } catch (RootShell.CommandTimeout e) {
-        disconnect();
-        throw failure(command, e);
-      } catch (IOException e) {
-        disconnect();
-        if (newConnection) {
-          throw failure(command, e);
-        }
-        LOG.warn("{}: the connection broke ({}), the command is sent again", host, e.getMessage());
-      }
-      try {
-        return shell().run(command, timeoutMillis);
-      } catch (IOException e) {
-        disconnect();
+      return shell().run(command, timeoutMillis);
+    } catch (IOException e) {
+      close();
+      if (newConnection || e instanceof RootShell.CommandTimeout) {
         throw failure(command, e);
       }
-    } finally {
-      lock.unlock();
+      LOG.warn("{}: the connection broke ({}), the command is sent again", host, e.getMessage());
+      return attempt(command, timeoutMillis);
     }
   }
 
@@ -155,17 +125,22 @@ class SshMachine implements AutoCloseable {
   }
 
   /**
-   * Fetches a file, or a directory with everything in it.
+   * Fetches a directory, without the file in which a node reserves disk space.
    *
    * @param source only root needs to be able to read it
    * @param target is overwritten; other files in it stay
    */
   void fetch(String source, Path target) {
-    lock.lock();
+    Path archive = target.toAbsolutePath().resolveSibling(target.getFileName() + ".tar");
     try {
-      fetchLocked(source, target);
+      download("tar -cf - --exclude=reserve -C " + ShellQuotes.quote(source) + " .", archive);
+      SystemTool.runLong(
+          Files.createDirectories(target),
+          List.of("tar", "-xf", archive.toString(), "--no-same-owner", "--no-same-permissions"));
+    } catch (IOException e) {
+      throw new LabException(host + ": " + source + " can't be fetched: " + e.getMessage(), e);
     } finally {
-      lock.unlock();
+      archive.toFile().delete();
     }
   }
 
@@ -191,15 +166,12 @@ class SshMachine implements AutoCloseable {
    *
    * @throws LabException if it fails
    */
-  void stream(String command, InputStream input, OutputStream output) {
-    lock.lock();
+  synchronized void stream(String command, InputStream input, OutputStream output) {
     try (RootCommand running = new RootCommand(connection(), isSudoNeeded(), command, input)) {
       running.output().transferTo(output);
       running.requireSuccess();
     } catch (JSchException | IOException e) {
       throw failure(command, e);
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -209,18 +181,15 @@ class SshMachine implements AutoCloseable {
    *
    * @throws LabException if another lab has the lock
    */
-  void reserve() {
+  synchronized void reserve() {
     String command = "flock -w 3 /run/systemd/system sh -c 'echo locked; exec cat'";
     run("[ -d /run/systemd/system ] || { echo systemd does not run here; exit 1; }");
-    lock.lock();
     try {
       if (new RootCommand(connection(), isSudoNeeded(), command, null).output().read() < 0) {
         throw new LabException(host + " is in use by another test; wait for that to end");
       }
     } catch (JSchException | IOException e) {
       throw failure(command, e);
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -237,48 +206,8 @@ class SshMachine implements AutoCloseable {
     return "printf %%s %s >%s.new && mv -f %2$s.new %2$s".formatted(ShellQuotes.quote(text), file);
   }
 
-  private void fetchLocked(String source, Path target) {
-    // SFTP runs as the user, not as root. So root first makes a copy for the user.
-    String copyDirectory =
-        run(
-            "d=$(mktemp -d /var/tmp/ariadne-lab.XXXXXXXX) && { cp -r "
-                + ShellQuotes.quote(source)
-                + " \"$d/it\" && chown -R "
-                + ShellQuotes.quote(host.user())
-                + " \"$d\""
-                + " || { rm -rf \"$d\"; exit 1; }; } && echo \"$d\"",
-            FETCH_TIMEOUT_MILLIS);
-    try {
-      ChannelSftp sftp = connection().sftp();
-      try {
-        download(sftp, copyDirectory + "/it", target);
-      } finally {
-        sftp.disconnect();
-      }
-    } catch (SftpException | JSchException | IOException e) {
-      throw new LabException(host + ": " + source + " can't be fetched: " + e.getMessage(), e);
-    } finally {
-      attempt("rm -rf " + ShellQuotes.quote(copyDirectory));
-    }
-  }
-
-  private static void download(ChannelSftp sftp, String source, Path target)
-      throws SftpException, IOException {
-    if (!sftp.stat(source).isDir()) {
-      Files.createDirectories(target.getParent());
-      sftp.get(source, target.toString());
-      return;
-    }
-    Files.createDirectories(target);
-    for (ChannelSftp.LsEntry entry : sftp.ls(source)) {
-      String name = entry.getFilename();
-      if (!NOT_FETCHED.contains(name) && !entry.getAttrs().isLink()) {
-        download(sftp, source + "/" + name, target.resolve(name));
-      }
-    }
-  }
-
-  private void disconnect() {
+  @Override
+  public synchronized void close() {
     if (shell != null) {
       shell.close();
       shell = null;
@@ -286,16 +215,6 @@ class SshMachine implements AutoCloseable {
     if (connection != null) {
       connection.close();
       connection = null;
-    }
-  }
-
-  @Override
-  public void close() {
-    lock.lock();
-    try {
-      disconnect();
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -195,16 +195,7 @@ final class SystemdUnit {
 
   private NodeRun currentRun(RunEnd end, Optional<Integer> exitCode) {
     NodeRun run =
-        new NodeRun(
-            machine.name(),
-            startNanos,
-            Optional.of(startNanos),
-            Optional.empty(),
-            System.nanoTime(),
-            end,
-            exitCode,
-            "",
-            List.of());
+        NodeRun.observed(machine.name(), startNanos, Optional.of(startNanos), end, exitCode);
     return RunLog.withLog(run, lastLines(), pid -> false);
   }
 

@@ -54,14 +54,10 @@ final class TrafficControl {
     }
     if (millis == 0) {
       machine.run(
-          device(to)
-              + "tc filter del dev $dev parent "
-              + ROOT_HANDLE
-              + " prio "
-              + priority(to)
-              + " && tc qdisc del dev $dev parent "
-              + ROOT_HANDLE
-              + band(to));
+          onLink(
+              to,
+              "tc filter del dev $dev parent {root} prio {prio}"
+                  + " && tc qdisc del dev $dev parent {band}"));
       delays.remove(to);
       return;
     }
@@ -72,48 +68,26 @@ final class TrafficControl {
   // Packets that match no filter go to the first band, which has no delay. Each device of the
   // machine needs one such queue. Where it has that already, the queues below it stay.
   private String root(String peer) {
-    return device(peer)
-        + "tc qdisc replace dev $dev root handle "
-        + ROOT_HANDLE
-        + " prio bands "
-        + (FIRST_BAND + nodes.size())
-        + " priomap"
-        + " 0".repeat(16);
+    String bands = "bands " + (FIRST_BAND + nodes.size()) + " priomap" + " 0".repeat(16);
+    return onLink(peer, "tc qdisc replace dev $dev root handle {root} prio " + bands);
   }
 
   private String queue(String to, long millis) {
-    return device(to)
-        + "tc qdisc replace dev $dev parent "
-        + ROOT_HANDLE
-        + band(to)
-        + " netem limit 100000 delay "
-        + millis
-        + "ms"
-        + " && tc filter replace dev $dev parent "
-        + ROOT_HANDLE
-        + " protocol ip prio "
-        + priority(to)
-        + " u32 match ip dst "
-        + addresses.get(to)
-        + "/32 flowid "
-        + ROOT_HANDLE
-        + band(to);
+    return onLink(
+        to,
+        "tc qdisc replace dev $dev parent {band} netem limit 100000 delay %sms".formatted(millis)
+            + " && tc filter replace dev $dev parent {root} protocol ip prio {prio}"
+            + " u32 match ip dst {address}/32 flowid {band}");
   }
 
-  private String device(String peer) {
-    return "dev=$(ip -o route get "
-        + addresses.get(peer)
-        + " | sed 's/.* dev \\([^ ]*\\).*/\\1/') && ";
-  }
-
-  /** The number of a class is hexadecimal. There are fewer than sixteen. */
-  private String band(String node) {
-    return Integer.toHexString(priority(node));
-  }
-
-  /** Each node has a filter of its own. The number is decimal here. */
-  private int priority(String node) {
-    return FIRST_BAND + nodes.indexOf(node);
+  /** Each peer has its own filter, whose number is decimal, and band, which is hexadecimal. */
+  private String onLink(String peer, String template) {
+    int number = FIRST_BAND + nodes.indexOf(peer);
+    return ("dev=$(ip -o route get {address} | sed 's/.* dev \\([^ ]*\\).*/\\1/') && " + template)
+        .replace("{address}", addresses.get(peer))
+        .replace("{root}", ROOT_HANDLE)
+        .replace("{prio}", Integer.toString(number))
+        .replace("{band}", ROOT_HANDLE + Integer.toHexString(number));
   }
 
   /** Removes all queues of the lab, also those of a lab that was killed. */

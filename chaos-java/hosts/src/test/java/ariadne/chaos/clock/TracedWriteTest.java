@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.function.IORunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,7 +39,7 @@ final class TracedWriteTest {
                   .start()
               + PADDING;
       TracedWrite.write(cat.pid(), address, new byte[] {1, 2, 3}, () -> {});
-      TracedWrite.MemoryCheck gone =
+      IORunnable gone =
           () -> {
             throw new IOException("another program");
           };

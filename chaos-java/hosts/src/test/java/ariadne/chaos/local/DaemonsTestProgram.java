@@ -79,7 +79,7 @@ final class DaemonsTestProgram {
       awaitServing(lab, "n1");
       List<String> numbers = new ArrayList<>();
       for (String node : lab.nodes()) {
-        numbers.addAll(Files.readAllLines(lab.dataDir(node).resolve("numbers")));
+        numbers.addAll(Files.readAllLines(((LocalLab) lab).dataDir(node).resolve("numbers")));
       }
       assertThat(numbers).hasSize(3).doesNotHaveDuplicates();
     }
@@ -104,7 +104,7 @@ final class DaemonsTestProgram {
 
   /** Whether a line comes within 300 ms. */
   private static boolean serves(Lab lab, String node) {
-    Path served = lab.dataDir(node).resolve("served");
+    Path served = ((LocalLab) lab).dataDir(node).resolve("served");
     try {
       long before = Files.exists(served) ? Files.size(served) : 0;
       TimeUnit.MILLISECONDS.sleep(300);

@@ -53,13 +53,13 @@ final class DisksTestProgram {
       assertThat(content(lab, "loose0")).isEqualTo("loose\n");
       lab.cutPower("n1", PowerLoss.UNFORCED, "");
       assertThat(content(lab, "forced0")).isEqualTo("forced\n");
-      assertThat(lab.dataDir("n1").resolve("loose0")).doesNotExist();
+      assertThat(((LocalLab) lab).dataDir("n1").resolve("loose0")).doesNotExist();
 
       lab.cutPower("n1", PowerLoss.UNFORCED, "loose*");
       start(lab, 1); // It writes no second line: its power fails before.
       awaitEnd(lab);
       lab.restorePower("n1");
-      assertThat(lab.dataDir("n1").resolve("loose1")).doesNotExist();
+      assertThat(((LocalLab) lab).dataDir("n1").resolve("loose1")).doesNotExist();
       assertThat(lab.exits()).isEmpty();
 
       assertThat(endAfter(lab, DiskTrouble.FORCE_ERROR)).isEqualTo("no force");
@@ -90,7 +90,8 @@ final class DisksTestProgram {
   }
 
   private static String content(Lab lab, String file) throws IOException {
-    return new String(Files.readAllBytes(lab.dataDir("n1").resolve(file)), "ISO-8859-1");
+    return new String(
+        Files.readAllBytes(((LocalLab) lab).dataDir("n1").resolve(file)), "ISO-8859-1");
   }
 
   /** Returns when the node has printed so many lines. */

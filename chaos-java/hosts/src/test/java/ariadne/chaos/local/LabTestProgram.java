@@ -51,7 +51,7 @@ public final class LabTestProgram {
    */
   public static void main(String[] args) throws IOException {
     LocalLabChoice choice = LocalLabChoice.of(args[1]);
-    if (choice.needsReexec()) {
+    if (choice.lab().equals("namespaces") && !NetworkNamespaces.isInside()) {
       System.exit(OwnNamespaces.reexec(LabTestProgram.class, args));
     }
     NetworkNamespaces.endWithParent();

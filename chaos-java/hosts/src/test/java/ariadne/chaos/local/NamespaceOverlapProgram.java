@@ -8,6 +8,7 @@ import ariadne.chaos.nemesis.OverlapCheck.LinkState;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.network.NamespaceNetwork;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -31,7 +32,7 @@ final class NamespaceOverlapProgram {
   static void run() {
     try (NamespaceNetwork network =
         new NamespaceNetwork(LabSettings.nodeNames(3), OptionalInt.empty())) {
-      FaultCapability loss = network.lossCapability();
+      FaultCapability loss = network.capabilities().get(FaultKind.LOSS);
       if (loss instanceof FaultCapability.Unavailable unavailable) {
         System.out.println(LocalLabTest.LEFT_OUT + "loss of packets: " + unavailable.reason());
       }

@@ -15,6 +15,6 @@ public final class OwnNamespaces {
     java.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     java.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     java.addAll(List.of(arguments));
-    return NetworkNamespaces.reexec(new ProcessBuilder(NetworkNamespaces.command(java)));
+    return NetworkNamespaces.reexec(new ProcessBuilder(NetworkNamespaces.command(java, false)));
   }
 }

@@ -26,7 +26,7 @@ final class NemesisTestProgram {
   /** Arguments: {@code LAB DIRECTORY SEED}. */
   public static void main(String[] args) {
     LocalLabChoice choice = LocalLabChoice.of(args[0]);
-    if (choice.needsReexec()) {
+    if (choice.lab().equals("namespaces") && !NetworkNamespaces.isInside()) {
       System.exit(OwnNamespaces.reexec(NemesisTestProgram.class, args));
     }
     NetworkNamespaces.endWithParent();

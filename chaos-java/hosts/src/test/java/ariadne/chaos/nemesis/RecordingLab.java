@@ -192,11 +192,6 @@ public class RecordingLab implements Lab, FaultWitness, FaultyDisks {
   }
 
   @Override
-  public Path dataDir(String node) {
-    return Path.of(node);
-  }
-
-  @Override
   public Map<FaultKind, FaultCapability> capabilities() {
     return capabilities;
   }

@@ -97,7 +97,7 @@ class LinkProxyOverlapTest {
         return null;
       }
       LinkProxy.LinkRule rule = proxy.rule(link.from(), link.to());
-      boolean passes = rule.mode() == LinkProxy.LinkMode.PASS;
+      boolean passes = !rule.isStalled();
       SocketPair opened = pairs.get(link);
       SocketPair answered = pairs.get(link.reversed());
       if (passes) {

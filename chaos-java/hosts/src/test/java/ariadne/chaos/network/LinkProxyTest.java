@@ -214,26 +214,6 @@ class LinkProxyTest {
   }
 
   @Test
-  void aConnectionThatLostBytesIsReset() throws IOException {
-    try (Socket n1 = connect();
-        Socket n2 = listener.accept()) {
-      proxy.drop("n1", "n2");
-      send(n1, "lost");
-      assertSilent(n2);
-      send(n2, "y");
-      assertThat(receive(n1, 1)).isEqualTo("y");
-      proxy.heal("n1", "n2");
-      n2.setSoTimeout(5000);
-      assertThatThrownBy(() -> n2.getInputStream().read()).isInstanceOf(SocketException.class);
-    }
-    try (Socket n1 = connect();
-        Socket n2 = listener.accept()) {
-      send(n1, "next");
-      assertThat(receive(n2, 4)).isEqualTo("next");
-    }
-  }
-
-  @Test
   void aDelayDoesNotReduceThroughput() throws IOException {
     try (Socket n1 = connect();
         Socket n2 = listener.accept()) {

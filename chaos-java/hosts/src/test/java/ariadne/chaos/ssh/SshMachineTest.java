@@ -42,7 +42,7 @@ final class SshMachineTest {
 
   private void assertRefused(InventoryHost host, String message) {
     try (SshMachine machine = machine(host)) {
-      assertThatThrownBy(machine::connect)
+      assertThatThrownBy(() -> machine.run("true"))
           .isExactlyInstanceOf(LabException.class)
           .hasMessageContaining("n1 (")
           .hasMessageContaining(message)
@@ -82,7 +82,7 @@ final class SshMachineTest {
   @Test
   void aBrokenConnectionIsReplaced() throws Exception {
     try (SshMachine machine = machine(sshd.host())) {
-      machine.connect();
+      machine.run("true");
       sshd.breakConnections();
       assertThat(machine.run("echo again")).isEqualTo("again");
       sshd.close();
@@ -101,19 +101,17 @@ final class SshMachineTest {
     Files.write(remoteDirectory.resolve("bytes"), bytes);
     Files.writeString(directory.resolve("it's/text"), "abcdef");
     try (SshMachine machine = machine(sshd.host())) {
-      String listCopies = "ls -d /var/tmp/ariadne-lab.* 2>/dev/null || echo none";
-      String before = machine.run(listCopies);
+      Files.writeString(directory.resolve("it's/reserve"), "0");
       Path localDirectory = directory.resolve("home");
       machine.fetch(directory.resolve("it's").toString(), localDirectory);
       assertThat(localDirectory.resolve("deep/bytes")).hasBinaryContent(bytes);
-      machine.fetch(directory.resolve("it's/text").toString(), localDirectory.resolve("again"));
-      assertThat(localDirectory.resolve("again")).hasContent("abcdef");
+      assertThat(localDirectory.toFile().list()).containsExactlyInAnyOrder("deep", "text");
       machine.fetchTail(
           directory.resolve("it's/text").toString(), 4, localDirectory.resolve("tail"));
       assertThat(localDirectory.resolve("tail")).hasContent("ef");
       assertThatThrownBy(() -> machine.fetch("/no/such", localDirectory.resolve("x")))
           .hasMessageContaining("No such file or directory");
-      assertThat(machine.run(listCopies)).isEqualTo(before);
+      assertThat(localDirectory.resolve("x.tar")).doesNotExist();
     }
   }
 
@@ -186,7 +184,7 @@ final class SshMachineTest {
     }
     try (SshMachine machine =
         new SshMachine(sshd.host(Optional.empty(), sshd.knownHosts), Optional.of(socket))) {
-      assertThatThrownBy(machine::connect)
+      assertThatThrownBy(() -> machine.run("true"))
           .isInstanceOf(LabException.class)
           .message()
           .contains(socket.toString())

@@ -45,7 +45,6 @@ final class Sshd implements AutoCloseable {
         PasswordAuthentication no
         PermitRootLogin prohibit-password
         PidFile none
-        Subsystem sftp internal-sftp
         """
             .formatted(port, directory.resolve("host"), directory.resolve("authorized")));
     start();

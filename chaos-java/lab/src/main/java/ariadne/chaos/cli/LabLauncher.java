@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Starts the work of every command: fetches the target, chooses the lab, enters namespaces, and
@@ -48,11 +49,6 @@ final class LabLauncher {
     int run(LabFactory labs) throws IOException, InterruptedException;
   }
 
-  /** Receives the directory of a finished test, in the process that ran the test. */
-  interface DirectoryListener {
-    void accept(Path directory) throws IOException;
-  }
-
   static int fetch(TestSpec test) throws IOException, InterruptedException {
     fetch(test.target(), test.hosts().isRemote());
     return Main.DONE;
@@ -65,8 +61,8 @@ final class LabLauncher {
     }
   }
 
-  /** Runs a test on this terminal. */
-  static int run(TestSpec test, DirectoryListener listener) throws Exception {
+  /** Runs a test on this terminal. The listener gets its directory, in the process that ran it. */
+  static int run(TestSpec test, IOConsumer<Path> listener) throws Exception {
     LabWork work = labs -> runIn(labs, test, listener);
     if (test.target() instanceof MaelstromTarget maelstrom) {
       return work.run(new MaelstromProgram(maelstrom).lab(test.workload(), test.seed()));
@@ -84,7 +80,7 @@ final class LabLauncher {
         work);
   }
 
-  private static int runIn(LabFactory labs, TestSpec test, DirectoryListener listener)
+  private static int runIn(LabFactory labs, TestSpec test, IOConsumer<Path> listener)
       throws IOException, InterruptedException {
     try (TestOutput output = TestOutput.ofSystem()) {
       WholeTest whole = new WholeTest(test, output);

@@ -12,10 +12,6 @@ final class RepeatedTest {
   private final TestSpec plan;
   private final TestProcess.TestStarter test;
 
-  RepeatedTest(TestSpec plan) {
-    this(plan, TestProcess::run);
-  }
-
   RepeatedTest(TestSpec plan, TestProcess.TestStarter test) {
     this.plan = plan;
     this.test = test;

@@ -1,5 +1,8 @@
 package ariadne.chaos.cli;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import ariadne.chaos.cli.TestProcess.TestResult;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.results.RunResult;
@@ -12,6 +15,7 @@ import ariadne.chaos.targets.TargetOptions;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /** Repeats a failed test with ever fewer faults, and writes a program that shows the failure. */
 final class ShrunkTest {
@@ -158,15 +162,7 @@ final class ShrunkTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      delete(file);
-    }
-  }
-
-  private static void delete(Path file) {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      file.toFile().delete();
     }
   }
 
@@ -208,7 +204,13 @@ final class ShrunkTest {
     String folder = test.target();
     boolean ownFolder = !folder.isEmpty() && Files.isDirectory(Path.of(folder));
     if (ownFolder) {
-      copy(Path.of(folder), output.resolve("target"));
+      FileUtils.copyDirectory(
+          new File(folder),
+          output.resolve("target").toFile(),
+          null,
+          true,
+          REPLACE_EXISTING,
+          COPY_ATTRIBUTES);
       TargetOptions.hideSecrets(output.resolve("target"));
       Files.writeString( // What the original has fetched is there for the copy.
           output.resolve("target").resolve(DatabaseCache.NAME_FILE),
@@ -248,22 +250,5 @@ final class ShrunkTest {
   /** A text as lines of a script that no shell executes. */
   static String comment(String text) {
     return text.replaceAll("(.{1,96})(?: |$)|(.{96})", "# $1$2\n");
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Path copy = to.resolve(from.relativize(file).toString());
-        if (Files.isDirectory(file)) {
-          Files.createDirectories(copy);
-        } else {
-          Files.copy(
-              file,
-              copy,
-              java.nio.file.StandardCopyOption.REPLACE_EXISTING,
-              java.nio.file.StandardCopyOption.COPY_ATTRIBUTES);
-        }
-      }
-    }
   }
 }

@@ -46,7 +46,7 @@ public final class TestCommand implements Subcommand {
       return LabLauncher.fetch(test);
     }
     if (budget != null || junitXml != null) {
-      return new RepeatedTest(test).run(budget == null ? 0 : budget, junitXml);
+      return new RepeatedTest(test, TestProcess::run).run(budget == null ? 0 : budget, junitXml);
     }
     return LabLauncher.run(test, TestProcess::tell);
   }

@@ -11,39 +11,22 @@ import java.util.function.Function;
 /**
  * Looks for the fewest faults of a schedule that still break a database. A real system does not
  * fail each time, so a schedule counts as harmless only after several tests.
+ *
+ * @param tries tests after which a schedule counts as harmless
+ * @param parallel how many tests may run at a time
  */
-public final class FaultReducer {
+public record FaultReducer(TestWithFaults test, int tries, int parallel) {
   /** Before the first fault the clients must have written something. */
   private static final long FIRST_START_MILLIS = 2_000;
 
   /** The longest time without a fault that is kept. */
   private static final long LONGEST_REST_MILLIS = 2_000;
 
-  private final TestWithFaults test;
-  private final int tries;
-  private final int parallel;
-
   /** One test with these faults. */
   @FunctionalInterface
   public interface TestWithFaults {
     /** Whether the database is broken by them. */
     boolean fails(FaultSchedule schedule) throws InterruptedException;
-  }
-
-  /**
-   * @param tries tests after which a schedule counts as harmless
-   */
-  public FaultReducer(TestWithFaults test, int tries) {
-    this(test, tries, 1);
-  }
-
-  /**
-   * @param parallel how many tests may run at a time
-   */
-  public FaultReducer(TestWithFaults test, int tries, int parallel) {
-    this.test = test;
-    this.tries = tries;
-    this.parallel = parallel;
   }
 
   /**

@@ -33,7 +33,8 @@ final class FaultReducerTest {
           return tried.size() > harmlessTests
               && List.of(faults).stream().allMatch(text(schedule)::contains);
         },
-        tries);
+        tries,
+        1);
   }
 
   @Test

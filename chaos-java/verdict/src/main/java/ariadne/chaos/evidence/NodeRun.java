@@ -34,6 +34,13 @@ public record NodeRun(
     RESTARTED_BY_OTHERS
   }
 
+  /** A process as it is observed now, before its log and its writes are known. */
+  public static NodeRun observed(
+      String node, long start, Optional<Long> listening, RunEnd end, Optional<Integer> code) {
+    return new NodeRun(
+        node, start, listening, Optional.empty(), System.nanoTime(), end, code, "", List.of());
+  }
+
   /** Whether it ended without the lab's doing. */
   public boolean endedUnasked() {
     return end == RunEnd.EXITED || end == RunEnd.RESTARTED_BY_OTHERS;
