@@ -1,5 +1,6 @@
 package ariadne.chaos.api;
 
+import ariadne.chaos.cli.CrashTestSpec;
 import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.cli.TestProcess;
 import ariadne.chaos.cli.TestProcess.TestResult;
@@ -106,13 +107,9 @@ public final class ChaosLab {
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public CrashResult crashTest() {
-    String all =
-        "--time-limit "
-            + seconds
-            + (minCoveragePercent == 0 ? "" : " --min-coverage " + minCoveragePercent)
-            + options;
+    CrashTestSpec test = new CrashTestSpec(target, store, seconds, minCoveragePercent, options);
     try {
-      TestResult result = TestProcess.runCrashTest(target, all, store);
+      TestResult result = TestProcess.runCrashTest(test);
       System.out.printf("crash test, %d s: %s%n", result.seconds(), result.sentence());
       return new CrashResult(result);
     } catch (IOException e) {

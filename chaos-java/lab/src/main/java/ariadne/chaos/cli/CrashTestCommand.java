@@ -103,7 +103,7 @@ public final class CrashTestCommand implements Subcommand {
   @Option(
       names = "--time-limit",
       paramLabel = "SECONDS",
-      defaultValue = "120",
+      defaultValue = "" + CrashTestSpec.DEFAULT_SECONDS,
       description = "After this time nothing new is tried (default: ${DEFAULT-VALUE}).")
   private int seconds;
 

@@ -96,7 +96,9 @@ public final class KnownBugsCommand implements Subcommand {
       if (tries == runs.size()) {
         TestProcess.TestResult ended =
             bug.isCrashTest()
-                ? TestProcess.runCrashTest(bug.target(), bug.options(), store)
+                ? TestProcess.runCrashTest(
+                    new CrashTestSpec(
+                        bug.target(), store, CrashTestSpec.DEFAULT_SECONDS, 0, bug.options()))
                 : TestProcess.run(
                     TestOptions.parse(bug.options()).target(bug.target()).store(store).resolve());
         seconds += ended.seconds();

@@ -10,8 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -59,12 +57,11 @@ public final class TestProcess {
     return run(child, test.command(), test.store());
   }
 
-  /** Runs a crash test of a target, with a user's options as a shell reads them. */
-  public static TestResult runCrashTest(String target, String options, Path store)
+  /** Runs a crash test, and fails as {@link #run(TestSpec)} does. */
+  public static TestResult runCrashTest(CrashTestSpec test)
       throws IOException, InterruptedException {
-    List<String> arguments = new ArrayList<>(OptionWords.split(options));
-    arguments.addAll(0, List.of("crash-test", "--target=" + target, "--store=" + store));
-    return run(LabLauncher.child(arguments), "a crash test of " + target, store);
+    return run(
+        LabLauncher.child(test.arguments()), "a crash test of " + test.target(), test.store());
   }
 
   private static TestResult run(ProcessBuilder builder, String description, Path store)
