@@ -10,8 +10,8 @@ import org.jgroups.protocols.raft.RaftLeaderException;
 import org.jgroups.raft.blocks.ReplicatedStateMachine;
 
 /**
- * The replicated map that comes with jgroups-raft, by HTTP. GET reads a key, PUT writes it, POST
- * makes a snapshot, and HEAD succeeds on the node that leads.
+ * The replicated map that comes with jgroups-raft, by HTTP. GET reads a key, PUT writes it, DELETE
+ * removes it, POST makes a snapshot, and HEAD succeeds on the node that leads.
  */
 final class RaftMapNode {
   private static final int NO_SUCH_KEY = 404;
@@ -64,6 +64,7 @@ final class RaftMapNode {
         switch (exchange.getRequestMethod()) {
           case "GET" -> answer = map.get(key);
           case "PUT" -> map.put(key, value);
+          case "DELETE" -> map.remove(key);
           case "POST" -> map.snapshot();
           default -> status = isLeader() ? status : REFUSED;
         }

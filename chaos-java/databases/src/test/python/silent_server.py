@@ -55,6 +55,7 @@ WRITES: dict[str, Callable[[int], Write]] = {
     "create": lambda k: Write([], op("write", k, value="2"), op("read", k)),
     "overwrite": lambda k: Write(
         [op("write", k, value="1")], op("write", k, value="2"), op("read", k), "1"),
+    "delete": lambda k: Write([op("write", k, value="1")], op("delete", k), op("read", k), "1"),
     "cas of nothing": lambda k: Write([], op("cas", k, old=None, value="2"), op("read", k)),
     "cas": lambda k: Write(
         [op("write", k, value="1")], op("cas", k, old="1", value="2"), op("read", k), "1"),

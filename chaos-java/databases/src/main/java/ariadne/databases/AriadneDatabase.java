@@ -56,6 +56,11 @@ public final class AriadneDatabase implements Database {
   }
 
   @Override
+  public Reply delete(String key) {
+    return write(AriadneClient.await(client.delete(bytes(key))));
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) {
     return write(
         AriadneClient.await(

@@ -41,6 +41,11 @@ final class ReopeningClient implements Database {
   }
 
   @Override
+  public Reply delete(String key) throws InterruptedException {
+    return client().delete(key);
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     return client().cas(key, expected, value);
   }

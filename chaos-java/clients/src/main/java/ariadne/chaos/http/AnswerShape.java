@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,8 +17,10 @@ import java.util.regex.Pattern;
 final class AnswerShape {
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
-  /** The value of a set, as the workload writes it. */
-  private static final Pattern LIST = Pattern.compile("\\[\\d+(?: \\d+)*+]");
+  /** The values of sets and of crash tests. An answer may quote any of them as the previous one. */
+  private static final Pattern VALUE = Pattern.compile("\\[\\d+(?: \\d+)*+]|\\bw\\d+-[\\w-]*");
+
+  private static final Pattern QUOTED_BASE64 = Pattern.compile("(?<=\")[A-Za-z\\d+/]{2,}+=*(?=\")");
 
   private static final String MISSING = "missing";
 
@@ -58,14 +61,30 @@ final class AnswerShape {
   }
 
   private static Map<String, String> features(HttpAnswer answer) {
-    String body = answer.body().replace(answer.request().key(), "key");
+    String key = answer.request().key();
+    String body =
+        QUOTED_BASE64
+            .matcher(answer.body())
+            .replaceAll(it -> Matcher.quoteReplacement(decodedIfData(it.group(), key)))
+            .replace(key, "key");
     for (String value : List.of(answer.request().value(), answer.request().old())) {
       body = value.isEmpty() || DIGITS.matcher(value).matches() ? body : body.replace(value, "1");
     }
     Map<String, String> features = new HashMap<>();
-    HttpAnswer.leaves(LIST.matcher(body).replaceAll("1"))
+    HttpAnswer.leaves(VALUE.matcher(body).replaceAll("1"))
         .forEach((field, value) -> features.put(field, feature(field, value)));
     return features;
+  }
+
+  private static String decodedIfData(String base64, String key) {
+    String text = ValuePlace.JsonField.decoded(base64);
+    boolean isData =
+        text != null
+            && base64.length() % 4 == 0
+            && (text.endsWith(key)
+                || DIGITS.matcher(text).matches()
+                || VALUE.matcher(text).matches());
+    return isData ? text : base64;
   }
 
   /** Of a count or an index only the sign is kept: "0 rows changed" differs from "1 row". */

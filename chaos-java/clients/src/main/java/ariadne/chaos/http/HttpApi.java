@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
  * What the user says about the API of a database.
  *
  * @param cas null if it has no compare-and-set
+ * @param delete null if no request for it is known
  * @param headers of every request, as names and values
  * @param valuePointer where the answer to a read has the value; null to find that out
  * @param success what the answer to a successful update contains; null to find that out
@@ -16,6 +17,7 @@ record HttpApi(
     RequestTemplate read,
     RequestTemplate write,
     RequestTemplate cas,
+    RequestTemplate delete,
     List<Map.Entry<String, String>> headers,
     String valuePointer,
     Pattern success) {}

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Learns what a database answers, by requests whose outcome is known: a write that is read back, a
@@ -34,13 +35,24 @@ final class HttpCalibration {
   /**
    * @param absent the answer for a key that nobody wrote; null if the status says that
    */
-  record KeyAnswers(AnswerShape written, ValuePlace place, AnswerShape absent) {}
+  record KeyAnswers(AnswerShape written, ValuePlace place, AnswerShape absent) {
+    boolean isAbsent(HttpAnswer read) {
+      return saysAbsent(read) || (absent != null && absent.fits(read));
+    }
+  }
 
   /**
    * @param mismatch null if the status says that
    * @param createsKeys whether an empty old value matches an absent key
    */
   record CasAnswers(AnswerShape swapped, AnswerShape mismatch, boolean createsKeys) {}
+
+  /** The answers to a delete of a key that exists, and of one that does not. */
+  record DeleteAnswers(AnswerShape removed, AnswerShape absent) {
+    boolean fits(HttpAnswer answer) {
+      return removed.fits(answer) || absent.fits(answer);
+    }
+  }
 
   private final HttpApi api;
   private final ReentrantLock lock = new ReentrantLock();
@@ -59,12 +71,15 @@ final class HttpCalibration {
   private final List<HttpAnswer> absentReads = new ArrayList<>();
   private final List<HttpAnswer> swaps = new ArrayList<>();
   private final List<HttpAnswer> mismatches = new ArrayList<>();
+  private final List<HttpAnswer> removals = new ArrayList<>();
+  private final List<HttpAnswer> absentDeletes = new ArrayList<>();
   private int swapsOfValues;
   private boolean createsKeys;
   private ValuePlace place;
   private int puzzles;
   private volatile KeyAnswers keys;
   private volatile CasAnswers cas;
+  private volatile DeleteAnswers deletes;
 
   HttpCalibration(HttpApi api) {
     this.api = api;
@@ -104,6 +119,43 @@ final class HttpCalibration {
     return cas;
   }
 
+  /** Like {@link #keys}. It keeps failing if deletes have no effect. */
+  DeleteAnswers deletes(HttpTransport node, Consumer<String> remarks)
+      throws NoHttpAnswer, InterruptedException {
+    var unused = keys(node, remarks);
+    if (deletes == null) {
+      lock.lockInterruptibly();
+      try {
+        deletes = deletes == null ? learnDeletes(node, remarks) : deletes;
+      } finally {
+        lock.unlock();
+      }
+    }
+    return deletes;
+  }
+
+  private DeleteAnswers learnDeletes(HttpTransport node, Consumer<String> remarks)
+      throws NoHttpAnswer, InterruptedException {
+    String key = keyPrefix + "-deleted";
+    while (removals.size() < SAMPLES) {
+      HttpAnswer written = requireSuccess(node.write(key, newValue()));
+      if (!holds(node, key, written.request().value())) {
+        throw notYet(written);
+      }
+      HttpAnswer removal = requireSuccess(node.delete(key));
+      if (!awaitRead(node, key, keys::isAbsent)) {
+        throw new NoHttpAnswer("a key is not absent after its delete: " + removal.shown(), false);
+      }
+      removals.add(removal);
+      HttpAnswer again = node.delete(key);
+      if (HttpStatus.of(again.status(), true) == ReplyStatus.OK || keys.isAbsent(again)) {
+        absentDeletes.add(again);
+      }
+    }
+    remarks.accept("calibrated: a delete succeeds with " + removals.getLast().shown());
+    return new DeleteAnswers(new AnswerShape(removals), new AnswerShape(absentDeletes));
+  }
+
   private KeyAnswers learnKeys(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
     while (writes.size() < SAMPLES) {
@@ -140,7 +192,7 @@ final class HttpCalibration {
     return learned;
   }
 
-  static boolean saysAbsent(HttpAnswer answer) {
+  private static boolean saysAbsent(HttpAnswer answer) {
     return HttpStatus.of(answer.status(), true) == ReplyStatus.OK
         && !HttpStatus.hasValue(answer.status());
   }
@@ -250,8 +302,13 @@ final class HttpCalibration {
 
   private boolean holds(HttpTransport node, String key, String value)
       throws NoHttpAnswer, InterruptedException {
+    return awaitRead(node, key, read -> keys.place.in(read).equals(Optional.of(value)));
+  }
+
+  private static boolean awaitRead(HttpTransport node, String key, Predicate<HttpAnswer> isExpected)
+      throws NoHttpAnswer, InterruptedException {
     for (int i = 0; i < READ_BACK_TRIES; i++, Thread.sleep(READ_BACK_MILLIS)) {
-      if (keys.place.in(node.read(key)).equals(Optional.of(value))) {
+      if (isExpected.test(node.read(key))) {
         return true;
       }
     }

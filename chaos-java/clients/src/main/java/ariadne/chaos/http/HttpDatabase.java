@@ -2,6 +2,7 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.http.HttpCalibration.CasAnswers;
+import ariadne.chaos.http.HttpCalibration.DeleteAnswers;
 import ariadne.chaos.http.HttpCalibration.KeyAnswers;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Exchange;
@@ -39,8 +40,7 @@ final class HttpDatabase implements Database {
         () -> {
           KeyAnswers known = calibration.keys(transport, site.remarks());
           HttpAnswer answer = noted(transport.read(key));
-          if (HttpCalibration.saysAbsent(answer)
-              || (known.absent() != null && known.absent().fits(answer))) {
+          if (known.isAbsent(answer)) {
             return new Reply(ReplyStatus.OK, null, "");
           } else if (!answer.isSuccess()) {
             return new Reply(ReplyStatus.FAILED, null, rawAnswer);
@@ -62,6 +62,26 @@ final class HttpDatabase implements Database {
           return attempt(
               ReplyStatus.INDETERMINATE,
               () -> update(transport.write(key, StoredValues.small(value)), written, null));
+        });
+  }
+
+  @Override
+  public Reply delete(String key) throws InterruptedException {
+    if (api.delete() == null) {
+      return new Reply(ReplyStatus.UNSUPPORTED, null, "no request for it is known (see --delete)");
+    }
+    return attempt(
+        ReplyStatus.FAILED,
+        () -> {
+          DeleteAnswers known = calibration.deletes(transport, site.remarks());
+          return attempt(
+              ReplyStatus.INDETERMINATE,
+              () -> {
+                HttpAnswer answer = noted(transport.delete(key));
+                return known.fits(answer)
+                    ? new Reply(ReplyStatus.OK, null, "")
+                    : update(answer, known.removed(), null);
+              });
         });
   }
 

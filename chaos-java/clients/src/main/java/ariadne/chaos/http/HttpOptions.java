@@ -42,6 +42,14 @@ public final class HttpOptions implements ClientKind {
   private String cas;
 
   @Option(
+      names = "--delete",
+      paramLabel = "REQUEST",
+      description =
+          "With --client http: the request that deletes a key, or none (default: DELETE on the path"
+              + " of --write, if that ends in {key}).")
+  private String delete;
+
+  @Option(
       names = "--header",
       paramLabel = "'NAME: VALUE'",
       converter = HiddenHeader.class,
@@ -96,11 +104,21 @@ public final class HttpOptions implements ClientKind {
         pointer == null || pointer.isEmpty() || pointer.startsWith("/"),
         "--value-at " + pointer + ": a JSON pointer begins with a slash, as in /data/value");
     List<String> given = headers.isEmpty() ? hidden(context.setting(null, "header", "")) : headers;
+    RequestTemplate writeRequest =
+        RequestTemplate.parse(context.setting(write, "write", "PUT /{key} {value}"));
+    // On any other path, DELETE might remove more than one key.
+    boolean namesKey = writeRequest.path().matches("[^?#{]*\\{key}");
+    String deleteRequest =
+        context.setting(delete, "delete", namesKey ? "DELETE " + writeRequest.path() : "none");
+    BadInput.require(
+        deleteRequest.equals("none") || deleteRequest.contains("{key"),
+        "--delete takes a request with {key}, or none");
     return new HttpClients(
         new HttpApi(
             RequestTemplate.parse(context.setting(read, "read", "GET /{key}")),
-            RequestTemplate.parse(context.setting(write, "write", "PUT /{key} {value}")),
+            writeRequest,
             casRequest.isEmpty() ? null : RequestTemplate.parse(casRequest),
+            deleteRequest.equals("none") ? null : RequestTemplate.parse(deleteRequest),
             given.stream().map(HttpOptions::header).toList(),
             pointer,
             pattern(context.setting(success, "success", null))));

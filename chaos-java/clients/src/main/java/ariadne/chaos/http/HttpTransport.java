@@ -52,6 +52,10 @@ final class HttpTransport {
     return send(api.write(), new RequestValues(key, "", value), false);
   }
 
+  HttpAnswer delete(String key) throws NoHttpAnswer, InterruptedException {
+    return send(api.delete(), new RequestValues(key, "", ""), false);
+  }
+
   HttpAnswer cas(String key, String old, String value) throws NoHttpAnswer, InterruptedException {
     return send(api.cas(), new RequestValues(key, old, value), false);
   }

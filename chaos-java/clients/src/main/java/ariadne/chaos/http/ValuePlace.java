@@ -70,7 +70,8 @@ sealed interface ValuePlace {
           .map(text -> isBase64 ? decoded(text) : text);
     }
 
-    private static String decoded(String text) {
+    /** Returns null if the text is not base64. */
+    static String decoded(String text) {
       try {
         return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
       } catch (IllegalArgumentException e) {

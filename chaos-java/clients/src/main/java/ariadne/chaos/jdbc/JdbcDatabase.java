@@ -72,6 +72,14 @@ final class JdbcDatabase implements Database {
   }
 
   @Override
+  public Reply delete(String key) throws InterruptedException {
+    // Without a row it is a read, which may be stale and makes nothing durable.
+    return execute(
+        (table, sql) ->
+            table.delete(sql, key) ? DONE : new Reply(ReplyStatus.FAILED, null, "no such row"));
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     return execute(
         (table, sql) -> {

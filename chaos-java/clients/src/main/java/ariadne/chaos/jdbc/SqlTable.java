@@ -81,6 +81,11 @@ record SqlTable(String name, String concatenation, SplittableRandom choices) {
     }
   }
 
+  /** Whether the key had a row. */
+  boolean delete(Statements sql, String key) throws SQLException {
+    return sql.prepare("DELETE FROM " + name + where(), key).executeUpdate() > 0;
+  }
+
   void increment(Statements sql, String key, int amount) throws SQLException {
     if (!update(sql, "n = n + ?", amount, key)) {
       insert(sql, key, "0", amount);

@@ -44,6 +44,15 @@ public interface TestedStore {
       throw new UnsupportedOperationException("this store has no compare-and-set");
     }
 
+    /**
+     * Removes a key, if it exists. Tests use it if a store overrides it.
+     *
+     * @throws java.net.ConnectException as for {@link #write}
+     */
+    default void delete(String key) throws Exception {
+      throw new UnsupportedOperationException("this store has no delete");
+    }
+
     @Override
     default void close() throws Exception {}
   }

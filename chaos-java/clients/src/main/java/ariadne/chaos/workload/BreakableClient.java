@@ -50,6 +50,11 @@ public final class BreakableClient implements Database {
   }
 
   @Override
+  public Reply delete(String key) throws InterruptedException {
+    return call(() -> client.delete(key));
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     return call(() -> client.cas(key, expected, value));
   }

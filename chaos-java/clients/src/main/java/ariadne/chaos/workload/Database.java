@@ -70,6 +70,14 @@ public interface Database extends AutoCloseable {
 
   Reply put(String key, String value) throws InterruptedException;
 
+  /**
+   * Removes a key. If there is none, it may succeed or fail. {@link DeleteTrial} finds out whether
+   * this works.
+   */
+  default Reply delete(String key) throws InterruptedException {
+    return new Reply(ReplyStatus.UNSUPPORTED, null, "no delete");
+  }
+
   /** Compare and set; {@code expected} is null for an absent key. */
   Reply cas(String key, String expected, String value) throws InterruptedException;
 

@@ -99,8 +99,20 @@ public final class JavaDatabase implements Database {
   }
 
   @Override
+  public Reply delete(String key) throws InterruptedException {
+    if (!overrides("delete", String.class)) {
+      return new Reply(ReplyStatus.UNSUPPORTED, null, "its client has no delete");
+    }
+    return update(
+        () -> {
+          client.delete(key);
+          return true;
+        });
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
-    if (!hasCas()) {
+    if (!overrides("compareAndSet", String.class, String.class, String.class)) {
       return new Reply(ReplyStatus.UNSUPPORTED, null, "its client has no compareAndSet");
     }
     String old = expected == null ? null : StoredValues.small(expected);
@@ -108,13 +120,10 @@ public final class JavaDatabase implements Database {
   }
 
   /** Whether the client overrides the default method, which can only throw. */
-  private boolean hasCas() throws InterruptedException {
+  private boolean overrides(String method, Class<?>... parameters) throws InterruptedException {
     try {
       connect();
-      return client
-              .getClass()
-              .getMethod("compareAndSet", String.class, String.class, String.class)
-              .getDeclaringClass()
+      return client.getClass().getMethod(method, parameters).getDeclaringClass()
           != TestedStore.StoreClient.class;
     } catch (InterruptedException e) {
       throw e;

@@ -117,6 +117,11 @@ public final class ProgramDatabase implements Database {
   }
 
   @Override
+  public Reply delete(String key) throws InterruptedException {
+    return request(false, "delete", "key", key);
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     String old = expected == null ? null : StoredValues.small(expected);
     return stored(

@@ -94,6 +94,11 @@ public final class RedisDatabase implements Database {
   }
 
   @Override
+  public Reply delete(String key) {
+    return call(false, "DEL", key);
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) {
     return call(false, "EVAL", CAS, "1", key, expected == null ? "" : expected, value);
   }

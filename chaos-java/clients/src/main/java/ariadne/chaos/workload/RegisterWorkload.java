@@ -15,13 +15,15 @@ import java.util.regex.Pattern;
 
 /**
  * Reads, writes and compare-and-sets on independent registers. Each value is written only once, so
- * a read shows which write it saw.
+ * a read shows which write it saw. With the setting {@code deletes}, some writes are of nil, and
+ * delete their key.
  */
 final class RegisterWorkload implements Workload {
   private static final int LEAST_ACTIVE_KEYS = 6;
   private static final int CLIENTS_PER_KEY = 3;
   private static final int USES_PER_KEY = 120;
   private static final int FINAL_KEYS = 30;
+  private static final int UPDATES_PER_DELETE = 3;
 
   private static final Pattern SETTING =
       Pattern.compile("reads=(?<reads>[1-9]?\\d)|keys=(?<keys>[1-9]\\d{0,3})");
@@ -73,6 +75,7 @@ final class RegisterWorkload implements Workload {
 
   private int finalKeys = FINAL_KEYS;
   private volatile boolean hasCas = true;
+  private volatile boolean deletes;
   private final AtomicLong values = new AtomicLong();
   private final Map<Object, Object> lastSeen = new ConcurrentHashMap<>();
 
@@ -86,6 +89,10 @@ final class RegisterWorkload implements Workload {
 
   @Override
   public boolean set(String setting) {
+    if (setting.equals("deletes")) {
+      deletes = true;
+      return true;
+    }
     Matcher matcher = SETTING.matcher(setting);
     if (!matcher.matches()) {
       return false;
@@ -100,7 +107,7 @@ final class RegisterWorkload implements Workload {
 
   @Override
   public List<TrialOperation> trials() {
-    return List.of(WRITE, READ, CAS, CAS_ABSENT, CAS_OTHER);
+    return List.of(WRITE, READ, CAS, CAS_ABSENT, CAS_OTHER, DeleteTrial.OPERATION);
   }
 
   @Override
@@ -117,6 +124,7 @@ final class RegisterWorkload implements Workload {
   public boolean adaptTo(Predicate<TrialOperation> databaseHas) {
     boolean isRegister = databaseHas.test(WRITE) && databaseHas.test(READ);
     hasCas = isRegister && databaseHas.test(CAS);
+    deletes = deletes && isRegister && databaseHas.test(DeleteTrial.OPERATION);
     return isRegister;
   }
 
@@ -126,6 +134,10 @@ final class RegisterWorkload implements Workload {
     int choice = random.nextInt(100);
     if (choice < readPercent) {
       return Op.invoke(process, "read", key, null, timeNanos);
+    }
+    // Nil repeats, so a key with deletes needs a search. The others keep the fast check.
+    if (deletes && key % 2 == 1 && random.nextInt(UPDATES_PER_DELETE) == 0) {
+      return Op.invoke(process, "write", key, null, timeNanos);
     }
     Long value = values.incrementAndGet();
     if (choice < (100 + readPercent) / 2 || !hasCas) {
@@ -140,7 +152,10 @@ final class RegisterWorkload implements Workload {
     Database.Reply reply =
         switch (op.f()) {
           case "read" -> database.get(key);
-          case "write" -> database.put(key, StoredValues.text(op.value()));
+          case "write" ->
+              op.value() == null
+                  ? database.delete(key)
+                  : database.put(key, StoredValues.text(op.value()));
           default -> {
             List<?> pair = (List<?>) op.value();
             yield database.cas(
@@ -171,7 +186,8 @@ final class RegisterWorkload implements Workload {
   }
 
   private Op written(Op op, long now) {
-    lastSeen.put(op.key(), op.f().equals("cas") ? ((List<?>) op.value()).get(1) : op.value());
+    Object value = op.f().equals("cas") ? ((List<?>) op.value()).get(1) : op.value();
+    lastSeen.compute(op.key(), (key, old) -> value);
     return op.ok(now);
   }
 

@@ -48,6 +48,11 @@ public final class RoundDatabase implements Database {
   }
 
   @Override
+  public Reply delete(String key) throws InterruptedException {
+    return client.delete(prefix + key);
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     return client.cas(prefix + key, expected, value);
   }

@@ -14,13 +14,15 @@ import java.util.function.Predicate;
  * @param isExpected whether it did
  * @param isForEachNode whether each node must do it before clients come: what most databases do on
  *     any node. A follower may refuse the others for good
+ * @param isOptional whether a test goes on without it, unless it is seen to work
  */
 public record TrialOperation(
     String function,
     TrialRequest request,
     String expected,
     Predicate<Reply> isExpected,
-    boolean isForEachNode) {
+    boolean isForEachNode,
+    boolean isOptional) {
   /** Sends the operation. */
   public interface TrialRequest {
     Reply send(Database client) throws InterruptedException;
@@ -32,7 +34,7 @@ public record TrialOperation(
 
   /** An operation of which only is known that it is served. */
   static TrialOperation of(String function, TrialRequest request) {
-    return new TrialOperation(function, request, "", reply -> true, false);
+    return new TrialOperation(function, request, "", reply -> true, false, false);
   }
 
   /** The same, by {@link Database#call}. */
@@ -49,11 +51,15 @@ public record TrialOperation(
   }
 
   TrialOperation expecting(String words, Predicate<Reply> isRight) {
-    return new TrialOperation(function, request, words, isRight, isForEachNode);
+    return new TrialOperation(function, request, words, isRight, isForEachNode, isOptional);
   }
 
   TrialOperation onEachNode() {
-    return new TrialOperation(function, request, expected, isExpected, true);
+    return new TrialOperation(function, request, expected, isExpected, true, isOptional);
+  }
+
+  TrialOperation optional() {
+    return new TrialOperation(function, request, expected, isExpected, isForEachNode, true);
   }
 
   public Reply ask(Database client) throws InterruptedException {
@@ -67,7 +73,7 @@ public record TrialOperation(
 
   /** What was asked and answered, as the client sent it if it can tell. */
   public Database.Exchange exchange(Database client, Reply reply) {
-    if (client.lastExchange() != null) {
+    if (client.lastExchange() != null && !isOptional) {
       return client.lastExchange();
     }
     return new Database.Exchange(

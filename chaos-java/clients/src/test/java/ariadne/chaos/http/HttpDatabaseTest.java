@@ -69,6 +69,38 @@ final class HttpDatabaseTest {
     assertThat(client.cas("r1", "5", "17").status()).isEqualTo(ReplyStatus.OK);
     assertThat(client.get("r1").value()).isEqualTo("17");
     assertThat(store.remarks).hasSize(2).allMatch(remark -> remark.startsWith("calibrated: "));
+    assertThat(client.delete("r1").status()).isEqualTo(ReplyStatus.OK);
+    assertThat(client.delete("r1").status()).isEqualTo(ReplyStatus.OK);
+    assertThat(store.values).doesNotContainKey("r1");
+    store.always = "200 busy";
+    assertThat(client.delete("r1").status()).isEqualTo(ReplyStatus.INDETERMINATE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--write=POST /kv {key}={value}",
+        "--write=PUT /kv?k={key} {value}",
+        "--write=PUT /{key}/v {value}",
+        "--delete=none"
+      })
+  void noDeleteIsGuessedUnlessThePathNamesTheKey(String option) throws InterruptedException {
+    assertThat(store.client(List.of(), option).delete("r1").status())
+        .isEqualTo(ReplyStatus.UNSUPPORTED);
+    assertThat(store.request).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"OLD", "it was OLD.", "{\"previous\":\"OLD\"}", "{\"previous\":\"OLD64\"}"})
+  void anOverwriteMayBeAnsweredWithThePreviousValue(String body) throws InterruptedException {
+    store.written = "200 " + body;
+    Database client = calibrated();
+    for (String value : List.of("w1-aB3_x", "w22-Zq-", "[1 2]", "7", "8")) {
+      assertThat(client.put("r1", value).status()).as(value).isEqualTo(ReplyStatus.OK);
+    }
+    store.always = "200 " + body.replaceAll("OLD(64)?", "busy");
+    assertThat(client.put("r1", "9").status()).isEqualTo(ReplyStatus.INDETERMINATE);
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +27,7 @@ public final class MockStore implements AutoCloseable {
   final Map<String, String> values = new ConcurrentHashMap<>();
   final List<String> remarks = new CopyOnWriteArrayList<>();
 
-  /** KEY, VALUE, BASE64, COUNT and RANDOM are replaced. */
+  /** KEY, VALUE, BASE64, OLD, OLD64, COUNT and RANDOM are replaced. */
   volatile String written = "200 ";
 
   volatile String found = "200 VALUE";
@@ -151,12 +152,17 @@ public final class MockStore implements AutoCloseable {
     String query = exchange.getRequestURI().getQuery();
     if (exchange.getRequestMethod().equals("GET")) {
       return values.containsKey(key) ? found : absent;
+    } else if (exchange.getRequestMethod().equals("DELETE")) {
+      return values.remove(key) == null ? absent : "204 ";
     } else if (query != null
         && !query.replace('+', ' ').equals("old=" + values.getOrDefault(key, ""))) {
       return mismatch;
     }
-    values.put(key, value);
-    return written;
+    String previous = Objects.toString(values.put(key, value), "");
+    return written
+        .replace(
+            "OLD64", Base64.getEncoder().encodeToString(previous.getBytes(StandardCharsets.UTF_8)))
+        .replace("OLD", previous);
   }
 
   @Override

@@ -24,6 +24,7 @@ final class InMemoryDatabase {
     NONE,
     STALE_READS,
     LOST_UPDATES,
+    LOST_DELETES,
     APPLIED_TWICE,
     /** The clock that counts for the leases is too fast. */
     SHORT_LEASES,
@@ -115,6 +116,17 @@ final class InMemoryDatabase {
             set(key, value);
             if (value.equals(values.get(key))) {
               events.add(List.of(events.size() + 1L, Edn.parse(value)));
+            }
+            return new Reply(ReplyStatus.OK, null, new ChainPosition(++height, 0), id(), "");
+          });
+    }
+
+    @Override
+    public Reply delete(String key) {
+      return write(
+          () -> {
+            if (bug != Bug.LOST_DELETES) {
+              values.remove(key);
             }
             return new Reply(ReplyStatus.OK, null, new ChainPosition(++height, 0), id(), "");
           });

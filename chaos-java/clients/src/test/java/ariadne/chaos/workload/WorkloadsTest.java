@@ -33,6 +33,7 @@ final class WorkloadsTest {
 
   @ParameterizedTest
   @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
+  @ValueSource(strings = "register:deletes")
   void aCorrectDatabaseIsValid(String name) throws Exception {
     for (long seed = 1; seed <= SEEDS; seed++) {
       System.out.println("seed " + seed);
@@ -48,6 +49,7 @@ final class WorkloadsTest {
     "register, STALE_READS",
     "register, LOST_UPDATES",
     "register, APPLIED_TWICE",
+    "register:deletes, LOST_DELETES",
     "set, STALE_READS",
     "set, LOST_UPDATES",
     "set, APPLIED_TWICE",

@@ -5,6 +5,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -155,8 +156,9 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
         : invocation.value();
   }
 
+  /** Nil is a value, too: a delete writes it. */
   private static Collection<?> values(Object value) {
-    return value instanceof Set<?> elements ? elements : single(value);
+    return value instanceof Set<?> elements ? elements : Collections.singleton(value);
   }
 
   private static List<Object> single(Object value) {

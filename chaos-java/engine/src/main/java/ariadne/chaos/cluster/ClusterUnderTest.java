@@ -37,7 +37,7 @@ public interface ClusterUnderTest extends AutoCloseable {
 
   /** Whether the database has an operation. Waits until it serves that. */
   default boolean has(TrialOperation operation) {
-    return Set.of("read", "write", "cas").contains(operation.function());
+    return Set.of("read", "write", "cas", "delete").contains(operation.function());
   }
 
   /** The last step before the first round: it may start clients, and wait for a leader. */

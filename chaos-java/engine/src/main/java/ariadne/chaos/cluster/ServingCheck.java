@@ -2,6 +2,7 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
@@ -81,7 +82,17 @@ final class ServingCheck implements AutoCloseable {
       Database client = client(name);
       Database.Reply reply = operation.ask(client);
       String missing = operation.missing(reply);
-      if (reply.status() == ReplyStatus.UNSUPPORTED) {
+      boolean isGivenUp =
+          reply.status() == ReplyStatus.UNSUPPORTED
+              || isFailure(reply) && clockNanos.getAsLong() > deadline;
+      if (operation.isOptional() && isGivenUp) {
+        eventListener.accept(
+            "testing without "
+                + operation.function()
+                + ": "
+                + FindingText.plain("" + reply.reason()));
+        return false;
+      } else if (reply.status() == ReplyStatus.UNSUPPORTED) {
         return false;
       } else if (!isFailure(reply) && missing.isEmpty()) {
         served.add(operation);

@@ -83,7 +83,7 @@ final class MaelstromCluster implements ClusterUnderTest {
   /** {@inheritDoc} Programs need only know the requests of their workload, so none is tried. */
   @Override
   public boolean has(TrialOperation operation) {
-    return true;
+    return !operation.isOptional();
   }
 
   /** {@inheritDoc} That they answered {@code init} says little. */
@@ -111,7 +111,8 @@ final class MaelstromCluster implements ClusterUnderTest {
                 },
             "",
             reply -> true,
-            true);
+            true,
+            false);
     return List.of(NodeProbe.of(List.of(read)));
   }
 

@@ -37,7 +37,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final List<String> PROPERTIES =
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
-                  + " value-at success driver isolation nodes nemesis fault-seconds crash clock"
+                  + " delete value-at success driver isolation nodes nemesis fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen")
               .split(" "));
 
@@ -46,7 +46,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
 
   /** Those of them that may hold a #. */
   private static final Set<String> ANY_TEXT =
-      Set.of("arguments", "client", "read", "write", "cas", "header", "success", "crash");
+      Set.of("arguments", "client", "read", "write", "cas", "delete", "header", "success", "crash");
 
   private static final String PROGRAM = FaultKind.PROGRAM.label();
   private static final String CLOCK_JUMPS = FaultKind.CLOCK.label() + ":" + ClockShape.JUMP.label();

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LostWritesTest {
   private final List<Op> ops = new ArrayList<>();
@@ -55,6 +57,23 @@ final class LostWritesTest {
     assertThat(LostWrites.keysToReread(ops, 100)).containsExactly(7L);
     read(7, 4L, 100);
     assertThat(LostWrites.keysToReread(ops, 100)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "30, true, , ''",
+    "30, false, , ''",
+    "30, false, 4, ''",
+    "30, true, 4, 31",
+    "1, true, , 20"
+  })
+  void aDeleteIsAWriteOfNil(long deleteNanos, boolean acknowledged, Long found, String lost) {
+    write(4, 10, 20, true);
+    Op delete = Op.invoke(3, "write", 7L, null, deleteNanos);
+    ops.add(delete);
+    ops.add(acknowledged ? delete.ok(deleteNanos + 1) : delete.info("lost", deleteNanos + 1));
+    read(7, found, 100);
+    assertThat(LostWrites.of(ops, 100).lostNanos()).hasToString("[" + lost + "]");
   }
 
   @Test

@@ -106,6 +106,12 @@ final class ServingCheckTest {
   }
 
   @Test
+  void aTestGoesOnWithoutDeletesAndSaysSo() {
+    assertThat(workload("register:deletes", check((node, function) -> ok("1")))).isTrue();
+    assertThat(events).containsExactly("testing without delete: no delete");
+  }
+
+  @Test
   void aWrongClientIsToldWhatItAnswered() {
     ServingCheck check = check((node, function) -> ok(null));
     assertThatThrownBy(() -> workload("register", check))

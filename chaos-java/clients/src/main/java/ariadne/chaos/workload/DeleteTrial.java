@@ -1,0 +1,74 @@
+package ariadne.chaos.workload;
+
+import ariadne.chaos.workload.Database.Reply;
+import ariadne.chaos.workload.Database.ReplyStatus;
+
+/**
+ * Finds out whether a client can delete: it writes a key, deletes it, and reads it. An answer alone
+ * proves nothing, since a program may ignore an unknown operation, exit, hang or print an error.
+ */
+public final class DeleteTrial {
+  private static final String KEY = "lab-ready-delete";
+
+  /** A delete may fail once by chance. */
+  private static final int ATTEMPTS = 2;
+
+  /** A node may answer reads from a copy that lags. */
+  private static final int MAX_READS = 20;
+
+  private static final long READ_PAUSE_MILLIS = 50;
+
+  /**
+   * Replies {@code OK} if deletes work, {@code UNSUPPORTED} with the reason if they do not, and
+   * with a failure if the node is not available.
+   */
+  public static final TrialOperation OPERATION =
+      TrialOperation.of("delete", DeleteTrial::run).optional();
+
+  private DeleteTrial() {}
+
+  private static Reply run(Database client) throws InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      Reply written = client.put(KEY, "1");
+      Reply before = written.status() == ReplyStatus.OK ? awaitValue(client, true) : written;
+      if (before.status() != ReplyStatus.OK) {
+        return before;
+      } else if (before.value() == null) {
+        return new Reply(ReplyStatus.FAILED, null, "a written key is absent");
+      }
+      Reply deleted = delete(client);
+      if (deleted.status() == ReplyStatus.OK) {
+        Reply after = awaitValue(client, false);
+        return after.value() == null ? after : unsupported("a deleted key still has a value");
+      } else if (deleted.status() == ReplyStatus.UNSUPPORTED || attempt == ATTEMPTS) {
+        return unsupported(deleted.reason());
+      }
+    }
+  }
+
+  private static Reply delete(Database client) throws InterruptedException {
+    try {
+      return client.delete(KEY);
+    } catch (BadAnswer e) {
+      client.close(); // Restarts the program, whose further lines would be taken for answers.
+      return unsupported(e.getMessage());
+    }
+  }
+
+  /** Reads until the key is present, or absent. Returns the last reply. */
+  private static Reply awaitValue(Database client, boolean isPresent) throws InterruptedException {
+    for (int reads = 1; ; reads++) {
+      Reply read = client.get(KEY);
+      if (read.status() != ReplyStatus.OK
+          || (read.value() != null) == isPresent
+          || reads == MAX_READS) {
+        return read;
+      }
+      Thread.sleep(READ_PAUSE_MILLIS);
+    }
+  }
+
+  private static Reply unsupported(String reason) {
+    return new Reply(ReplyStatus.UNSUPPORTED, null, reason);
+  }
+}
