@@ -53,6 +53,7 @@ public interface KeyCheck {
       case BROADCAST -> new BroadcastCheck();
       case UNIQUE_IDS -> new UniqueIdsCheck();
       case ECHO -> new EchoCheck();
+      case FEED -> new FeedCheck();
       default -> throw new IllegalArgumentException(model + " needs a check of its order");
     };
   }

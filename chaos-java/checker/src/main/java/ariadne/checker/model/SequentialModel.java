@@ -76,7 +76,10 @@ public enum SequentialModel implements Model {
   /** A source of numbers or names that differ: {@code :generate} one. */
   UNIQUE_IDS(List.of("generate")),
   /** A server that returns what it gets: {@code :echo}. */
-  ECHO(List.of("echo"));
+  ECHO(List.of("echo")),
+
+  /** A change feed with deletes, progress and compaction; {@code FeedCheck} has its operations. */
+  FEED(List.of("change", "revision", "receive", "final-receive", "final-get"));
 
   /** What {@link #step} returns if no client can get this answer. */
   public static final Object IMPOSSIBLE = Model.IMPOSSIBLE;

@@ -127,7 +127,15 @@ public record Counterexample(
     /** A counter showed too little or too much. */
     WRONG_COUNT("wrong count"),
     /** The nodes' chains differ, repeat an operation, or have a gap. */
-    BAD_CHAINS("bad chains");
+    BAD_CHAINS("bad chains"),
+    /** A watch skipped deletes, and nothing else. */
+    MISSED_DELETE("missed delete"),
+    /** A watch delivered a revision before the one that it started from. */
+    EARLY_EVENT("event before start"),
+    /** A watch reported progress past an event that it delivered later. */
+    EARLY_PROGRESS("early progress"),
+    /** A revision was reused, or is lower than one that had been returned before. */
+    REVISION_REGRESSION("revision regression");
 
     private final String label;
 

@@ -1,0 +1,122 @@
+package ariadne.checker.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ariadne.checker.edn.Edn;
+import ariadne.checker.history.BadHistoryException;
+import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Key 0 is written at revisions 1 and 3, and deleted at revision 2. */
+final class FeedCheckTest {
+  private static final Map<String, String> WORDS =
+      Map.of(
+          "1",
+          "[0 :event 1 0 10]",
+          "2",
+          "[0 :event 2 0 nil]",
+          "3",
+          "[0 :event 3 0 30]",
+          "4",
+          "[0 :event 4 0 40]",
+          "progress",
+          "[0 :progress 2]",
+          "compacted",
+          "[0 :compacted 3]");
+  private final List<Op> ops = new ArrayList<>();
+
+  @BeforeEach
+  void changeThreeTimes() {
+    call("change", "{:key 0 :value 10}", "{:revision 1}");
+    call("change", "{:key 0 :value nil}", "{:revision 2}");
+    call("change", "{:key 0 :value 30}", "{:revision 3}");
+  }
+
+  private Op begin(String f, String value) {
+    ops.add(Op.invoke(ops.size(), f, null, Edn.parse(value), ops.size()));
+    return ops.getLast();
+  }
+
+  private void call(String f, String value, String result) {
+    ops.add(begin(f, value).ok(Edn.parse(result), ops.size()));
+  }
+
+  private void receive(String f, int from, String words) {
+    call(
+        f,
+        "{:stream " + ops.size() + " :from [" + from + "]}",
+        Stream.of(words.split(" ")).map(WORDS::get).collect(Collectors.joining(" ", "[", "]")));
+  }
+
+  private String anomalies() {
+    return new FeedCheck()
+        .anomalies(History.of(ops).ops()).stream()
+            .map(it -> it.kind().label())
+            .collect(Collectors.joining(", "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "receive, 1, 1 2 progress 3, ''",
+    "receive, 1, 1 progress 2, early progress",
+    "receive, 2, 3, missed delete",
+    "receive, 2, progress 3, missed delete",
+    "receive, 1, 3, missed write",
+    "receive, 1, 1 2 1 2, received twice",
+    "receive, 9, 3, event before start",
+    "receive, 3, 3 4, value from nowhere",
+    "receive, 1, 1 2, ''",
+    "final-receive, 1, 1 2, missed write",
+    "final-receive, 1, 1 compacted, ''",
+    "final-receive, 1, 1 2 3, ''"
+  })
+  void judgesAWatch(String f, int from, String messages, String expected) {
+    receive(f, from, messages);
+    assertThat(anomalies()).isEqualTo(expected);
+  }
+
+  @Test
+  void reportsEachKindOnce() {
+    receive("receive", 2, "3");
+    receive("receive", 1, "1 3");
+    receive("receive", 9, "3");
+    assertThat(anomalies()).isEqualTo("missed delete, event before start");
+    call("revision", "nil", "2");
+    assertThat(anomalies()).isEqualTo("revision regression");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ''", "true, value from nowhere"})
+  void onlyAnIndeterminateChangeMayAppear(boolean failed, String expected) {
+    Op change = begin("change", "{:key 0 :value 40}");
+    ops.add(failed ? change.fail("rejected", 9) : change.info("timeout", 9));
+    receive("receive", 3, "3 4");
+    call("final-get", "{:key 0}", "{:key 0 :value 40}");
+    assertThat(anomalies()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, ''", "10, stale read", "nil, stale read"})
+  void aKeyEndsWithItsLastChange(String value, String expected) {
+    call("final-get", "{:key 0}", "{:key 0 :value " + value + "}");
+    assertThat(anomalies()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "[7]", "[[0 :event 1]]", "[[1 :progress 1]]", "[[0 :progress nil]]"})
+  void rejectsMalformedMessages(String messages) {
+    call("receive", "{:stream 1 :from [1]}", messages);
+    assertThatThrownBy(this::anomalies).isInstanceOf(BadHistoryException.class);
+  }
+}
