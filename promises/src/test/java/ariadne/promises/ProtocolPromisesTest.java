@@ -38,7 +38,7 @@ final class ProtocolPromisesTest {
           s/.*"ops":(.*)}/{"ok":\\1}/
           b
           }
-          /"f":"(members|watch)"/{
+          /"f":"(members|watch|receive)"/{
           s/.*/{"ok":[]}/
           b
           }

@@ -19,6 +19,11 @@ public interface FaultInjector {
   /** Sends SIGKILL and waits until the process is gone. */
   void kill(String node);
 
+  /** Sends SIGTERM and returns at once. An injector that can't do that kills the node. */
+  default void terminate(String node) {
+    kill(node);
+  }
+
   /** Sends SIGSTOP. */
   void pause(String node);
 

@@ -21,7 +21,12 @@ public enum FaultKind implements NamedOption {
   PROGRAM(new ProgramFault.ProgramTraits()),
   CLIENT_RESET(ClientFault.ClientTraits.reset()),
   CLIENT_HALF(ClientFault.ClientTraits.half()),
-  CLIENT_SLOW(ClientFault.ClientTraits.slow());
+  CLIENT_SLOW(ClientFault.ClientTraits.slow()),
+  RESTART(LifecycleFault.LifecycleTraits.restart()),
+  LAG(LifecycleFault.LifecycleTraits.lag()),
+  MAINTAIN(LifecycleFault.LifecycleTraits.maintain()),
+  LEAD(LifecycleFault.LifecycleTraits.lead()),
+  UPGRADE(LifecycleFault.LifecycleTraits.upgrade());
 
   private final FaultTraits traits;
 
@@ -41,6 +46,16 @@ public enum FaultKind implements NamedOption {
    */
   public static FaultKind of(String label) {
     return NamedOption.of(FaultKind.class, "nemesis", label);
+  }
+
+  /** Whether this is the other kind, or looks like it to the node's peers. */
+  public boolean actsAs(FaultKind other) {
+    return this == other
+        || switch (this) {
+          case RESTART, UPGRADE -> other == KILL;
+          case LAG, LEAD -> other == PARTITION;
+          default -> false;
+        };
   }
 
   /** All names. */

@@ -11,7 +11,10 @@ public enum FaultPace implements NamedOption {
   /** The next fault of a kind follows as soon as the cluster is available again. */
   DENSE,
   /** One fault at a time, through all kinds and shapes; see {@link SerialDraw}. */
-  SERIAL;
+  SERIAL,
+
+  /** A sequence of faults on one node; see {@link AimedDraw}. */
+  AIMED;
 
   /** The first seed that implies {@link #STANDARD}. */
   public static final long FIRST_STANDARD_SEED = 1_000_000_000;
@@ -40,5 +43,10 @@ public enum FaultPace implements NamedOption {
   public boolean cutsOften(List<NemesisChoice> choices) {
     return (this == STANDARD || this == DENSE)
         && choices.stream().allMatch(choice -> choice.kind() == FaultKind.POWER);
+  }
+
+  /** Whether hunts use this pace. */
+  public boolean isHunted() {
+    return this == DENSE || this == SERIAL || this == AIMED;
   }
 }

@@ -83,7 +83,9 @@ public record FaultSchedule(List<ScheduledFault> faults, int leftOut, List<Strin
       FaultTiming timing,
       List<String> nodes,
       long durationMillis) {
-    if (pace == FaultPace.SERIAL) {
+    if (pace == FaultPace.AIMED) {
+      return new AimedDraw(seed, choices, nodes, kind -> List.of()).draw(timing, durationMillis);
+    } else if (pace == FaultPace.SERIAL) {
       return new FaultSchedule(SerialDraw.draw(seed, choices, timing, nodes, durationMillis));
     }
     FaultTiming paced =

@@ -68,6 +68,12 @@ public final class OverlappingFaults implements FaultInjector {
     change.accept(List.of("process", node), injector -> injector.kill(node));
   }
 
+  /** Keeps the node down, without a second signal. */
+  @Override
+  public void terminate(String node) {
+    change.accept(List.of("process", node), injector -> {});
+  }
+
   @Override
   public void pause(String node) {
     change.accept(List.of("pause", node), injector -> injector.pause(node));

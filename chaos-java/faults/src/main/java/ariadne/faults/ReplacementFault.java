@@ -67,7 +67,7 @@ public record ReplacementFault(String shape, List<String> nodes) implements Faul
 
     @Override
     public String needs() {
-      return "Ariadne's own database";
+      return "Ariadne's own database, or a target with the programs `leave` and `join`";
     }
 
     @Override

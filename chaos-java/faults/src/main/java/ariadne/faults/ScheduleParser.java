@@ -42,7 +42,8 @@ final class ScheduleParser {
           "(ask|reset|slow-disk|fail-force|full-disk|fail-read|rot|lose-write|misdirect|copy-disk"
               + "|restore-disk|contradict|lose-tail|upgrade|downgrade|nominate|forge|flood|close"
               + "|add-member|remove-member|move-member|kill-leader)\\b.*"
-              + "|(?!power|corrupt|program).*([->]c\\d|\\bc\\d+[->]).*|delay \\S+ (n\\d)-\\3");
+              + "|(?!power|corrupt|program|maintain).*([->]c\\d|\\bc\\d+[->]).*"
+              + "|delay \\S+ (n\\d)-\\3");
 
   private static final Pattern TIMED = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s+(.+)");
   private static final Pattern LASTING = Pattern.compile("(.+?)\\s+for\\s+(\\d+(?:\\.\\d+)?)s?");
@@ -68,6 +69,7 @@ final class ScheduleParser {
     }
     long periodMillis = durationMillis;
     String repeatLine = "";
+
     List<TimedLine> timed = new ArrayList<>();
     for (String line : lines.subList(1, lines.size())) {
       Matcher repeat = REPEAT.matcher(line);
@@ -252,7 +254,7 @@ final class ScheduleParser {
       return;
     }
     List<String> begin =
-        end.equals("start") ? List.of("kill", "power", "corrupt") : List.of("pause");
+        end.equals("start") ? List.of("kill", "power", "corrupt", "restart") : List.of("pause");
     for (String node : words.subList(1, words.size())) {
       boolean down = false;
       for (TimedLine before : earlier) {

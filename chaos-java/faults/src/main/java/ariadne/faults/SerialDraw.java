@@ -21,7 +21,8 @@ final class SerialDraw {
   private static final int MAX_DRAWS = 10_000;
 
   /** These lead among the other faults. The first must not restart a node that has a slow disk. */
-  private static final List<FaultKind> FIRST_KINDS = List.of(FaultKind.CLOCK, FaultKind.POWER);
+  private static final List<FaultKind> FIRST_KINDS =
+      List.of(FaultKind.CLOCK, FaultKind.POWER, FaultKind.RESTART);
 
   /**
    * A place in the cycle.

@@ -102,7 +102,8 @@ final class DependencyRulesTest {
           entry(
               "runner",
               uses(
-                  "analysis cluster evidence lab logs nemesis plan process report results terminal"
+                  "analysis cluster evidence lab logs nemesis plan process report results targets"
+                      + " terminal"
                       + " verdict workload",
                   CHECKER,
                   FAULTS,

@@ -67,12 +67,16 @@ final class RegisterWorkload implements Workload {
               "a mismatch, since the value is not 7",
               reply -> reply.status() != Database.ReplyStatus.OK);
 
+  /** With the setting {@code rejects}, one in so many writes is in a transaction that must fail. */
+  private static final int WRITES_PER_REJECT = 10;
+
   /** Changed by settings before the first operation. */
   private ActiveKeys keys;
 
   /** The others are writes and compare-and-sets, half of them each. */
   private int readPercent = 50;
 
+  private boolean rejects;
   private int finalKeys = FINAL_KEYS;
   private volatile boolean hasCas = true;
   private volatile boolean deletes;
@@ -89,6 +93,10 @@ final class RegisterWorkload implements Workload {
 
   @Override
   public boolean set(String setting) {
+    if (setting.equals("rejects")) {
+      rejects = true;
+      return true;
+    }
     if (setting.equals("deletes")) {
       deletes = true;
       return true;
@@ -153,9 +161,7 @@ final class RegisterWorkload implements Workload {
         switch (op.f()) {
           case "read" -> database.get(key);
           case "write" ->
-              op.value() == null
-                  ? database.delete(key)
-                  : database.put(key, StoredValues.text(op.value()));
+              op.value() == null ? database.delete(key) : write(database, key, op.value());
           default -> {
             List<?> pair = (List<?>) op.value();
             yield database.cas(
@@ -175,6 +181,19 @@ final class RegisterWorkload implements Workload {
               op.f().equals("read") ? op.fail(reply.reason(), now) : op.info(reply.reason(), now);
         };
     return done.withPosition(reply.position()).withId(reply.id()).withNode(database.node());
+  }
+
+  /** There is no trial of {@code reject}: its trace would spoil the rounds of other workloads. */
+  private Database.Reply write(Database database, String key, Object value)
+      throws InterruptedException {
+    if (!rejects || (Long) value % WRITES_PER_REJECT != 0) {
+      return database.put(key, StoredValues.text(value));
+    }
+    Database.Reply reply = database.call("reject", key, value.toString());
+    if (reply.status() == Database.ReplyStatus.UNSUPPORTED) {
+      throw new BadAnswer("register:rejects needs a client program with the operation reject");
+    }
+    return reply;
   }
 
   private Object seen(Op op, String text) {

@@ -33,7 +33,8 @@ public final class Workloads {
           (clients, pause) -> new UniqueIdsWorkload(),
           (clients, pause) -> new BroadcastWorkload(),
           (clients, pause) -> new FinalCounterWorkload(),
-          (clients, pause) -> new EchoWorkload());
+          (clients, pause) -> new EchoWorkload(),
+          FeedWorkload::new);
 
   /** Their names. */
   public static final List<String> NAMES = all(1, Workloads::pause).map(Workload::name).toList();
@@ -41,7 +42,26 @@ public final class Workloads {
   /** In place of a name: all that the database has. */
   public static final String ANY = "any";
 
+  /** Before a list of names: the rounds take them in order. */
+  public static final String EACH = "each:";
+
+  /** Older client programs may fail on the operations of a feed, so it has to be named. */
+  private static final List<String> OF_ANY =
+      NAMES.stream().filter(name -> !name.equals("feed")).toList();
+
+  /** These check the order of operations, and so detect the most anomalies. */
+  private static final List<String> STRONGEST =
+      List.of("register:deletes", "append", "set", "watch", "log", "wr");
+
   private Workloads() {}
+
+  /** The workloads of a hunt for {@code any}, strongest first. */
+  public static List<String> ofHunt() {
+    return Stream.concat(
+            STRONGEST.stream(), OF_ANY.stream().filter(name -> !name.equals("register")))
+        .distinct()
+        .toList();
+  }
 
   private static Stream<Workload> all(int clients, Runnable pause) {
     return ALL.stream().map(factory -> factory.create(clients, pause));
@@ -50,18 +70,20 @@ public final class Workloads {
   /** What they ask of a database, each operation once. */
   public static Set<TrialOperation> trials() {
     Set<TrialOperation> trials = new LinkedHashSet<>();
-    all(1, Workloads::pause).forEach(workload -> trials.addAll(workload.trials()));
+    OF_ANY.forEach(name -> trials.addAll(named(name, 1).trials()));
     return trials;
   }
 
   /** Whether a text names several, of which the seed chooses one for each round. */
   public static boolean areSeveral(String text) {
-    return text.equals(ANY) || text.contains(",");
+    return text.equals(ANY) || text.startsWith(EACH) || text.contains(",");
   }
 
   /** The names in a text; all for {@code any}. */
   public static List<String> several(String text) {
-    return text.equals(ANY) ? NAMES : List.of(text.split("\\s*,\\s*", -1));
+    return text.equals(ANY)
+        ? OF_ANY
+        : List.of(text.replaceFirst("^" + EACH, "").split("\\s*,\\s*", -1));
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A linearizable database in memory, in which one bug can be injected. */
 final class InMemoryDatabase {
@@ -26,6 +27,7 @@ final class InMemoryDatabase {
     LOST_UPDATES,
     LOST_DELETES,
     APPLIED_TWICE,
+    PARTIAL_ROLLBACK,
     /** The clock that counts for the leases is too fast. */
     SHORT_LEASES,
     /** Renewals are acknowledged, and do nothing. */
@@ -89,6 +91,9 @@ final class InMemoryDatabase {
 
   private final class Client implements Database {
     private final String node;
+
+    /** The next revision of each watch of its stream. */
+    private int[] watches;
 
     private Client(String node) {
       this.node = node;
@@ -197,6 +202,11 @@ final class InMemoryDatabase {
     @Override
     public Reply call(String function, String key, String value) {
       return switch (function) {
+        case "reject" -> reject(key, value);
+        case "change" -> write(() -> change(key, value));
+        case "subscribe" -> subscribe(value);
+        case "progress" -> new Reply(ReplyStatus.UNSUPPORTED, null, "");
+        case "receive" -> receive(Integer.parseInt(value));
         case "enqueue" -> write(() -> enqueue(key, value));
         case "dequeue" -> write(() -> dequeue(key));
         case "send" -> write(() -> send(log(key), value));
@@ -214,6 +224,37 @@ final class InMemoryDatabase {
         case "revision" -> new Reply(ReplyStatus.OK, Integer.toString(events.size()), "");
         default -> read(events, Integer.parseInt(value) - 1);
       };
+    }
+
+    private Reply reject(String key, String value) {
+      if (bug == Bug.PARTIAL_ROLLBACK) {
+        set(key, StoredValues.large(value));
+      }
+      return new Reply(ReplyStatus.FAILED, null, "rejected");
+    }
+
+    private Reply change(String key, String value) {
+      set(key, value);
+      events.add(List.of(key.substring(1), Objects.toString(value, "nil")));
+      return new Reply(ReplyStatus.OK, Integer.toString(events.size()), "");
+    }
+
+    private Reply subscribe(String revisions) {
+      watches = Stream.of(revisions.split(" ")).mapToInt(Integer::parseInt).toArray();
+      return new Reply(ReplyStatus.OK, null, "");
+    }
+
+    private Reply receive(int most) {
+      List<String> messages = new ArrayList<>();
+      for (int i = 0; i < watches.length; i++) {
+        watches[i] += bug == Bug.SKIPPED_EVENTS && chance(BUG_PERCENT) ? 1 : 0;
+        for (; watches[i] <= events.size() && messages.size() < most; watches[i]++) {
+          List<Object> event = events.get(watches[i] - 1);
+          messages.add(
+              "[" + i + " event " + watches[i] + " " + event.get(0) + " " + event.get(1) + "]");
+        }
+      }
+      return new Reply(ReplyStatus.OK, messages.toString(), "");
     }
 
     private Queue<String> queue(String key) {

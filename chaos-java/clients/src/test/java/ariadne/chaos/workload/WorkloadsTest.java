@@ -33,7 +33,7 @@ final class WorkloadsTest {
 
   @ParameterizedTest
   @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
-  @ValueSource(strings = "register:deletes")
+  @ValueSource(strings = {"register:deletes", "register:rejects"})
   void aCorrectDatabaseIsValid(String name) throws Exception {
     for (long seed = 1; seed <= SEEDS; seed++) {
       System.out.println("seed " + seed);
@@ -76,6 +76,9 @@ final class WorkloadsTest {
     "lease, SHORT_LEASES",
     "lease, LOST_RENEWALS",
     "lease, ENDLESS_LEASES",
+    "feed, SKIPPED_EVENTS",
+    "feed, APPLIED_TWICE",
+    "register:rejects, PARTIAL_ROLLBACK",
     "watch, SKIPPED_EVENTS",
     "watch, REPEATED_EVENTS",
     "watch, LOST_UPDATES",

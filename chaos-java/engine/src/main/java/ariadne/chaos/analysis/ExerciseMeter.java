@@ -36,7 +36,18 @@ public final class ExerciseMeter {
   private static final long RECOVERY_NANOS = 5_000_000_000L;
 
   private static final Set<String> READS =
-      Set.of("read", "count", "watch", "final-watch", "poll", "final-poll", "echo");
+      Set.of(
+          "read",
+          "count",
+          "watch",
+          "final-watch",
+          "poll",
+          "final-poll",
+          "echo",
+          "revision",
+          "receive",
+          "final-receive",
+          "final-get");
 
   private final long workedNanos;
 

@@ -8,6 +8,7 @@ import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
+import ariadne.checker.checks.FeedCheck;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
@@ -25,8 +26,12 @@ import java.util.Optional;
  *
  * @param withoutLosable the experiment that tells a declared loss from another anomaly: the history
  *     is checked again, with all that {@code may-lose} gives up as indeterminate
+ * @param others further anomalies, which are independent of the first
  */
-record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis> withoutLosable) {
+record HistoryChecks(
+    TestAnalyzer.Analysis whole,
+    Optional<TestAnalyzer.Analysis> withoutLosable,
+    List<Counterexample> others) {
 
   static HistoryChecks of(
       TestAnalyzer.Analysis whole,
@@ -34,11 +39,19 @@ record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis
       SequentialModel model,
       IsolationLevel level) {
     if (windows.isEmpty() || anomaly(whole).isEmpty()) {
-      return new HistoryChecks(whole, Optional.empty());
+      boolean hasMore = model == SequentialModel.FEED && anomaly(whole).isPresent();
+      return new HistoryChecks(
+          whole,
+          Optional.empty(),
+          hasMore
+              ? new FeedCheck().anomalies(whole.history().ops()).stream().skip(1).toList()
+              : List.of());
     }
     List<Op> relaxed = asIndeterminate(whole.history().ops(), windows);
     return new HistoryChecks(
-        whole, Optional.of(TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level)));
+        whole,
+        Optional.of(TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level)),
+        List.of());
   }
 
   /** Reads, too: they may have seen a write that was lost afterwards. */
@@ -81,13 +94,21 @@ record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis
         withoutLosable.map(HistoryChecks::check),
         LostWrites.of(ops, finalReads.startNanos()).evidence(),
         finalReads.reappeared(),
-        invariants);
+        invariants,
+        Optional.of(others.stream().map(HistoryChecks::invalid).toList())
+            .filter(it -> !it.isEmpty()));
   }
 
   /** The checker's counterexample that a finding rests on. */
   Optional<Counterexample> counterexampleOf(TestFinding finding) {
     if (finding.basis() instanceof HistoryBasis basis) {
-      return anomaly(basis.check().equals(check(whole)) ? whole : withoutLosable.orElseThrow());
+      return others.stream()
+          .filter(it -> invalid(it).equals(basis.check()))
+          .findFirst()
+          .or(
+              () ->
+                  anomaly(
+                      basis.check().equals(check(whole)) ? whole : withoutLosable.orElseThrow()));
     }
     return finding.type() == FindingType.BROKEN_INVARIANT
             && finding.basis() instanceof QuoteBasis quote
@@ -104,10 +125,7 @@ record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis
       return new HistoryCheck(Validity.UNKNOWN, "", unknown.reason(), 0);
     }
     return anomaly(analysis)
-        .map(
-            found ->
-                new HistoryCheck(
-                    Validity.INVALID, found.kind().label(), found.sentence(), failedNanos(found)))
+        .map(HistoryChecks::invalid)
         .orElse(new HistoryCheck(Validity.VALID, "", "", 0));
   }
 
@@ -125,5 +143,10 @@ record HistoryChecks(TestAnalyzer.Analysis whole, Optional<TestAnalyzer.Analysis
             call -> (call.completion() == null ? call.invocation() : call.completion()).timeNanos())
         .max()
         .orElse(Long.MAX_VALUE);
+  }
+
+  private static HistoryCheck invalid(Counterexample found) {
+    return new HistoryCheck(
+        Validity.INVALID, found.kind().label(), found.sentence(), failedNanos(found));
   }
 }

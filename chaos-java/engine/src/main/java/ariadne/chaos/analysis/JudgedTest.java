@@ -47,7 +47,10 @@ public record JudgedTest(
     HistoryChecks checks =
         HistoryChecks.of(
             TestAnalyzer.analyze(
-                recorded.ops(),
+                plan.contract().mayLagSeconds() == 0
+                    ? recorded.ops()
+                    : StaleReads.excused(
+                        recorded.ops(), workload.model(), recorded.finalReads().startNanos()),
                 workload.model(),
                 recorded.chains(),
                 recorded.test().samples(),

@@ -11,6 +11,7 @@ import ariadne.chaos.report.TestRecord;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import java.util.List;
+import java.util.Map;
 
 /**
  * All that is left of a test when its lab is closed.
@@ -18,6 +19,7 @@ import java.util.List;
  * @param ops what clients called and were told
  * @param schedule the faults that occurred, as a file that causes them again
  * @param missedEvents a sentence for each fault whose event never came
+ * @param events how often the nodes logged each event that the target declares
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
  * @param failure the first one of the lab after clients began; null if there was none
@@ -27,6 +29,7 @@ public record RecordedTest(
     List<Op> ops,
     String schedule,
     List<String> missedEvents,
+    Map<String, Long> events,
     List<NodeChain> chains,
     CarriedMessages messages,
     List<InjectedFault> faults,

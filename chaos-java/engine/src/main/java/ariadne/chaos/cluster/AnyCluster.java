@@ -241,7 +241,7 @@ public final class AnyCluster implements ClusterUnderTest {
     }
   }
 
-  /** Runs a program of the user with the environment of a node. Returns -1 after a timeout. */
+  @Override
   public int run(String command, String node, Path output, long seconds)
       throws InterruptedException {
     ProcessBuilder builder =

@@ -8,6 +8,7 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.checker.checks.NodeChain;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -97,6 +98,14 @@ public interface ClusterUnderTest extends AutoCloseable {
   /** After the last fault: waits until all nodes have the same data, if they can tell. */
   default List<NodeState> awaitSameState() throws InterruptedException {
     return List.of();
+  }
+
+  /**
+   * Runs a program with the variables of a node. Returns its exit code, or -1 after the timeout.
+   */
+  default int run(String command, String node, Path output, long seconds)
+      throws InterruptedException {
+    throw new IllegalStateException("this database has no programs");
   }
 
   /** Starts to replace a node that lost its disk. Does not wait. */

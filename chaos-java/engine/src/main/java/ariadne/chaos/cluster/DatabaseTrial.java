@@ -157,7 +157,7 @@ public final class DatabaseTrial {
   private boolean printWorkloads() {
     List<String> works = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (String name : Workloads.NAMES) {
+    for (String name : Workloads.several(Workloads.ANY)) {
       List<String> missing = new ArrayList<>();
       if (Workloads.named(name, 1).adaptTo(o -> usable.contains(o) || !missing.add(o.function()))) {
         works.add(name);

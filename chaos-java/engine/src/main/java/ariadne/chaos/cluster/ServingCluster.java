@@ -8,7 +8,9 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.Shortfall;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
@@ -61,7 +63,7 @@ public final class ServingCluster {
       lab.startAll(plan.startSeconds() * 1000L);
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.startSeconds());
       cluster.awaitServing(plan.startSeconds() * 1000L);
-      workloads = chooseFrom(Workloads.several(plan.workload()));
+      workloads = chooseFrom(plan.workloads());
       calibrate(clock, deadlineNanos);
       cluster.prepareClients();
     } catch (LabException e) {
@@ -133,14 +135,31 @@ public final class ServingCluster {
   }
 
   /** One of the workloads that were asked for, as the plan names it. */
-  public String workload(long seed) {
-    return workloads.get(new SplittableRandom(seed).nextInt(workloads.size()));
+  public String workload(long seed, int round) {
+    return plan.workload().startsWith(Workloads.EACH)
+        ? workloads.get(round % workloads.size())
+        : workloads.get(new SplittableRandom(seed).nextInt(workloads.size()));
   }
 
   /** Makes a workload use what the database has. */
   public Workload adapted(Workload workload) {
     workload.adaptTo(served::contains);
     return workload;
+  }
+
+  /** Whether the database has plain writes. */
+  public boolean acceptsWrites() {
+    return served.stream().anyMatch(operation -> operation.function().equals("write"));
+  }
+
+  /** Probes all nodes now. Returns those that do not do what they did before the faults. */
+  public List<String> unavailableNodes() throws InterruptedException {
+    try {
+      return new Baseline(baseline(List.of(), List.of()))
+          .shortfalls(prober.observe()).stream().map(Shortfall::node).toList();
+    } finally {
+      prober.close();
+    }
   }
 
   public NodeProber prober() {

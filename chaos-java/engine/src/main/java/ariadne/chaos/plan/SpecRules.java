@@ -2,12 +2,17 @@ package ariadne.chaos.plan;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.workload.Workloads;
+import ariadne.faults.AimedDraw;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.LifecycleFault;
 import ariadne.faults.NemesisChoice;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /** The limits of a test, and the combinations of options that the lab rejects as bad input. */
@@ -25,6 +30,7 @@ public final class SpecRules {
     requireTimeLimit(test.timeLimitSeconds());
     requireStartSeconds(test.startSeconds());
     requirePrograms(test);
+    requireLifecycle(test);
     if (test.sparesMajority()) {
       test.choices().forEach(NemesisChoice::sparingMajority);
     }
@@ -55,13 +61,45 @@ public final class SpecRules {
     if (!test.schedule().isEmpty()) {
       FaultSchedule schedule = test.readSchedule();
       schedule.faults().forEach(fault -> folder.requireProgram(fault.program()));
+      schedule.faults().stream()
+          .filter(fault -> fault.kind() == FaultKind.MAINTAIN)
+          .map(
+              fault ->
+                  (LifecycleFault) fault.resolve(LabSettings.nodeNames(test.nodes()), List.of()))
+          .forEach(fault -> folder.requireTask(fault.task()));
       asksWhoLeads = schedule.asksWhoLeads();
     }
+    asksWhoLeads |= test.faultKinds().contains(FaultKind.LEAD);
     if (asksWhoLeads && !test.isOwnDatabase() && !(test.target() instanceof MaelstromTarget)) {
       require(
           !test.program().primaries().isEmpty(),
           "these faults target the leader, so they need --target DIR with a program named primaries"
               + " that prints the names of the leaders");
+    }
+  }
+
+  private static void requireLifecycle(TestSpec test) {
+    TargetFolder folder = test.target().folder();
+    Set<FaultKind> kinds = test.faultKinds();
+    require(
+        !kinds.contains(FaultKind.UPGRADE) || test.target().upgraded().isPresent(),
+        "the fault upgrade needs a second version: --upgrade NAME=VALUE or --upgrade-image IMAGE");
+    require(
+        !kinds.contains(FaultKind.MEMBERSHIP)
+            || folder.path() == null
+            || !folder.declaredProgram("join").isEmpty(),
+        "the fault membership needs programs=leave,join in target.properties, and those programs");
+    require(
+        !test.workloads().isEmpty(),
+        "the workload watch needs the whole history, which maintain may discard; use feed");
+    for (NemesisChoice choice : test.choices()) {
+      require(
+          test.pace() != FaultPace.AIMED
+              || AimedDraw.WEAKENING.contains(choice.kind())
+              || AimedDraw.FOLLOWING.contains(choice.kind()),
+          "--pace aimed has no step for "
+              + choice.kind().label()
+              + "; try --nemesis lag,kill,restart");
     }
   }
 

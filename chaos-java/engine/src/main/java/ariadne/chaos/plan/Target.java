@@ -2,8 +2,10 @@ package ariadne.chaos.plan;
 
 import ariadne.chaos.verdict.Contract;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The database under test, resolved from the options, and the contract that it is judged by. */
 public sealed interface Target {
@@ -13,6 +15,34 @@ public sealed interface Target {
 
   default TargetFolder folder() {
     return TargetFolder.NONE;
+  }
+
+  /** The second version, for the fault {@code upgrade}; empty if none is given. */
+  default Optional<Target> upgraded() {
+    TestedProgram next = program().withEnvironment(withUpgrade(program().environment()));
+    Target upgraded =
+        switch (this) {
+          case ShellTarget shell ->
+              new ShellTarget(
+                  next, contract(), folder(), withUpgrade(shell.variables()), shell.cache());
+          case ImageTarget image ->
+              new ImageTarget(
+                  next,
+                  contract(),
+                  folder(),
+                  withUpgrade(image.variables()),
+                  folder().property("upgrade-image", image.image()),
+                  image.arguments(),
+                  image.volumes());
+          default -> this;
+        };
+    return Optional.of(upgraded).filter(it -> !it.equals(this));
+  }
+
+  private Map<String, String> withUpgrade(Map<String, String> variables) {
+    Map<String, String> all = new LinkedHashMap<>(variables);
+    all.putAll(folder().upgradeVariables());
+    return all;
   }
 
   /** Ariadne's database, with the name of an injected bug or an empty one. */

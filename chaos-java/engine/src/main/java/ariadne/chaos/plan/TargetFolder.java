@@ -12,6 +12,7 @@ import ariadne.command.TextFile;
 import ariadne.faults.ClockShape;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.ProgramFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The programs of a target, and its {@code target.properties}.
@@ -37,8 +41,11 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final List<String> PROPERTIES =
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
-                  + " delete value-at success driver isolation nodes nemesis fault-seconds crash clock"
-                  + " may-lose may-break served quorum may-exit needs-restart reopen")
+                  + " delete value-at success driver isolation nodes nemesis"
+                  + " fault-seconds crash clock"
+                  + " may-lose may-break served quorum may-exit needs-restart reopen"
+                  + " may-lag level maintain programs lag-writes lag-bytes upgrade"
+                  + " upgrade-image hunt-faults hunt-workloads hunt-options")
               .split(" "));
 
   /** Such a property holds if the variable behind it has the value behind that. */
@@ -48,6 +55,8 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final Set<String> ANY_TEXT =
       Set.of("arguments", "client", "read", "write", "cas", "delete", "header", "success", "crash");
 
+  private static final String EVENT = "event[.][a-z][a-z0-9-]*";
+  private static final List<String> DECLARABLE = List.of("leave", "join", "recover");
   private static final String PROGRAM = FaultKind.PROGRAM.label();
   private static final String CLOCK_JUMPS = FaultKind.CLOCK.label() + ":" + ClockShape.JUMP.label();
 
@@ -57,16 +66,26 @@ public record TargetFolder(Path path, Map<String, String> properties) {
     Path file = folder.resolve("target.properties");
     Properties read =
         Files.exists(file)
-            ? TextFile.properties(file, "file", (name, value) -> ANY_TEXT.contains(name))
+            ? TextFile.properties(
+                file, "file", (name, value) -> ANY_TEXT.contains(name) || name.matches(EVENT))
             : new Properties();
     Map<String, String> properties = new HashMap<>();
     for (String name : read.stringPropertyNames()) {
       properties.put(name, read.getProperty(name).strip());
       require(
-          PROPERTIES.contains(name) || MAY_LOSE.matcher(name).matches(),
+          PROPERTIES.contains(name) || MAY_LOSE.matcher(name).matches() || name.matches(EVENT),
           file + ": unknown property " + name + "; there are: " + String.join(", ", PROPERTIES));
     }
-    return new TargetFolder(folder, Map.copyOf(properties));
+    TargetFolder target = new TargetFolder(folder, Map.copyOf(properties));
+    // Reject bad values now, not in the middle of a test.
+    var unused =
+        List.of(
+            target.maintenance(),
+            target.declaredProgram(""),
+            target.events(),
+            target.lagWrites(),
+            target.lagBytes());
+    return target;
   }
 
   /**
@@ -76,6 +95,92 @@ public record TargetFolder(Path path, Map<String, String> properties) {
    */
   public String property(String name, String otherwise) {
     return properties.getOrDefault(name, otherwise);
+  }
+
+  /** The same folder with a property replaced; unchanged if the value is null. */
+  public TargetFolder with(String name, String value) {
+    Map<String, String> changed = new HashMap<>(properties);
+    changed.compute(name, (key, old) -> value == null ? old : value);
+    return new TargetFolder(path, Map.copyOf(changed));
+  }
+
+  /** The parts of a property between its commas. */
+  public List<String> list(String name) {
+    return Stream.of(property(name, "").split(","))
+        .map(String::strip)
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+
+  /** The declared tasks of the program {@code maintain}; empty if it must not run. */
+  public List<String> maintenance() {
+    List<String> tasks = list("maintain");
+    tasks.forEach(
+        task ->
+            require(
+                task.matches(ProgramFault.NAME),
+                "target.properties: maintain " + task + ": a task is one word, such as compact"));
+    require(
+        tasks.isEmpty() || !program("maintain").isEmpty(),
+        "target.properties declares maintain, but there is no such program in " + path);
+    return tasks;
+  }
+
+  /** The command of {@code leave}, {@code join} or {@code recover}; empty unless it is declared. */
+  public String declaredProgram(String name) {
+    for (String declared : list("programs")) {
+      require(
+          DECLARABLE.contains(declared),
+          "target.properties: programs " + declared + ": any of " + String.join(", ", DECLARABLE));
+      require(
+          !program(declared).isEmpty(),
+          "target.properties declares " + declared + ", but there is no such program in " + path);
+    }
+    return list("programs").contains(name) ? program(name) : "";
+  }
+
+  /** The text that a node logs at each declared event, by the name of the event. */
+  public SortedMap<String, String> events() {
+    SortedMap<String, String> events = new TreeMap<>();
+    properties.forEach(
+        (key, text) -> {
+          if (key.matches(EVENT)) {
+            require(
+                text.lines().count() == 1,
+                "target.properties: " + key + " needs a part of one log line");
+            events.put(key.substring(key.indexOf('.') + 1), text);
+          }
+        });
+    return events;
+  }
+
+  /** How many extra writes a lagging node misses. */
+  public int lagWrites() {
+    return number("lag-writes", 300);
+  }
+
+  /** The size of the value of each of those writes. */
+  public int lagBytes() {
+    return Math.max(1, number("lag-bytes", 1));
+  }
+
+  private int number(String name, int otherwise) {
+    String text = property(name, Integer.toString(otherwise));
+    require(text.matches("\\d{1,6}"), "target.properties: " + name + " " + text + ": 0 to 999999");
+    return Integer.parseInt(text);
+  }
+
+  /** The variables that select the second version of an upgrade. */
+  public Map<String, String> upgradeVariables() {
+    Map<String, String> variables = new HashMap<>();
+    for (String line : property("upgrade", "").lines().toList()) {
+      String[] parts = line.strip().split("=", 2);
+      require(
+          parts.length == 2 && parts[0].matches("\\w+"),
+          "upgrade " + line + ": expected NAME=VALUE");
+      variables.put(parts[0], parts[1]);
+    }
+    return variables;
   }
 
   /** Whether its nodes take their time from the file {@code LAB_CLOCK}. */
@@ -101,6 +206,9 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   }
 
   private String withShapes(String nemesis, boolean isRemote) {
+    if (nemesis.equals(FaultKind.MAINTAIN.label()) && !maintenance().isEmpty()) {
+      return nemesis + ":" + String.join("+", maintenance());
+    }
     if (nemesis.equals(PROGRAM) && path != null) {
       return PROGRAM + ":" + String.join("+", new FaultFolder(path).names());
     }
@@ -115,7 +223,17 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   void requirePrograms(NemesisChoice choice) {
     if (choice.kind() == FaultKind.PROGRAM) {
       choice.shapes().forEach(shape -> requireProgram(shape.name()));
+    } else if (choice.kind() == FaultKind.MAINTAIN) {
+      choice.shapes().forEach(shape -> requireTask(shape.name()));
     }
+  }
+
+  void requireTask(String task) {
+    require(
+        maintenance().contains(task),
+        "the target declares no maintenance task "
+            + task
+            + "; list it under maintain in target.properties");
   }
 
   /** Looks for a program that is a fault; an empty name needs none. */

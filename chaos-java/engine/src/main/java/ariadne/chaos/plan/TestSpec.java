@@ -119,7 +119,7 @@ public record TestSpec(
 
   /** Whether it is a round of a hunt, which wastes no time between faults. */
   public boolean isHunted() {
-    return pace == FaultPace.DENSE || pace == FaultPace.SERIAL;
+    return pace.isHunted();
   }
 
   /** The same with the next of the seeds that start the nodes in the same way. */
@@ -258,6 +258,14 @@ public record TestSpec(
     } catch (IllegalArgumentException e) {
       throw new BadInput(schedule + ": " + e.getMessage());
     }
+  }
+
+  /** Without {@code watch} under maintenance, which may discard the history that it reads. */
+  public List<String> workloads() {
+    boolean compacts = faultKinds().contains(FaultKind.MAINTAIN);
+    return Workloads.several(workload).stream()
+        .filter(name -> !(compacts && name.equals("watch")))
+        .toList();
   }
 
   public List<NemesisChoice> choices() {

@@ -55,4 +55,20 @@ public record TestedProgram(
     return new TestedProgram(
         name, folder, start, port, environment, clients, millis, setup, primaries, ready, timing);
   }
+
+  /** The same program with other variables. */
+  public TestedProgram withEnvironment(Map<String, String> variables) {
+    return new TestedProgram(
+        name,
+        folder,
+        start,
+        port,
+        variables,
+        clients,
+        answerMillis,
+        setup,
+        primaries,
+        ready,
+        timing);
+  }
 }

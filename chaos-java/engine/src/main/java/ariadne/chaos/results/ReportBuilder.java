@@ -198,6 +198,7 @@ final class ReportBuilder {
     findings.addAll(result.analysis().anomalies());
     findings.addAll(summary.unforced());
     findings.addAll(result.recorded().missedEvents());
+    new EventCoverage(result.recorded().events()).sentence().ifPresent(findings::add);
     summary.assumptions().forEach(assumption -> findings.add("Assumed: " + assumption));
     return findings;
   }

@@ -55,6 +55,7 @@ final class ResultsMap {
     map.put(
         Keyword.of("unforced"),
         judged.unsynced().notable().stream().map(ResultsMap::unsynced).toList());
+    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
     map.put(Keyword.of("missed-events"), judged.recorded().missedEvents());
     map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(ResultsMap::fault).toList());
     return map;
@@ -80,6 +81,7 @@ final class ResultsMap {
     map.put(Keyword.of("worked-nanos"), judged.test().workedNanos());
     map.put(Keyword.of("operations"), (long) judged.analysis().report().stats().all().total());
     map.put(Keyword.of("served-share"), exercise.servedShare());
+    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
     map.put(Keyword.of("faults"), kinds);
     map.put(
         Keyword.of("shapes"),

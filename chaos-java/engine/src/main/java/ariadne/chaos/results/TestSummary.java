@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the result of a test, for the terminal and for the head of the report page. */
 public final class TestSummary {
@@ -192,13 +193,18 @@ public final class TestSummary {
         }
       }
     }
-    return nodesByOperation.entrySet().stream()
-        .map(
-            it ->
-                String.format(
-                    "not every node must accept a %s: %s accepted none before the faults (%s)",
-                    it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())))
-        .toList();
+    Stream<String> lag =
+        Stream.of(result.plan().contract().mayLagSeconds())
+            .filter(seconds -> seconds > 0)
+            .map(seconds -> "only the final reads must be up to date (may-lag=" + seconds + ")");
+    Stream<String> roles =
+        nodesByOperation.entrySet().stream()
+            .map(
+                it ->
+                    String.format(
+                        "not every node must accept a %s: %s accepted none before the faults (%s)",
+                        it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())));
+    return Stream.concat(lag, roles).toList();
   }
 
   /** What the database really sent for each operation of the counterexample. */
@@ -418,6 +424,9 @@ public final class TestSummary {
     assumptions().forEach(assumption -> output.print("assumed", assumption));
     printOtherFindings(output);
     result.decisive().ifPresent(finding -> printLog(finding, output));
+    new EventCoverage(result.recorded().events())
+        .sentence()
+        .ifPresent(text -> output.print("events", text));
     result.recorded().missedEvents().forEach(event -> output.print("event", event));
     lostMessages().forEach(message -> output.print("lost", message));
   }

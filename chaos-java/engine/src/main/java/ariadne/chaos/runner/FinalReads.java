@@ -48,6 +48,7 @@ record FinalReads(
     } else if (isPatient && workload.isJudgedInTheEnd() && nodes.size() > 1) {
       awaitAgreement(nodes);
     }
+    clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.contract().mayLagSeconds()));
     output.status(workload.finalWork());
     long startNanos = clock.getAsLong();
     for (String node : nodes) {
@@ -91,6 +92,6 @@ record FinalReads(
   private Worker reader(String node, int pass) {
     long process = serving.spareProcess(node) + 100_000L * pass * plan.concurrency() * plan.nodes();
     return new Worker(
-        process, plan, workload, number -> client(node), recorder, clock, Long.MAX_VALUE);
+        process, plan, workload, number -> client(node), recorder, clock, () -> Long.MAX_VALUE);
   }
 }

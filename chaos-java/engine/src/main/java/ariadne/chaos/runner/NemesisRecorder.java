@@ -24,6 +24,7 @@ import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
+import ariadne.faults.LifecycleFault;
 import ariadne.faults.NemesisChoice;
 import ariadne.faults.PowerFault;
 import java.nio.file.Path;
@@ -35,6 +36,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.logging.log4j.LogManager;
@@ -53,6 +56,11 @@ final class NemesisRecorder implements NemesisListener {
   /** Longest description that fits into a line of the terminal, after time and kind. */
   private static final int MAX_DESCRIPTION_CHARS = 56;
 
+  /**
+   * Procedures may prolong a test by its time limit, or by this much. Then no further one starts.
+   */
+  private static final int MIN_STALL_SECONDS = 90;
+
   private final FaultSchedule planned;
   private final NemesisRunner runner;
   private final Lab lab;
@@ -63,6 +71,10 @@ final class NemesisRecorder implements NemesisListener {
   private final long startMillis;
   private final boolean cutsOften;
   private final boolean isHunted;
+  private final NodeOperator operator;
+  private final boolean replacesItself;
+  private final long maxStallNanos;
+  private final Map<NemesisEvent, FaultProcedure> procedures = new ConcurrentHashMap<>();
 
   /** The starts of the faults that last. */
   private final List<NemesisEvent> active = new ArrayList<>();
@@ -87,6 +99,7 @@ final class NemesisRecorder implements NemesisListener {
       FaultSchedule planned,
       Lab lab,
       ClusterUnderTest cluster,
+      NodeOperator operator,
       HistoryRecorder recorder,
       LongSupplier clockNanos,
       Consumer<String> eventListener) {
@@ -95,6 +108,10 @@ final class NemesisRecorder implements NemesisListener {
     this.eventListener = eventListener;
     this.offsetNanos = clockNanos.getAsLong() - System.nanoTime();
     this.cluster = cluster;
+    this.operator = operator;
+    this.replacesItself = plan.isOwnDatabase();
+    this.maxStallNanos =
+        TimeUnit.SECONDS.toNanos(Math.max(MIN_STALL_SECONDS, plan.timeLimitSeconds()));
     this.startMillis = plan.startSeconds() * 1000L;
     this.cutsOften =
         plan.schedule().isEmpty()
@@ -161,7 +178,11 @@ final class NemesisRecorder implements NemesisListener {
         .filter(
             node ->
                 unfinished.keySet().stream()
-                    .noneMatch(event -> NemesisRunner.holdsDown(event.fault(), node)))
+                    .noneMatch(
+                        event ->
+                            NemesisRunner.holdsDown(event.fault(), node)
+                                || runsAlone(event.fault())
+                                    && event.fault().nodes().contains(node)))
         .forEach(action);
   }
 
@@ -177,6 +198,37 @@ final class NemesisRecorder implements NemesisListener {
   /** A sentence for each line of the schedule whose event never came. */
   List<String> missedEvents() {
     return runner.missedEvents();
+  }
+
+  private boolean hasProcedure(Fault fault) {
+    return fault instanceof LifecycleFault
+        || fault.kind() == FaultKind.MEMBERSHIP && !replacesItself;
+  }
+
+  @Override
+  public boolean runsAlone(Fault fault) {
+    return hasProcedure(fault) && FaultProcedure.runsAlone(fault.kind());
+  }
+
+  @Override
+  public boolean hasTimeFor(Fault fault) {
+    return !hasProcedure(fault) || stalledNanos() < maxStallNanos;
+  }
+
+  @Override
+  public boolean isBusy(NemesisEvent start, boolean isAlone) {
+    return procedures.containsKey(start) && procedures.get(start).isBusy(isAlone);
+  }
+
+  /** Whether a fault is active that should not be cut short. */
+  synchronized boolean isInProcedure() {
+    return runner.failure().isEmpty()
+        && active.stream().anyMatch(event -> hasProcedure(event.fault()));
+  }
+
+  /** How long the schedule has waited for procedures. */
+  long stalledNanos() {
+    return runner.stalledNanos(System.nanoTime());
   }
 
   @Override
@@ -205,7 +257,7 @@ final class NemesisRecorder implements NemesisListener {
     unfinished.put(event, new FaultMeter(lab, event.fault()));
     eventListener.accept(
         (event.cause().isEmpty() ? "" : event.cause() + ": ") + shortText(event.fault()));
-    if (event.fault().kind() == FaultKind.MEMBERSHIP) {
+    if (event.fault().kind() == FaultKind.MEMBERSHIP && replacesItself) {
       event.fault().nodes().forEach(cluster::replace);
     }
     recorder.add(
@@ -223,6 +275,9 @@ final class NemesisRecorder implements NemesisListener {
   @Override
   public void onFaultCaused(NemesisEvent event, String idleBecause) {
     if (idleBecause.isEmpty()) {
+      if (hasProcedure(event.fault())) {
+        procedures.put(event, new FaultProcedure(operator, event.fault()));
+      }
       look(List.of(), List.of(event));
     } else {
       notReal(event, shortText(event.fault()) + " had no effect: " + idleBecause);
@@ -263,6 +318,10 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public synchronized void onFaultEnding(NemesisEvent start) {
+    String idleBecause = procedures.containsKey(start) ? procedures.remove(start).finish() : "";
+    if (!idleBecause.isEmpty()) {
+      notReal(start, shortText(start.fault()) + " had no effect: " + idleBecause);
+    }
     if (start.fault() instanceof PowerFault power
         && !power.file().isEmpty()
         && power.nodes().stream().allMatch(lab::isRunning)) {
@@ -289,7 +348,10 @@ final class NemesisRecorder implements NemesisListener {
       eventListener.accept(idleBecause);
     }
     // A partition that leaks on one link may still have cut the others.
-    boolean isEvidence = idleBecause.isEmpty() || fault.kind() == FaultKind.PARTITION;
+    boolean isEvidence =
+        idleBecause.isEmpty()
+            || fault.kind() == FaultKind.PARTITION
+            || fault.kind() == FaultKind.LAG;
     if (idleBecause.isEmpty() && fault.kind() == FaultKind.POWER) { // It was a kill in any case.
       idleBecause = unusedDisks(fault);
     }
@@ -359,14 +421,26 @@ final class NemesisRecorder implements NemesisListener {
     occurred.stream()
         .filter(event -> event.cause().isEmpty())
         .sorted(Comparator.comparingLong(NemesisEvent::startNanos))
-        .forEach(
-            event ->
-                text.append(
-                    FaultSchedule.line(
-                        event.startNanos() / 1_000_000,
-                        event.endNanos().orElseThrow() / 1_000_000,
-                        event.fault())));
+        .forEach(event -> text.append(line(event)));
     return text.toString();
+  }
+
+  /** A line needs a length, even if its fault takes no time on the schedule's clock. */
+  private String line(NemesisEvent event) {
+    long start = scheduleMillis(event.startNanos());
+    long end = event.endNanos().orElseThrow();
+    return FaultSchedule.line(
+        start,
+        runsAlone(event.fault())
+            ? start + 1000
+            : hasProcedure(event.fault())
+                ? scheduleMillis(end)
+                : start + end / 1_000_000 - event.startNanos() / 1_000_000,
+        event.fault());
+  }
+
+  private long scheduleMillis(long nanos) {
+    return (nanos - runner.stalledNanos(nanos - offsetNanos)) / 1_000_000;
   }
 
   /** A fault as the report has it. */

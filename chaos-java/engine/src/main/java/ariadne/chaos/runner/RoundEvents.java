@@ -3,6 +3,7 @@ package ariadne.chaos.runner;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LoggedWords;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.faults.AimedDraw;
 import ariadne.faults.EventDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
@@ -12,6 +13,7 @@ import ariadne.faults.ScheduledFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /**
@@ -33,7 +35,7 @@ final class RoundEvents {
   static FaultSchedule addTo(FaultSchedule drawn, TestSpec plan, Lab lab, List<String> leaders) {
     List<NemesisChoice> choices =
         NemesisChoice.parse(String.join(",", plan.nemeses())).stream()
-            .filter(choice -> choice.kind() != FaultKind.MEMBERSHIP)
+            .filter(choice -> !FaultProcedure.runsAlone(choice.kind()))
             .toList();
     Random random = new Random(plan.seed() * 31);
     long endMillis = plan.timeLimitSeconds() * 1000L - LONGEST_MILLIS;
@@ -45,11 +47,7 @@ final class RoundEvents {
         || endMillis <= FIRST_MILLIS) {
       return drawn;
     }
-    List<String> words =
-        lab.nodes().stream()
-            .flatMap(node -> LoggedWords.seldom(lab.logFile(node)).stream())
-            .distinct()
-            .toList();
+    List<String> words = rareTexts(lab);
     List<ScheduledFault> faults = new ArrayList<>(drawn.faults());
     faults.add(
         new EventDraw(lab.nodes(), words, !leaders.isEmpty(), choices)
@@ -57,5 +55,30 @@ final class RoundEvents {
                 random, FIRST_MILLIS, endMillis, random.nextLong(SHORTEST_MILLIS, LONGEST_MILLIS)));
     faults.sort(Comparator.comparingLong(ScheduledFault::startMillis));
     return new FaultSchedule(faults);
+  }
+
+  /** A sequence on one node. A node that lags or is new is disturbed at its snapshot events. */
+  static FaultSchedule aimed(TestSpec plan, Lab lab) {
+    List<String> ofSnapshots =
+        plan.target().folder().events().entrySet().stream()
+            .filter(event -> event.getKey().startsWith("snapshot"))
+            .map(Map.Entry::getValue)
+            .toList();
+    return new AimedDraw(
+            plan.seed(),
+            plan.choices(),
+            lab.nodes(),
+            kind ->
+                kind == FaultKind.LAG || kind == FaultKind.MEMBERSHIP
+                    ? ofSnapshots
+                    : rareTexts(lab))
+        .draw(plan.program().timing(), plan.timeLimitSeconds() * 1000L);
+  }
+
+  private static List<String> rareTexts(Lab lab) {
+    return lab.nodes().stream()
+        .flatMap(node -> LoggedWords.seldom(lab.logFile(node)).stream())
+        .distinct()
+        .toList();
   }
 }

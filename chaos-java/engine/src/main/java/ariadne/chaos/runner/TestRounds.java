@@ -11,14 +11,21 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
  * first one that is not valid is the last.
  */
 final class TestRounds {
+  /** These faults can damage old keys too, so the final reads cover all keys. */
+  private static final Set<FaultKind> LOSING =
+      Set.of(
+          FaultKind.POWER, FaultKind.RESTART, FaultKind.LAG, FaultKind.MAINTAIN, FaultKind.UPGRADE);
+
   private final TestSpec plan;
   private final Lab lab;
   private final ClusterUnderTest.Connector connector;
@@ -61,14 +68,18 @@ final class TestRounds {
       serving.start(clock);
       TestSpec next = plan;
       RoundRuns runs = new RoundRuns(lab);
+      NodeOperator operator = new NodeOperator(plan, lab, serving, this::event);
       for (int number = 0; ; number++) {
-        TestSpec now = next.withWorkload(serving.workload(next.seed()));
+        TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
-        if (NemesisRecorder.schedule(now, lab.nodes()).kinds().contains(FaultKind.POWER)) {
+        if (now.pace() == FaultPace.AIMED
+            || now.contract().mayLagSeconds() > 0
+            || NemesisRecorder.schedule(now, lab.nodes()).kinds().stream()
+                .anyMatch(LOSING::contains)) {
           workload.expectLosses();
         }
         TestRunner runner =
-            new TestRunner(now, lab, serving, number, workload, clock, runs, output);
+            new TestRunner(now, lab, serving, operator, number, workload, clock, runs, output);
         RoundRecord round =
             new RoundRecord(number, now, workload, runner.run(), serving.workloads());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {

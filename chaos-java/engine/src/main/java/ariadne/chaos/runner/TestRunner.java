@@ -30,6 +30,7 @@ import ariadne.chaos.workload.Workload;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import ariadne.disk.UnforcedFile;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -53,6 +55,8 @@ final class TestRunner {
   private final Lab lab;
   private final ServingCluster serving;
   private final ClusterUnderTest cluster;
+  private final NodeOperator operator;
+  private final EventCounter events;
   private final int round;
   private final Workload workload;
   private final TestOutput output;
@@ -84,6 +88,7 @@ final class TestRunner {
       TestSpec plan,
       Lab lab,
       ServingCluster serving,
+      NodeOperator operator,
       int round,
       Workload workload,
       RoundClock clock,
@@ -92,6 +97,8 @@ final class TestRunner {
     this.plan = plan;
     this.lab = lab;
     this.serving = serving;
+    this.operator = operator;
+    this.events = new EventCounter(lab, plan.target().folder().events());
     this.cluster = serving.cluster();
     this.round = round;
     this.workload = workload;
@@ -112,6 +119,9 @@ final class TestRunner {
   }
 
   private FaultSchedule faults() {
+    if (plan.pace() == FaultPace.AIMED && plan.schedule().isEmpty()) {
+      return RoundEvents.aimed(plan, lab);
+    }
     FaultSchedule faults = NemesisRecorder.schedule(plan, lab.nodes());
     return round == 0 ? faults : RoundEvents.addTo(faults, plan, lab, cluster.leaders());
   }
@@ -134,7 +144,7 @@ final class TestRunner {
       cluster.beginRound();
     }
     NemesisRecorder nemesis =
-        new NemesisRecorder(plan, faults(), lab, cluster, recorder, clock, this::event);
+        new NemesisRecorder(plan, faults(), lab, cluster, operator, recorder, clock, this::event);
     long workedNanos = workUnderFaults(nemesis);
     attempt(supervisor::startAll);
     attempt(cluster::finishReplacements);
@@ -188,6 +198,7 @@ final class TestRunner {
         ops,
         nemesis.schedule(),
         nemesis.missedEvents(),
+        events.counts(),
         chains,
         cluster.messages(),
         nemesis.injected(),
@@ -205,6 +216,9 @@ final class TestRunner {
     if (interrupted || failure != null) {
       supervisor.awaitListening();
     } else {
+      if (!faults.isEmpty()) {
+        operator.recoverFromOutage();
+      }
       recovery =
           supervisor.awaitRecovery(serving.baseline(recorder.ops(), faults), faults, healingNanos);
     }
@@ -287,23 +301,25 @@ final class TestRunner {
 
   /** Runs clients and nemesis until the time limit; returns how long the clients worked. */
   private long workUnderFaults(NemesisRecorder nemesis) throws InterruptedException {
-    long endNanos = TimeUnit.SECONDS.toNanos(plan.timeLimitSeconds());
+    long limitNanos = TimeUnit.SECONDS.toNanos(plan.timeLimitSeconds());
+    LongSupplier endNanos = () -> limitNanos + nemesis.stalledNanos();
     List<Thread> workers = startWorkers(cluster, endNanos);
     TestProgress progress =
         new TestProgress(output, plan.timeLimitSeconds(), recorder::okCount, nemesis::activeFaults);
     long workedNanos;
     try {
       nemesis.start();
-      while (clock.getAsLong() < endNanos && recorder.isOpen()) {
+      while ((clock.getAsLong() < endNanos.getAsLong() || nemesis.isInProcedure())
+          && recorder.isOpen()) {
         cluster.newLeader().ifPresent(this::leads);
         attempt(
             () ->
                 nemesis.forEachFreeNode(
                     node -> supervisor.restartIfExited(node, nemesis.endedCount())));
         TimeUnit.MILLISECONDS.sleep(200);
-        progress.second((int) (clock.getAsLong() / 1_000_000_000L));
+        progress.second((int) ((clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000_000L));
       }
-      workedNanos = Math.min(clock.getAsLong(), endNanos);
+      workedNanos = Math.min(clock.getAsLong(), endNanos.getAsLong());
     } finally {
       healingNanos = clock.getAsLong();
       output.status("healing");
@@ -330,7 +346,7 @@ final class TestRunner {
     output.event(clock.getAsLong(), text);
   }
 
-  private List<Thread> startWorkers(ClusterUnderTest cluster, long endNanos) {
+  private List<Thread> startWorkers(ClusterUnderTest cluster, LongSupplier endNanos) {
     List<Thread> workers = new ArrayList<>();
     for (int i = 0; i < plan.concurrency(); i++) {
       Worker worker = new Worker(i, plan, workload, this::open, recorder, clock, endNanos);

@@ -14,6 +14,7 @@ import ariadne.chaos.results.StoredTests;
 import ariadne.chaos.results.TestFiles;
 import ariadne.chaos.results.TestSummary;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.FindingType;
 import ariadne.checker.history.OpType;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultKind;
@@ -168,7 +169,10 @@ public final class WholeTest {
       return false;
     }
     JudgedTest judged = judge(round, store.path());
-    if (judged.validity() != Validity.VALID) {
+    // The next round would not know why such a node is down.
+    boolean hasLostANode =
+        judged.findings().stream().anyMatch(it -> it.type() == FindingType.REJECTS_DAMAGED_DATA);
+    if (judged.validity() != Validity.VALID || hasLostANode) {
       return false;
     }
     new TestFiles(round.plan(), store).addRound(judged, round.workloads());

@@ -10,6 +10,7 @@ import ariadne.checker.history.OpType;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -37,7 +38,7 @@ final class Worker implements Runnable {
   private final int concurrency;
   private final int nodes;
   private final double meanWaitNanos;
-  private final long endNanos;
+  private final LongSupplier endNanos;
   private final long first;
   private long process;
   private Database database;
@@ -56,7 +57,7 @@ final class Worker implements Runnable {
       LongFunction<Database> clients,
       HistoryRecorder recorder,
       TestClock clock,
-      long endNanos) {
+      LongSupplier endNanos) {
     this.workload = workload;
     this.clients = clients;
     this.recorder = recorder;
@@ -74,7 +75,7 @@ final class Worker implements Runnable {
   public void run() {
     double dueNanos = clock.getAsLong() + random.nextDouble() * meanWaitNanos;
     try {
-      while (Math.max(dueNanos, clock.getAsLong()) < endNanos
+      while (Math.max(dueNanos, clock.getAsLong()) < endNanos.getAsLong()
           && recorder.isOpen()
           && !Thread.currentThread().isInterrupted()) {
         clock.waitUntil((long) dueNanos);

@@ -6,6 +6,7 @@ import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpOptions;
+import ariadne.chaos.image.ImageStore;
 import ariadne.chaos.jdbc.JdbcOptions;
 import ariadne.chaos.lab.PlainPath;
 import ariadne.chaos.network.NetworkNamespaces;
@@ -129,6 +130,19 @@ public final class TargetOptions {
               + " read).")
   private String ready;
 
+  @Option(
+      names = "--upgrade",
+      paramLabel = "NAME=VALUE",
+      description =
+          "For the fault upgrade: a variable that selects the second version. Repeatable.")
+  private List<String> upgrade;
+
+  @Option(
+      names = "--upgrade-image",
+      paramLabel = "IMAGE",
+      description = "For the fault upgrade, with --image: the image of the second version.")
+  private String upgradeImage;
+
   @Mixin private ImageOptions image = new ImageOptions();
 
   private TargetFolder folder = TargetFolder.NONE;
@@ -206,6 +220,7 @@ public final class TargetOptions {
     }
     image.setDefaults(
         folder.path(), folder.property("image", ""), folder.property("arguments", ""));
+    addUpgrade();
     Path place = folder.path() == null ? Path.of("").toAbsolutePath() : folder.path();
     DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
     Path cache =
@@ -219,6 +234,19 @@ public final class TargetOptions {
     return isRunningAlready()
         ? new ExternalTarget(program, contract)
         : new ShellTarget(program, contract, folder, variables(), cache);
+  }
+
+  private void addUpgrade() {
+    upgradeImage = upgradeImage != null ? upgradeImage : folder.property("upgrade-image", null);
+    if (upgradeImage != null) {
+      require(image.isGiven(), "--upgrade-image belongs to --image IMAGE");
+      Path file = folder.file(Path.of(upgradeImage)).toAbsolutePath().normalize();
+      upgradeImage = ImageStore.isHere(file.toString()) ? file.toString() : upgradeImage;
+    }
+    folder =
+        folder
+            .with("upgrade-image", upgradeImage)
+            .with("upgrade", upgrade == null ? null : String.join("\n", upgrade));
   }
 
   /** Resolves a program written for Maelstrom, which shares a few of these options. */
@@ -265,7 +293,14 @@ public final class TargetOptions {
   public void refuseOptionsOfNodes() {
     List<String> options =
         new ArrayList<>(
-            List.of("--port", "--client", "--answer-seconds", "--fault-seconds", "--ready"));
+            List.of(
+                "--port",
+                "--client",
+                "--answer-seconds",
+                "--fault-seconds",
+                "--ready",
+                "--upgrade",
+                "--upgrade-image"));
     options.addAll(optionsOf(http));
     for (String option : options) {
       require(!isGiven(option), option + " belongs to --start COMMAND or --target DIR");

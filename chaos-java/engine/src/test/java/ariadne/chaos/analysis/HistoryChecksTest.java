@@ -15,6 +15,8 @@ import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The second check, with {@code may-lose=2} and a power cut at second 10. */
 final class HistoryChecksTest {
@@ -94,5 +96,20 @@ final class HistoryChecksTest {
     HistoryEvidence evidence = check(SequentialModel.QUEUE);
     assertThat(evidence.whole().validity()).isEqualTo(Validity.INVALID);
     assertThat(evidence.withoutLosable().orElseThrow().validity()).isEqualTo(Validity.VALID);
+  }
+
+  /** The final reads begin at second 20. */
+  @ParameterizedTest
+  @CsvSource({"1, 2, VALID", "1, 1, INVALID", "9, 2, INVALID"})
+  void mayLagExcusesNeitherALossNorAForeignValue(long during, long last, Validity expected) {
+    write(1, 1);
+    write(2, 2);
+    read(3, during);
+    read(21, last);
+    List<Op> excused =
+        StaleReads.excused(ops, SequentialModel.CAS_REGISTER, 20 * TestFixture.SECOND);
+    ops.clear();
+    ops.addAll(excused);
+    assertThat(check(SequentialModel.CAS_REGISTER).whole().validity()).isEqualTo(expected);
   }
 }

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -294,6 +295,7 @@ public final class TestFixture {
             ops,
             "",
             List.of(),
+            Map.of(),
             chains,
             (operations, values) -> MessageDrawing.NONE,
             List.of(),

@@ -132,7 +132,7 @@ final class ServingCheckTest {
 
   @Test
   void aDatabaseWithAllOperationsIsEnoughForEachWorkload() {
-    for (String name : Workloads.NAMES) {
+    for (String name : Workloads.several(Workloads.ANY)) {
       assertThat(Workloads.named(name, 4).adaptTo(Workloads.trials()::contains)).isTrue();
     }
   }

@@ -15,7 +15,7 @@ final class ServingClusterTest {
     Set<String> missing = new HashSet<>();
     List<String> usable =
         ServingCluster.usable(
-            Workloads.NAMES,
+            Workloads.several(Workloads.ANY),
             5,
             operation -> Set.of("read", "write").contains(operation.function()),
             missing);

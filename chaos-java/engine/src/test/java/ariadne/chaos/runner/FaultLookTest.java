@@ -61,6 +61,7 @@ final class FaultLookTest {
             NemesisRecorder.schedule(TestFixture.PLAN, lab.nodes()),
             lab,
             new SilentCluster(),
+            null,
             new HistoryRecorder(),
             () -> nanos,
             told::add);

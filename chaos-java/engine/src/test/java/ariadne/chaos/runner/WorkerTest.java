@@ -135,7 +135,7 @@ final class WorkerTest {
     TestSpec plan = plan(300);
     for (int i = 0; i < 15; i++) {
       ManualClock own = new ManualClock();
-      new Worker(i, plan, workload(1_000_000), Client::new, recorder, own, 20 * SECOND).run();
+      new Worker(i, plan, workload(1_000_000), Client::new, recorder, own, () -> 20 * SECOND).run();
       assertThat(own.getAsLong()).isLessThan(20 * SECOND);
     }
     System.out.println("seed " + plan.seed());
@@ -145,7 +145,8 @@ final class WorkerTest {
   @Test
   void aStallIsNotFollowedByABurst() {
     script.add("slow");
-    new Worker(0, plan(15), workload(1_000_000), Client::new, recorder, clock, 20 * SECOND).run();
+    new Worker(0, plan(15), workload(1_000_000), Client::new, recorder, clock, () -> 20 * SECOND)
+        .run();
     List<Op> ops = recorder.ops();
     for (int i = 2; i < ops.size(); i += 2) {
       assertThat(ops.get(i).timeNanos()).isGreaterThanOrEqualTo(ops.get(i - 1).timeNanos());
@@ -158,14 +159,16 @@ final class WorkerTest {
     script.addAll(Collections.nCopies(3_000, "busy"));
     TestSpec plan = plan(15);
     System.out.println("seed " + plan.seed());
-    new Worker(0, plan, workload(1_000_000), Client::new, recorder, clock, 2_000 * SECOND).run();
+    new Worker(0, plan, workload(1_000_000), Client::new, recorder, clock, () -> 2_000 * SECOND)
+        .run();
     assertThat(recorder.okCount()).isBetween(1_900L, 2_100L);
   }
 
   @Test
   void noOperationStartsWhenTheHistoryIsFull() {
     HistoryRecorder small = new HistoryRecorder(20 * HistoryRecorder.ENTRY_BYTES);
-    new Worker(0, plan(15), workload(1_000_000), Client::new, small, clock, 2_000 * SECOND).run();
+    new Worker(0, plan(15), workload(1_000_000), Client::new, small, clock, () -> 2_000 * SECOND)
+        .run();
     assertThat(small.isFull()).isTrue();
     assertThat(small.okCount()).isEqualTo(10);
     assertThat(small.ops()).hasSize(20);
@@ -186,7 +189,8 @@ final class WorkerTest {
     script.addAll(List.of("throw", "throw", "ok"));
     TestSpec plan =
         TestFixture.plan("queue", 5, 20, 15, 12, List.of(), TestSpec.DEFAULT_STORE, Contract.NONE);
-    new Worker(7, plan, workload(0), Client::new, recorder, clock, Long.MAX_VALUE).finalReads();
+    new Worker(7, plan, workload(0), Client::new, recorder, clock, () -> Long.MAX_VALUE)
+        .finalReads();
     assertThat(processes()).startsWith(7L, 67L, 127L);
   }
 
@@ -209,7 +213,7 @@ final class WorkerTest {
       all.add(write);
       all.add(write.ok(6));
       assertThat(readBack(all).withoutKeys()).isPresent();
-      new Worker(7, plan(300), Workloads.named(name, 20), Client::new, all, clock, 0)
+      new Worker(7, plan(300), Workloads.named(name, 20), Client::new, all, clock, () -> 0)
           .failedRead("no node runs");
       assertThat(readBack(all).withoutKeys()).isEmpty();
       assertThat(readBack(all).ops())
@@ -230,7 +234,13 @@ final class WorkerTest {
 
   private Worker worker(int number, int operations) {
     return new Worker(
-        number, plan(300), workload(operations), Client::new, recorder, clock, Long.MAX_VALUE);
+        number,
+        plan(300),
+        workload(operations),
+        Client::new,
+        recorder,
+        clock,
+        () -> Long.MAX_VALUE);
   }
 
   static TestSpec plan(double rate) {

@@ -52,11 +52,12 @@ public final class ImageProgram implements NodeProgram {
   /** Each node has its own layer on the same files; where the kernel refuses, a copy. */
   private static final String MOUNT_ROOT =
       """
+      [ ! -e layer ] || { umount -l root && rm -rf layer; } || exit
       mkdir -p -m 700 layer && mkdir -p root layer/work layer/files && {
-        chown --reference=../image/files layer/files && chmod --reference=../image/files layer/files
-        options=userxattr,lowerdir=../image/files,upperdir=layer/files,workdir=layer/work
+        chown --reference=../$0/files layer/files && chmod --reference=../$0/files layer/files
+        options=userxattr,lowerdir=../$0/files,upperdir=layer/files,workdir=layer/work
         mount -t overlay -o "$options" image root || {
-          cp -a --reflink=auto ../image/files/. layer/files && mount --bind layer/files root
+          cp -a --reflink=auto ../$0/files/. layer/files && mount --bind layer/files root
         }
       }
       """;
@@ -67,7 +68,7 @@ public final class ImageProgram implements NodeProgram {
       for root in */root; do
         umount -l "$root"
       done
-      rm -rf image */root */layer
+      rm -rf image-* */root */layer
       chown -hR 0:0 */data */hosts */hostname */resolv.conf
       chmod -R u+rwX */data
       """;
@@ -145,12 +146,14 @@ public final class ImageProgram implements NodeProgram {
   @Override
   public void prepare(NodeContext node) throws IOException {
     place.prepare(node);
-    Path unpacked = node.settings().directory().resolve("image");
+    // An upgrade brings a second image, and gives the node a new layer.
+    String name = "image-" + Integer.toHexString(image.config().layers().hashCode());
+    Path unpacked = node.settings().directory().resolve(name);
     boolean isFirst = !Files.exists(unpacked);
     if (isFirst) {
       unpack(Files.createDirectory(unpacked));
     }
-    SystemTool.runLong(node.directory(), List.of("/bin/sh", "-c", MOUNT_ROOT));
+    SystemTool.runLong(node.directory(), List.of("/bin/sh", "-c", MOUNT_ROOT, name));
     if (isFirst) {
       requireWalls(new ImageTree(node.directory().resolve("root"), IdRange.here()));
     }

@@ -211,9 +211,9 @@ public interface Lab extends FaultInjector, AutoCloseable {
   @Override
   void close();
 
-  /** Asks a node to stop, and returns at once. A lab that can't do that kills it. */
-  default void terminate(String node) {
-    kill(node);
+  /** Makes a stopped node run another program from its next start on, with the same data. */
+  default void upgrade(String node, NodeProgram program) {
+    mechanism(FaultKind.UPGRADE);
   }
 
   /** Runs the clocks of all nodes at a multiple of the true rate. */

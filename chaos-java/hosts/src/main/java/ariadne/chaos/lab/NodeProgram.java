@@ -95,6 +95,6 @@ public interface NodeProgram {
 
   /** Whether an empty node can take the place of one that lost its data. */
   default boolean canBeReplaced() {
-    return false;
+    return folder().isPresent();
   }
 }

@@ -10,6 +10,7 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
+import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
 import ariadne.chaos.process.ProcessFamily;
@@ -238,6 +239,11 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   @Override
   public void replace(String node, int id) {
     process(node).replace(id);
+  }
+
+  @Override
+  public void upgrade(String node, NodeProgram program) {
+    process(node).upgrade(program);
   }
 
   @Override

@@ -58,6 +58,7 @@ final class NodeProcess {
   /** After the lab has prepared its data; null before. */
   private volatile Instant firstStart;
 
+  private volatile NodeProgram program;
   private Process process;
 
   private boolean closed;
@@ -81,13 +82,14 @@ final class NodeProcess {
     this.name = name;
     this.data = data;
     this.settings = settings;
+    this.program = settings.program();
     this.nodeNetwork = nodeNetwork;
     this.family = family;
     directory = settings.directory().resolve(name);
     runs = new RunLog(name, log(), pid -> family.pids().contains(pid));
     try {
       Files.createDirectories(directory);
-      settings.program().prepare(context());
+      program.prepare(context());
     } catch (IOException e) {
       throw new LabException("cannot write to " + directory + ": " + e, e);
     }
@@ -99,7 +101,7 @@ final class NodeProcess {
   }
 
   Map<String, String> environment() {
-    return settings.program().environment(context());
+    return program.environment(context());
   }
 
   Path log() {
@@ -129,7 +131,7 @@ final class NodeProcess {
     killFamily(); // What an earlier start has left.
     format();
     List<String> command = new ArrayList<>(nodeNetwork.launcher());
-    command.addAll(settings.program().startCommand(context()));
+    command.addAll(program.startCommand(context()));
     firstStart = firstStart == null ? Instant.now() : firstStart;
     Process started = runs.start(() -> family.start(builder(command)));
     process = started;
@@ -144,7 +146,7 @@ final class NodeProcess {
 
   /** As {@link NodeProgram#dataHint}, once it has started. */
   String dataHint() {
-    return settings.program().dataHint(context(), firstStart);
+    return program.dataHint(context(), firstStart);
   }
 
   /** Notes when a process begins to listen. */
@@ -167,7 +169,7 @@ final class NodeProcess {
     if (Files.exists(formattedMarker())) {
       return;
     }
-    List<String> command = settings.program().formatCommand(context());
+    List<String> command = program.formatCommand(context());
     int exitCode = command.isEmpty() ? 0 : SystemTool.exitCode(builder(command), formatMillis);
     if (exitCode == SystemTool.TIMED_OUT) {
       throw new LabException(
@@ -238,7 +240,7 @@ final class NodeProcess {
                 + " exited before it became available, with code "
                 + exitCode()
                 + (exitCode().equals("0") ? " (it must stay in the foreground)" : "")
-                + settings.program().commandHint()
+                + program.commandHint()
                 + logExcerpt());
       }
 
@@ -250,7 +252,7 @@ final class NodeProcess {
                 + " after "
                 + timeoutMillis
                 + " ms"
-                + settings.program().addressHint(address().getPort(), listeningPorts())
+                + program.addressHint(address().getPort(), listeningPorts())
                 + logExcerpt());
       }
       LabException.sleepOrThrow(20, name);
@@ -305,11 +307,20 @@ final class NodeProcess {
       if (Files.exists(data)) {
         Files.move(data, data.resolveSibling("data-before-" + newId));
       }
-      settings.program().prepare(context());
+      program.prepare(context());
     } catch (IOException e) {
       throw new LabException("cannot replace the data in " + directory + ": " + e, e);
     }
     start();
+  }
+
+  synchronized void upgrade(NodeProgram next) {
+    program = next;
+    try {
+      program.prepare(context());
+    } catch (IOException e) {
+      throw new LabException("cannot upgrade " + name + ": " + e, e);
+    }
   }
 
   synchronized void setFormatted(boolean isFormatted) {

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,13 +63,20 @@ public record NodeLog(Path file) {
 
   /** All lines, read as they are consumed. The caller must close the stream. */
   public Stream<String> lines() throws IOException {
+    return lines(0);
+  }
+
+  /** The same from a byte offset on. */
+  public Stream<String> lines(long offset) throws IOException {
     if (!Files.exists(file)) {
       return Stream.empty();
     }
     // Unlike Files.lines, this reader replaces malformed input.
     BufferedReader reader =
         new BufferedReader(
-            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
+            new InputStreamReader(
+                Channels.newInputStream(FileChannel.open(file).position(offset)),
+                StandardCharsets.UTF_8));
     return reader.lines().onClose(() -> IOUtils.closeQuietly(reader));
   }
 

@@ -6,6 +6,7 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.KillFault;
+import ariadne.faults.LifecycleFault;
 import ariadne.faults.LossFault;
 import ariadne.faults.PartitionFault;
 import ariadne.faults.PauseFault;
@@ -41,6 +42,8 @@ final class IdleFaults {
                                   && !hits(longer, FaultKind.KILL, node))
               ? ""
               : "already dead";
+      case LifecycleFault restart when restart.kind() == FaultKind.RESTART ->
+          restart.nodes().stream().anyMatch(lab::isRunning) ? "" : "already dead";
       case PauseFault pause ->
           pause.nodes().stream()
                   .anyMatch(node -> lab.isRunning(node) && !hits(longer, FaultKind.PAUSE, node))

@@ -32,4 +32,24 @@ public interface NemesisListener {
   default boolean isRecovering() {
     return false;
   }
+
+  /** Whether the fault has no duration of its own, so that it is due as soon as it has started. */
+  default boolean runsAlone(Fault fault) {
+    return false;
+  }
+
+  /**
+   * Whether a fault whose end is due still has work to do. The schedule's clock stops until it has
+   * none. The other active faults end on time.
+   *
+   * @param isAlone whether no other fault is active
+   */
+  default boolean isBusy(NemesisEvent start, boolean isAlone) {
+    return false;
+  }
+
+  /** Whether the fault may start, although it may prolong the test. */
+  default boolean hasTimeFor(Fault fault) {
+    return true;
+  }
 }

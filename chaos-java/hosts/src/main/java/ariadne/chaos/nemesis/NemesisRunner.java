@@ -13,9 +13,11 @@ import ariadne.faults.ScheduledFault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,6 +32,8 @@ import org.apache.logging.log4j.Logger;
  */
 public final class NemesisRunner {
   private static final Logger LOG = LogManager.getLogger(NemesisRunner.class);
+
+  private static final long BUSY_POLL_NANOS = 20_000_000;
 
   private final Lab lab;
 
@@ -51,6 +55,10 @@ public final class NemesisRunner {
   private final Set<String> damaged = new HashSet<>();
 
   private int nextFault;
+
+  /** The times during which the schedule waited for a busy fault: the end of each, by its start. */
+  private final Map<Long, Long> stalls = new ConcurrentHashMap<>();
+
   private volatile boolean stopped;
   private volatile Throwable failure;
 
@@ -168,6 +176,7 @@ public final class NemesisRunner {
     try {
       while (!stopped && dueNanos(originNanos) < Long.MAX_VALUE) {
         clock.waitUntil(dueNanos(originNanos));
+        originNanos += awaitBusyFaults();
         if (!stopped) {
           events.look((clock.nanos() - originNanos) / 1_000_000).forEach(this::insert);
           runDue(originNanos);
@@ -179,6 +188,36 @@ public final class NemesisRunner {
       healAll();
       finished.countDown();
     }
+  }
+
+  /** How long the schedule's clock had been stopped up to this time. Any thread may ask. */
+  public long stalledNanos(long untilNanos) {
+    return stalls.entrySet().stream()
+        .mapToLong(stall -> Math.max(0, Math.min(stall.getValue(), untilNanos) - stall.getKey()))
+        .sum();
+  }
+
+  /** Returns how long it waited. */
+  private long awaitBusyFaults() {
+    long since = clock.nanos();
+    if (activeFaults.stream().noneMatch(this::isOverdue)) {
+      return 0;
+    }
+    stalls.put(since, Long.MAX_VALUE);
+    try {
+      while (!stopped && activeFaults.stream().anyMatch(this::isOverdue)) {
+        endAndTick();
+        clock.waitUntil(clock.nanos() + BUSY_POLL_NANOS);
+      }
+    } finally {
+      stalls.put(since, clock.nanos());
+    }
+    return stalls.get(since) - since;
+  }
+
+  private boolean isOverdue(ActiveFault fault) {
+    return clock.nanos() >= fault.endNanos
+        && listener.isBusy(fault.event(OptionalLong.empty()), activeFaults.size() == 1);
   }
 
   /** Puts a fault among those that are still to come. */
@@ -213,12 +252,28 @@ public final class NemesisRunner {
    * would start at once.
    */
   private void runDue(long originNanos) {
+    endAndTick();
+    if (nextFault < faults.size() && clock.nanos() >= startNanos(originNanos)) {
+      ScheduledFault scheduled = faults.get(nextFault++);
+      long endNanos = originNanos + scheduled.endMillis() * 1_000_000;
+      if (clock.nanos() < endNanos) {
+        startFault(scheduled, endNanos);
+      } else if (scheduled.startMillis() < scheduled.endMillis()) {
+        tellSkipped(scheduled, "the lab was busy until its end");
+      }
+    }
+  }
+
+  private void endAndTick() {
     for (ActiveFault activeFault : List.copyOf(activeFaults)) {
       Fault fault = activeFault.fault;
       List<Fault> active = active(each -> true);
       int place = activeFaults.indexOf(activeFault);
       List<Fault> later = active.subList(place + 1, active.size());
       if (clock.nanos() >= activeFault.endNanos) {
+        if (isOverdue(activeFault)) {
+          continue;
+        }
         listener.onFaultEnding(activeFault.event(OptionalLong.empty()));
         OverlappingFaults.end(fault, active.subList(0, place), later, lab);
         finishFault(activeFault);
@@ -227,15 +282,6 @@ public final class NemesisRunner {
         // Ticks that come too late are skipped.
         long passed = (clock.nanos() - activeFault.startNanos) / (fault.tickMillis() * 1_000_000);
         activeFault.ticks = Math.max(activeFault.ticks, passed);
-      }
-    }
-    if (nextFault < faults.size() && clock.nanos() >= startNanos(originNanos)) {
-      ScheduledFault scheduled = faults.get(nextFault++);
-      long endNanos = originNanos + scheduled.endMillis() * 1_000_000;
-      if (clock.nanos() < endNanos) {
-        startFault(scheduled, endNanos);
-      } else if (scheduled.startMillis() < scheduled.endMillis()) {
-        tellSkipped(scheduled, "the lab was busy until its end");
       }
     }
   }
@@ -256,6 +302,10 @@ public final class NemesisRunner {
       tellSkipped(scheduled, "it would hit " + hit.size() + " nodes at a time");
       return;
     }
+    if (!listener.hasTimeFor(fault)) {
+      listener.onFaultSkipped(fault, "earlier faults have prolonged the test too much");
+      return;
+    }
     // Those of a file come as they are written.
     if (scheduled instanceof DrawnFault && isTooEarly(fault)) {
       LOG.debug("nemesis {} is skipped, the nodes still recover", fault.description());
@@ -263,7 +313,11 @@ public final class NemesisRunner {
     }
     ActiveFault activeFault =
         new ActiveFault(
-            fault, scheduled.cause(), lab.mechanism(fault.kind()), clock.nanos(), endNanos);
+            fault,
+            scheduled.cause(),
+            lab.mechanism(fault.kind()),
+            clock.nanos(),
+            listener.runsAlone(fault) ? clock.nanos() : endNanos);
     String idleBecause =
         idle.reason(
             fault,

@@ -2,7 +2,7 @@ package ariadne.chaos.process;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jline.utils.Signals;
 
 /** What this process does on SIGINT, which Ctrl-C sends. The default is to exit. */
@@ -10,21 +10,25 @@ public final class InterruptHandler {
   /** What a shell reports for a process that SIGINT ended. */
   private static final int EXIT_CODE = 130;
 
+  /** timeout(1) signals a process and then its group. Those two count as one interrupt. */
+  private static final long ECHO_NANOS = 250_000_000;
+
   private InterruptHandler() {}
 
   /** The first SIGINT runs {@code action}. The second one closes all labs and exits. */
   public static void onFirst(Runnable action) {
-    AtomicBoolean interrupted = new AtomicBoolean();
+    AtomicReference<Long> firstNanos = new AtomicReference<>();
     onEach(
         () -> {
-          if (interrupted.getAndSet(true)) {
+          if (firstNanos.compareAndSet(null, System.nanoTime())) {
+            action.run();
+          } else if (System.nanoTime() - firstNanos.get() > ECHO_NANOS) {
             // What fails from now on fails because of the exit. Nobody needs to read it.
             PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
             System.setOut(discarded);
             System.setErr(discarded);
             System.exit(EXIT_CODE);
           }
-          action.run();
         });
   }
 

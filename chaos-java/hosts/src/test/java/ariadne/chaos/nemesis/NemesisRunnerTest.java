@@ -438,4 +438,45 @@ class NemesisRunnerTest {
         .isInstanceOf(BadInput.class)
         .hasMessage("the lab \"recording\" cannot do delay: no netem");
   }
+
+  @Test
+  void aBusyFaultDelaysLaterStartsButNoOtherEnd() {
+    FakeClock clock = new FakeClock();
+    long origin = clock.nanos();
+    List<String> log = new ArrayList<>();
+    NemesisListener busy =
+        new NemesisListener() {
+          @Override
+          public void onFaultStart(NemesisEvent event) {
+            log.add((clock.nanos() - origin) / 1_000_000_000 + " " + event.fault().text());
+          }
+
+          @Override
+          public void onFaultEnd(NemesisEvent event) {
+            log.add((clock.nanos() - origin) / 1_000_000_000 + " end, cuts: " + lab.cuts.size());
+          }
+
+          @Override
+          public boolean isBusy(NemesisEvent start, boolean isAlone) {
+            return start.fault().kind() == FaultKind.LAG
+                && clock.nanos() - origin < 10_000_000_000L;
+          }
+        };
+    FaultSchedule schedule =
+        FaultSchedule.parse(
+            "ariadne schedule 1\n0 pause n2 for 5\n1 lag n1 for 1\n3 restart n1 for 1", 9_000);
+    NemesisRunner runner = new NemesisRunner(lab, schedule, 9, List::of, busy, clock);
+    runner.start();
+    runner.await();
+
+    assertThat(log)
+        .containsExactly(
+            "0 pause n2",
+            "1 lag n1",
+            "5 end, cuts: 8",
+            "10 end, cuts: 0",
+            "11 restart n1",
+            "12 end, cuts: 0");
+    assertThat(runner.stalledNanos(clock.nanos())).isEqualTo(8_000_000_000L);
+  }
 }

@@ -31,6 +31,14 @@ final class ContractOptions {
               + " does not try a restart, and a node that needs one is a proved finding.")
   private String needsRestart;
 
+  @Option(
+      names = "--may-lag",
+      paramLabel = "SECONDS",
+      description =
+          "Allow stale reads. The final reads must be up to date, and start this long after the"
+              + " nodes have recovered.")
+  private String mayLag;
+
   /**
    * The contract with these options, which win over what it declares.
    *
@@ -42,6 +50,7 @@ final class ContractOptions {
       Contract contract = with(declared, ContractKey.QUORUM, quorum);
       contract = with(contract, ContractKey.MAY_EXIT, mayExit);
       contract = with(contract, ContractKey.NEEDS_RESTART, needsRestart);
+      contract = with(contract, ContractKey.MAY_LAG, mayLag);
       return with(contract, ContractKey.SERVED, served);
     } catch (IllegalArgumentException e) {
       throw new BadInput("--" + e.getMessage());

@@ -17,6 +17,7 @@ import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
+import ariadne.command.BadInput;
 import ariadne.command.Subcommand;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
@@ -26,8 +27,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -55,7 +60,11 @@ public final class HuntCommand implements Subcommand {
           FaultKind.PAUSE,
           FaultKind.CLOCK,
           FaultKind.POWER,
-          FaultKind.DISK);
+          FaultKind.DISK,
+          FaultKind.RESTART,
+          FaultKind.LAG,
+          FaultKind.MAINTAIN,
+          FaultKind.LEAD);
 
   @Spec private CommandSpec spec;
 
@@ -125,7 +134,7 @@ public final class HuntCommand implements Subcommand {
     require(hours > 0 && hours <= 10_000, "--hours " + hours + ": above 0, at most 10000");
     require(clusters >= 0 && clusters <= 1000, "--clusters " + clusters + ": at most 1000");
     MachinePart share = MachinePart.parse(part);
-    TestSpec asked = options().nemesis("none").resolve();
+    TestSpec asked = options(TargetFolder.NONE).nemesis("none").resolve();
     require(
         !(asked.target() instanceof ExternalTarget),
         "a hunt injects faults" + SpecRules.ONLY_CONNECTS);
@@ -150,6 +159,7 @@ public final class HuntCommand implements Subcommand {
                   folder,
                   plan.nemeses(),
                   plan.workload(),
+                  workloads(plan),
                   plan.timeLimitSeconds(),
                   plan.hosts().isRemote() ? 1 : clusters,
                   FaultPace.FIRST_DENSE_SEED + first,
@@ -169,8 +179,10 @@ public final class HuntCommand implements Subcommand {
     }
   }
 
-  /** The user's options for each round. */
-  private TestOptions options() {
+  /**
+   * The options of each round: the user's, and the target's for hunts unless the user gives them.
+   */
+  private TestOptions options(TargetFolder folder) {
     List<String> words = new ArrayList<>(others);
     List<String> given = spec.commandLine().getParseResult().originalArgs();
     int end = given.indexOf("--"); // Behind it are the arguments of an image.
@@ -183,27 +195,69 @@ public final class HuntCommand implements Subcommand {
     if (end >= 0) {
       words.add(optionCount, "--");
     }
+    TestOptions own = TestOptions.parse(words);
+    for (String option : folder.property("hunt-options", "").split("\\s+", -1)) {
+      require(
+          option.matches("(--[a-z-]+=.+)?"),
+          "target.properties: hunt-options " + option + ": expected --NAME=VALUE");
+      if (option.startsWith("--env=")
+          || !option.isEmpty() && !own.isGiven(option.replaceFirst("=.*", ""))) {
+        words.addFirst(option);
+      }
+    }
     return TestOptions.parse(words).seconds(ROUND_SECONDS).store(store);
   }
 
   /** The test with any workload and all supported faults, unless the user has chosen them. */
   private TestSpec widened(TestSpec asked) throws IOException {
-    TestOptions options = options();
     TargetFolder folder = asked.target().folder();
+    TestOptions options = options(folder);
     if (!(asked.target() instanceof MaelstromTarget)) {
       options.workload(folder.property("workload", Workloads.ANY));
     }
-    if (!options.isGiven("--nemesis")) {
-      List<String> kinds =
-          KINDS.stream()
-              .filter(LabLauncher.supportedFaults(asked))
-              .filter(kind -> asked.nodes() > 1 || !kind.traits().needsOthers())
-              .filter(kind -> kind != FaultKind.CLOCK || !asked.contract().clockMayBreakIt())
-              .map(FaultKind::label)
-              .toList();
-      options.nemesis(String.join(",", folder.withShapes(kinds, asked.hosts().isRemote())));
+    if (options.isGiven("--nemesis")) {
+      return options.resolve();
     }
-    return options.resolve();
+    Map<FaultKind, String> faults = new LinkedHashMap<>();
+    KINDS.stream()
+        .filter(kind -> applies(kind, asked))
+        .forEach(kind -> faults.put(kind, kind.label()));
+    try {
+      folder
+          .list("hunt-faults")
+          .forEach(it -> faults.put(FaultKind.of(it.replaceFirst(":.*", "")), it));
+    } catch (IllegalArgumentException e) {
+      throw new BadInput("target.properties: hunt-faults: " + e.getMessage());
+    }
+    faults.keySet().removeIf(LabLauncher.supportedFaults(asked).negate());
+    faults.keySet().removeIf(kind -> asked.nodes() == 1 && kind.traits().needsOthers());
+    List<String> all = folder.withShapes(List.copyOf(faults.values()), asked.hosts().isRemote());
+    // Corruption and membership can't share a test, and a hunt never gives them to one cluster.
+    String checked =
+        all.stream()
+            .filter(it -> !it.startsWith(FaultKind.CORRUPTION.label()))
+            .collect(Collectors.joining(","));
+    return options.nemesis(checked).resolve().with(it -> it.nemeses = all);
+  }
+
+  private static boolean applies(FaultKind kind, TestSpec test) {
+    return switch (kind) {
+      case CLOCK -> !test.contract().clockMayBreakIt();
+      case MAINTAIN ->
+          !test.workload().equals("watch") && !test.target().folder().maintenance().isEmpty();
+      case LEAD -> test.isOwnDatabase() || !test.program().primaries().isEmpty();
+      default -> true;
+    };
+  }
+
+  /** Strongest first. */
+  private static List<String> workloads(TestSpec plan) {
+    return plan.workload().equals(Workloads.ANY)
+        ? Stream.concat(
+                plan.target().folder().list("hunt-workloads").stream(), Workloads.ofHunt().stream())
+            .distinct()
+            .toList()
+        : Workloads.several(plan.workload());
   }
 
   /** Prints what happens. */
@@ -211,22 +265,32 @@ public final class HuntCommand implements Subcommand {
     private final TestOutput output;
     private final long startNanos = System.nanoTime();
 
+    private long printedRounds = -1;
+
     HuntOutput(TestOutput output) {
       this.output = output;
     }
 
     @Override
     public void event(String text) {
-      output.print(String.format("%.1f min", (System.nanoTime() - startNanos) / 60e9), text);
+      output.print(minutes(), text);
+    }
+
+    private String minutes() {
+      return String.format("%.1f min", (System.nanoTime() - startNanos) / 60e9);
     }
 
     @Override
     public void status(int running, HuntNumbers numbers, int causes) {
+      String text =
+          String.format(
+              "clusters: %d, rounds: %,d, faults: %,d (%,d during a write), causes: %d",
+              running, numbers.rounds(), numbers.faultCount(), numbers.met(), causes);
       if (output.isLive()) {
-        output.status(
-            String.format(
-                "clusters: %d, rounds: %,d, faults: %,d (%,d during a write), causes: %d",
-                running, numbers.rounds(), numbers.faultCount(), numbers.met(), causes));
+        output.status(text);
+      } else if (numbers.rounds() != printedRounds) {
+        printedRounds = numbers.rounds();
+        output.printWhole(minutes(), text);
       }
     }
   }

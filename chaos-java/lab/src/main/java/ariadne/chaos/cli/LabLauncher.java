@@ -51,7 +51,14 @@ final class LabLauncher {
 
   static int fetch(TestSpec test) throws IOException, InterruptedException {
     fetch(test.target(), test.hosts().isRemote());
+    fetchUpgrade(test);
     return Main.DONE;
+  }
+
+  private static void fetchUpgrade(TestSpec test) throws IOException, InterruptedException {
+    if (test.faultKinds().contains(FaultKind.UPGRADE)) {
+      fetch(test.target().upgraded().orElseThrow(), test.hosts().isRemote());
+    }
   }
 
   /** Does nothing inside namespaces: they have no route out, and the parent has fetched. */
@@ -71,6 +78,7 @@ final class LabLauncher {
       return work.run(TargetNodes.remoteLab(test));
     }
     Set<FaultKind> kinds = test.faultKinds();
+    fetchUpgrade(test);
     String lab = test.hosts().lab();
     return runLocally(
         test.target(),

@@ -79,7 +79,8 @@ public final class TestOptions {
           "The workload: register or set; with --target, as far as the database allows, any of"
               + " ${COMPLETION-CANDIDATES}. register:reads=85+keys=20 makes 85 %% of the operations"
               + " reads, on 20 keys at a time. queue:twice allows duplicate deliveries. Given a"
-              + " list such as set,lock, or the word any, the seed picks one (default:"
+              + " list such as set,lock, or the word any, the seed picks one;"
+              + " with each:set,lock the rounds take them in order (default:"
               + " ${DEFAULT-VALUE}).")
   private String workload;
 
@@ -220,8 +221,9 @@ public final class TestOptions {
       paramLabel = "PACE",
       description =
           "Timing of faults: standard; spaced (power cuts are also several seconds apart); dense"
-              + " (the next fault starts as soon as the cluster is available again); or serial (one"
-              + " at a time, through all kinds). A seed below 1000000000 implies spaced; a seed of"
+              + " (the next fault starts as soon as the cluster is available again); serial (one"
+              + " at a time, through all kinds); or aimed (a sequence on one node)."
+              + " A seed below 1000000000 implies spaced; a seed of"
               + " 10000000000 or more implies dense.")
   private String pace;
 
@@ -345,6 +347,7 @@ public final class TestOptions {
 
   private TestSpec build(TestSpec.TestHosts hosts, Target tested) {
     long first = seed == null ? newSeed() : seed;
+    FaultPace paced = pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace);
     boolean drawsNone =
         schedule != null || NemesisChoice.parse(String.join(",", nemeses)).isEmpty();
     return new TestSpec(
@@ -361,10 +364,10 @@ public final class TestOptions {
         tested,
         OptionWords.of(spec, NOT_OF_TARGET),
         store,
-        levelOfAll(),
+        level.name() == null ? declaredLevel(tested.folder(), paced) : levelOfAll(paced),
         startSeconds,
         rounds,
-        pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace));
+        paced);
   }
 
   private void useProperties(TargetFolder folder, boolean isRemote) {
@@ -409,12 +412,27 @@ public final class TestOptions {
         "--nodes " + nodes + ": the inventory " + inventory + " names " + machines);
   }
 
+  /** A hunt also takes the level of the connections as a declaration; a test does not. */
+  private IsolationLevel declaredLevel(TargetFolder folder, FaultPace paced) {
+    IsolationLevel strictest = levelOfAll(paced);
+    String isolation = paced.isHunted() ? folder.property("isolation", "") : "";
+    String name =
+        folder.property(
+            "level",
+            isolation.matches("snapshot|repeatable-read") ? "snapshot-isolation" : isolation);
+    return name.isEmpty() ? strictest : IsolationLevel.named(name);
+  }
+
   /** What transactions must keep. Among several workloads some may have transactions. */
-  private IsolationLevel levelOfAll() {
+  private IsolationLevel levelOfAll(FaultPace paced) {
     List<SequentialModel> models =
         Workloads.several(workload).stream()
             .map(name -> Workloads.named(name, concurrency).model())
             .toList();
+    if (paced.isHunted()) {
+      // The replay of a round has the hunt's level, whatever its workload was.
+      return level.parse(SequentialModel.LIST_APPEND);
+    }
     return level.parse(
         models.stream()
             .filter(SequentialModel::isTransactional)

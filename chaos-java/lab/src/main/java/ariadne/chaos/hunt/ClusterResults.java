@@ -7,6 +7,7 @@ import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,9 @@ record ClusterResults(Path folder) {
     }
     try (Stream<Path> files = Files.find(store, 3, (file, of) -> file.endsWith("rounds.edn"))) {
       for (Path file : files.toList()) {
-        for (String line : Files.readAllLines(file)) {
+        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        // The last line may still be being written.
+        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
           Map<Object, Object> round = new LinkedHashMap<>(HuntLine.of(HuntLine.ROUND).map());
           round.putAll((Map<?, ?>) Edn.parse(line));
           rounds.add(new EdnMap(round).with("cluster", cluster));

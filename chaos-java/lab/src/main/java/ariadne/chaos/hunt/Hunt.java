@@ -3,10 +3,13 @@ package ariadne.chaos.hunt;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ShrinkGoal;
+import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -19,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Breaks one cluster after the other, several at a time, until its time is over. A failure ends a
@@ -27,7 +31,10 @@ import java.util.regex.Pattern;
  */
 public final class Hunt {
   /** Clusters live for some minutes, so that their start costs little. */
-  private static final int ROUNDS = 8;
+  private static final int ROUNDS = 4;
+
+  /** An aimed round takes about twice as long as another. */
+  private static final int AIMED_ROUNDS = 2;
 
   /** Each cluster has so many seeds. */
   private static final long SEEDS = 1_000;
@@ -69,6 +76,8 @@ public final class Hunt {
 
   private final Set<String> told = new HashSet<>();
   private final ClusterPlaces places = new ClusterPlaces();
+  private final Map<Long, ClusterProgress> running = new HashMap<>();
+  private boolean isAimedTurn = true;
   private long nextCluster;
 
   /** How many rounds of the survey are done, of how many, and whether a cluster is at it. */
@@ -84,6 +93,15 @@ public final class Hunt {
   private int mostFailures = MOST_FAILURES;
   private Exception problem;
   private volatile boolean stopped;
+
+  /**
+   * @param noted how many of its rounds are in the journal
+   */
+  private record ClusterProgress(HuntLab.HuntedCluster cluster, int noted) {
+    Stream<String> plannedWorkloads() {
+      return Workloads.several(cluster.workload()).stream().limit(cluster.rounds()).skip(noted);
+    }
+  }
 
   /** What a user sees of a hunt while it goes on. */
   public interface HuntListener {
@@ -101,6 +119,7 @@ public final class Hunt {
    * @param folder gets all files; may have an earlier hunt, which goes on
    * @param faults a kind each, maybe with shapes
    * @param workload a name, several with commas, or {@code any}
+   * @param workloads what that stands for, strongest first
    * @param seconds of a round
    * @param clusters at a time; 0 for as many as the machine carries
    * @param seed of the first cluster
@@ -112,6 +131,7 @@ public final class Hunt {
       Path folder,
       List<String> faults,
       String workload,
+      List<String> workloads,
       int seconds,
       int clusters,
       long seed,
@@ -128,7 +148,7 @@ public final class Hunt {
     this.lab = lab;
     this.listener = listener;
     this.journal = HuntJournal.open(plan.folder());
-    this.draw = new HuntDraw(plan.faults(), plan.workload());
+    this.draw = new HuntDraw(plan.faults());
     this.results = new ClusterResults(plan.folder());
     this.surveyRounds =
         Math.ceilDiv(
@@ -165,6 +185,7 @@ public final class Hunt {
       while (!stopped && problem == null && System.nanoTime() - endNanos < 0) {
         startTasks(tasks, count, endNanos);
         TimeUnit.MILLISECONDS.sleep(pollMillis);
+        noteProgress();
         listener.status(
             places.taken(), journal.record().numbers(), journal.record().causes().size());
       }
@@ -204,36 +225,79 @@ public final class Hunt {
       }
       long number = nextCluster++;
       HuntLab.HuntedCluster cluster = nextCluster(number, rounds);
+      running.put(number, new ClusterProgress(cluster, 0));
       tasks.execute(() -> hunt(number, cluster));
     }
   }
 
   private HuntLab.HuntedCluster nextCluster(long number, int rounds) {
     long seed = plan.seed() + (number * plan.parts() + plan.part() - 1) * SEEDS;
-    if (surveyed < surveyRounds && !isSurveying) {
+    boolean isAimed = isAimedTurn && draw.canAim();
+    isAimedTurn = !isAimed;
+    if (isAimed) {
+      return cluster(
+          number,
+          draw.aimed(new Random(seed)),
+          FaultPace.AIMED,
+          seed,
+          Math.min(rounds, AIMED_ROUNDS));
+    } else if (surveyed < surveyRounds && !isSurveying) {
       isSurveying = true;
       long continuing = seed - seed % FaultPace.SERIAL_SEEDS + surveyed;
-      return new HuntLab.HuntedCluster(
-          plan.workload(),
-          plan.faults(),
+      List<String> faults = without(FaultKind.CORRUPTION, plan.faults());
+      return cluster(
+          number,
+          faults.isEmpty() ? plan.faults() : faults,
           FaultPace.SERIAL,
           continuing,
-          Math.min(rounds, surveyRounds - surveyed),
-          store(number),
-          startFactor);
+          Math.min(rounds, surveyRounds - surveyed));
     }
     HuntRecord record = journal.record();
     List<String> missing = isSurveying ? List.of() : record.coverage().missing();
-    HuntDraw.Choice choice =
-        draw.draw(new Random(seed), record.causes(), record.workloads(), missing);
+    HuntDraw.Choice choice = draw.draw(new Random(seed), record.causes(), missing);
+    return cluster(
+        number, choice.faults(), FaultPace.DENSE, seed, Math.min(rounds, choice.maxRounds()));
+  }
+
+  /** Corruption stays on the disk, so such a cluster has one round and loses no second disk. */
+  private HuntLab.HuntedCluster cluster(
+      long number, List<String> faults, FaultPace pace, long seed, int rounds) {
+    boolean corrupts = !without(FaultKind.CORRUPTION, faults).equals(faults);
+    List<String> planned =
+        running.values().stream().flatMap(ClusterProgress::plannedWorkloads).toList();
+    List<String> order = WorkloadOrder.of(plan.workloads(), journal.record(), planned);
     return new HuntLab.HuntedCluster(
-        choice.workload(),
-        choice.faults(),
-        FaultPace.DENSE,
+        (order.size() > 1 ? Workloads.EACH : "") + String.join(",", order),
+        corrupts ? without(FaultKind.MEMBERSHIP, faults) : faults,
+        pace,
         seed,
-        Math.min(rounds, choice.maxRounds()),
+        corrupts ? 1 : rounds,
         store(number),
         startFactor);
+  }
+
+  private static List<String> without(FaultKind kind, List<String> faults) {
+    return faults.stream().filter(it -> !FaultCoverage.kind(it).equals(kind.label())).toList();
+  }
+
+  /** Journals the rounds of running clusters, so that even a killed hunt keeps them. */
+  private synchronized void noteProgress() {
+    for (long number : List.copyOf(running.keySet())) {
+      try {
+        noteRounds(number);
+      } catch (IOException | UncheckedIOException e) {
+        // A file vanished during the search. A lasting error is reported when the cluster ends.
+      }
+    }
+  }
+
+  private void noteRounds(long number) throws IOException {
+    ClusterProgress before = running.get(number);
+    List<EdnMap> rounds = results.rounds(number, before.cluster().store());
+    for (int i = before.noted(); i < rounds.size(); i++) {
+      journal.add(rounds.get(i));
+      running.put(number, new ClusterProgress(before.cluster(), i + 1));
+    }
   }
 
   private Path store(long cluster) {
@@ -262,17 +326,18 @@ public final class Hunt {
               List.of(results.noVerdict("a cluster could not be tested: " + why, cluster.store()));
         }
       }
-      if (!note(cluster, results.rounds(number, cluster.store()), outcome)) {
+      if (!note(number, cluster, outcome)) {
         FileTrees.delete(cluster.store());
       }
     } catch (IOException | RuntimeException e) {
       listener.event("the results in " + cluster.store() + " are not counted: " + e.getMessage());
     } finally {
-      ended(cluster);
+      ended(number, cluster);
     }
   }
 
-  private synchronized void ended(HuntLab.HuntedCluster cluster) {
+  private synchronized void ended(long number, HuntLab.HuntedCluster cluster) {
+    running.remove(number);
     isSurveying &= cluster.pace() != FaultPace.SERIAL;
     places.hunted();
   }
@@ -297,11 +362,9 @@ public final class Hunt {
 
   /** Notes what a cluster showed. Returns whether its files are needed. */
   private synchronized boolean note(
-      HuntLab.HuntedCluster cluster, List<EdnMap> rounds, List<EdnMap> outcome) throws IOException {
-    for (EdnMap round : rounds) {
-      journal.add(round);
-    }
-    surveyed += cluster.pace() == FaultPace.SERIAL ? Math.max(1, rounds.size()) : 0;
+      long number, HuntLab.HuntedCluster cluster, List<EdnMap> outcome) throws IOException {
+    noteRounds(number);
+    surveyed += cluster.pace() == FaultPace.SERIAL ? Math.max(1, running.get(number).noted()) : 0;
     boolean needsFiles = false;
     for (EdnMap line : outcome) {
       needsFiles |= note(line);

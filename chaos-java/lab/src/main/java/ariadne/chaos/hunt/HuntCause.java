@@ -3,12 +3,14 @@ package ariadne.chaos.hunt;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
+import ariadne.faults.FaultKind;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Failures that have the same cause, as far as is known.
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailure> failures)
     implements RunFinding {
-  static final String POWER = "power";
+  private static final String POWER = "power";
   private static final String KILL = "kill";
 
   /** How a hunt lists it. Only the first counts against the database. */
@@ -72,9 +74,19 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
     return kinds().stream().allMatch(kind -> happened(kind, faults));
   }
 
-  /** A loss of power kills, too. */
+  /** A loss of power kills too, and a lag is also a partition. */
   private static boolean happened(String kind, Collection<String> faults) {
-    return faults.contains(kind) || kind.equals(KILL) && faults.contains(POWER);
+    return faults.contains(kind)
+        || kind.equals(KILL) && faults.contains(POWER)
+        || FaultKind.labels().contains(kind)
+            && Stream.of(FaultKind.values())
+                .anyMatch(it -> faults.contains(it.label()) && it.actsAs(FaultKind.of(kind)));
+  }
+
+  /** Whether a plainer kind of fault is part of one that it needs, and may be enough. */
+  boolean mayNeedLess() {
+    return FaultKind.labels().stream()
+        .anyMatch(kind -> !kinds().contains(kind) && happened(kind, kinds()));
   }
 
   /** All that was seen of it. */

@@ -1,5 +1,7 @@
 package ariadne.chaos.hunt;
 
+import ariadne.faults.AimedDraw;
+import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -7,57 +9,54 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Chooses what a cluster meets: some of the faults that were asked for, since one kind can keep
  * another bug from showing. Most clusters are spared what leads to causes that are known already.
  */
 final class HuntDraw {
-  private static final String ANY = "any";
+
   private static final int TRIES = 50;
 
   private final List<String> faults;
-  private final String workload;
+  private int aimedCount;
   private final Set<String> triedAlone = new HashSet<>();
 
   /**
    * What a cluster meets.
    *
-   * @param workload as in {@link HuntLab.HuntedCluster}
    * @param faults as in {@link HuntLab.HuntedCluster}
    * @param maxRounds that are worth it
    */
-  record Choice(String workload, List<String> faults, int maxRounds) {}
+  record Choice(List<String> faults, int maxRounds) {}
 
   /**
    * @param faults a kind each, maybe with shapes
-   * @param workload what was asked for
    */
-  HuntDraw(List<String> faults, String workload) {
+  HuntDraw(List<String> faults) {
     this.faults = List.copyOf(faults);
-    this.workload = workload;
   }
 
   /**
    * Draws for a cluster.
    *
    * @param known causes that were found before
-   * @param workloads that the database has, as far as is known
    * @param missing faults that have had no effect yet
    */
-  Choice draw(Random random, List<HuntCause> known, List<String> workloads, List<String> missing) {
-    // Each gets one cluster of its own. More would not help: many databases never read their disk.
+  Choice draw(Random random, List<HuntCause> known, List<String> missing) {
+    // Each kind gets one round. More would not help: many databases never read their disk.
     for (String fault : missing) {
       if (faults.stream().anyMatch(it -> FaultCoverage.kind(it).equals(FaultCoverage.kind(fault)))
-          && triedAlone.add(fault)) {
-        return new Choice(workload, List.of(fault), 1);
+          && triedAlone.add(FaultCoverage.kind(fault))) {
+        return new Choice(List.of(withOtherShapes(fault, missing)), 1);
       }
     }
     // Until a cause is shrunk it seems to need all that it met. With more than that, each cluster
     // would soon meet every kind, and end in its first round.
     List<HuntCause> fronts =
         known.stream().filter(cause -> cause.shrunk() != null && !cause.kinds().isEmpty()).toList();
-    String clients = workload;
+
     List<String> chosen;
     if (!fronts.isEmpty() && random.nextInt(4) > 0) {
       // What hides behind a cause may need its faults, and others. Such clusters soon end.
@@ -66,16 +65,47 @@ final class HuntDraw {
           some(random, faults, set -> leadsTo(set, front) && set.size() > front.kinds().size());
     } else {
       chosen = some(random, faults, set -> known.stream().noneMatch(cause -> leadsTo(set, cause)));
-      Set<String> always = new HashSet<>();
-      known.stream()
-          .filter(cause -> cause.shrunk() != null && cause.kinds().isEmpty())
-          .forEach(cause -> cause.failures().forEach(failure -> always.add(failure.workload())));
-      List<String> others = workloads.stream().filter(name -> !always.contains(name)).toList();
-      if (workload.equals(ANY) && !always.isEmpty() && !others.isEmpty()) {
-        clients = String.join(",", others);
-      }
     }
-    return new Choice(clients, chosen, Integer.MAX_VALUE);
+    return new Choice(chosen, Integer.MAX_VALUE);
+  }
+
+  private static String withOtherShapes(String fault, List<String> missing) {
+    String prefix = FaultCoverage.kind(fault) + ":";
+    return !fault.startsWith(prefix)
+        ? fault
+        : missing.stream()
+            .filter(it -> it.startsWith(prefix))
+            .map(it -> it.substring(prefix.length()))
+            .collect(Collectors.joining("+", prefix, ""));
+  }
+
+  /** Whether the faults are enough for a sequence on one node. */
+  boolean canAim() {
+    return !ofKinds(Set.of(FaultKind.RESTART)).isEmpty() && !ofKinds(AimedDraw.WEAKENING).isEmpty();
+  }
+
+  /**
+   * The faults of the next aimed cluster. Two in three lag, if they may. Half have no kill, which
+   * would erase the node's state in memory.
+   */
+  List<String> aimed(Random random) {
+    List<String> lag = ofKinds(Set.of(FaultKind.LAG));
+    List<String> others =
+        ofKinds(AimedDraw.WEAKENING).stream().filter(it -> !lag.contains(it)).toList();
+    int turn = aimedCount++;
+    List<String> weakening = lag.isEmpty() || turn % 3 == 2 && !others.isEmpty() ? others : lag;
+    List<String> chosen = new ArrayList<>(ofKinds(AimedDraw.FOLLOWING));
+    if (turn % 2 == 0) {
+      chosen.removeAll(ofKinds(Set.of(FaultKind.KILL)));
+    }
+    chosen.addFirst(weakening.get(random.nextInt(weakening.size())));
+    return chosen;
+  }
+
+  private List<String> ofKinds(Set<FaultKind> kinds) {
+    return faults.stream()
+        .filter(it -> kinds.contains(FaultKind.of(FaultCoverage.kind(it))))
+        .toList();
   }
 
   private static boolean leadsTo(List<String> faults, HuntCause cause) {

@@ -2,6 +2,7 @@ package ariadne.chaos.hunt;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.results.EventCoverage;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.workload.Workloads;
 import java.util.ArrayList;
@@ -26,7 +27,10 @@ public final class HuntRecord {
   private final Map<Map.Entry<String, Integer>, ShrunkFailure> shrunk = new LinkedHashMap<>();
 
   private final Map<String, Long> faults = new TreeMap<>();
-  private final Set<String> workloads = new LinkedHashSet<>();
+  private final Map<String, Long> events = new TreeMap<>();
+
+  /** The number of rounds of each. */
+  private final Map<String, Long> workloads = new LinkedHashMap<>();
 
   /** The requested workloads for which the database has the operations. */
   private final Set<String> supportedWorkloads = new TreeSet<>();
@@ -95,7 +99,9 @@ public final class HuntRecord {
     workedNanos += line.number("worked-nanos");
     undecided += line.validity() == Validity.UNKNOWN && !line.isTrue("suspected?") ? 1 : 0;
     shapes.addAll(line.texts("shapes"));
-    workloads.add(line.text("workload"));
+    workloads.merge(line.text("workload"), 1L, Long::sum);
+    EdnMap logged = line.nested("events");
+    logged.keys().forEach(name -> events.merge(name, logged.number(name), Long::sum));
     supportedWorkloads.addAll(line.texts("workloads"));
     for (String kind : line.nested("faults").keys()) {
       faults.merge(kind, line.nested("faults").number(kind), Long::sum);
@@ -131,7 +137,7 @@ public final class HuntRecord {
     List<HuntCause> known =
         causes.values().stream()
             .sorted(
-                Comparator.comparing((HuntCause cause) -> cause.kinds().contains(HuntCause.POWER))
+                Comparator.comparing(HuntCause::mayNeedLess)
                     .thenComparing(cause -> cause.kinds().size())
                     .thenComparing(cause -> !FindingGroup.isOfLostWrites(cause.first().group())))
             .toList();
@@ -188,12 +194,25 @@ public final class HuntRecord {
 
   /** The workloads that the database has, as far as rounds have used them. */
   synchronized List<String> workloads() {
-    return List.copyOf(workloads);
+    return List.copyOf(workloads.keySet());
+  }
+
+  synchronized long rounds(String workload) {
+    return workloads.getOrDefault(workload, 0L);
+  }
+
+  /** True until a round has shown what the database supports. */
+  synchronized boolean supports(String workload) {
+    return supportedWorkloads.isEmpty() || supportedWorkloads.contains(workload);
+  }
+
+  synchronized EventCoverage events() {
+    return new EventCoverage(new TreeMap<>(events));
   }
 
   /** The requested and supported workloads that no round has used. */
   synchronized List<String> missingWorkloads() {
-    return supportedWorkloads.stream().filter(it -> !workloads.contains(it)).toList();
+    return supportedWorkloads.stream().filter(it -> !workloads.containsKey(it)).toList();
   }
 
   synchronized boolean askedForAllWorkloads() {

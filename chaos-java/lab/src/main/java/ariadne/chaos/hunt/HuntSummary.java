@@ -100,6 +100,7 @@ public final class HuntSummary {
         new CoverageNote(
             "tried",
             listed((faults.isEmpty() ? "no fault" : faults) + "; with ", record.workloads(), "")));
+    notes.add(new CoverageNote("events", record.events().sentence().orElse("")));
     notes.add(
         new CoverageNote(
             "not tried",

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.verdict.Standing;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class HuntDrawTest {
@@ -29,12 +31,11 @@ final class HuntDrawTest {
 
   /** How many of a thousand clusters meet some kinds. */
   private static long meeting(Set<String> kinds, ShrunkFailure shrunk) {
-    HuntDraw draw = new HuntDraw(FAULTS, "set");
+    HuntDraw draw = new HuntDraw(FAULTS);
     List<HuntCause> known = List.of(new HuntCause(FAILURE, shrunk, List.of(FAILURE)));
     Random random = new Random(1);
     return IntStream.range(0, 1000)
-        .filter(
-            i -> draw.draw(random, known, List.of("set"), List.of()).faults().containsAll(kinds))
+        .filter(i -> draw.draw(random, known, List.of()).faults().containsAll(kinds))
         .count();
   }
 
@@ -49,5 +50,36 @@ final class HuntDrawTest {
         new ShrunkFailure(
             "run", new MinimalFaults(List.of("pause"), "", 9, 0, 10, Optional.empty()));
     assertThat(meeting(Set.of("pause"), shrunk)).isBetween(700L, 800L);
+  }
+
+  @Test
+  void missingDiskErrorsShareOneRound() {
+    assertThat(
+            new HuntDraw(FAULTS).draw(new Random(1), List.of(), List.of("disk:full", "disk:slow")))
+        .isEqualTo(new HuntDraw.Choice(List.of("disk:full+slow"), 1));
+  }
+
+  @Test
+  void aimedClustersMostlyLag() {
+    HuntDraw draw = new HuntDraw(List.of("pause", "kill", "power", "restart", "lag"));
+    assertThat(Stream.generate(() -> String.join(",", draw.aimed(new Random(1)))).limit(3))
+        .containsExactly("lag,restart", "lag,kill,restart", "power,restart");
+    assertThat(new HuntDraw(FAULTS).canAim()).isFalse();
+  }
+
+  @Test
+  void eachWorkloadRunsOnceBeforeTheStrongestRepeats() {
+    HuntRecord record = new HuntRecord();
+    List<String> used = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      used.add(
+          WorkloadOrder.of(List.of("append", "log", "set", "echo"), record, List.of()).getFirst());
+      record.add(
+          HuntLine.of(HuntLine.ROUND)
+              .with("workload", used.getLast())
+              .with("workloads", List.of("append", "set", "echo")),
+          "");
+    }
+    assertThat(used).containsExactly("append", "set", "echo", "append");
   }
 }

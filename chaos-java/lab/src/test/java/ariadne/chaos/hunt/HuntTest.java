@@ -15,12 +15,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ final class HuntTest {
   private static final String AWAY = "a node did not start again";
 
   @TempDir Path store;
+  private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
   private final List<String> told = Collections.synchronizedList(new ArrayList<>());
 
@@ -187,9 +190,14 @@ final class HuntTest {
           }
 
           @Override
-          public void status(int running, HuntNumbers numbers, int causes) {}
+          public void status(int running, HuntNumbers numbers, int causes) {
+            if (numbers.rounds() > 0) {
+              firstRound.complete(null);
+            }
+          }
         };
-    Hunt.HuntPlan plan = new Hunt.HuntPlan("mykv", store, FAULTS, "any", 30, 1, 1, 1, 1);
+    Hunt.HuntPlan plan =
+        new Hunt.HuntPlan("mykv", store, FAULTS, "any", List.of("set", "queue"), 30, 1, 1, 1, 1);
     hunt.set(new Hunt(plan, counting, listener, 20));
     return hunt.get().run(60);
   }
@@ -573,5 +581,22 @@ final class HuntTest {
           "");
     }
     assertThat(record.causes()).hasSize(causes);
+  }
+
+  @Test
+  void aRoundIsJournaledOnceAndWhileItsClusterRuns() throws Exception {
+    HuntRecord record =
+        hunt(
+            1,
+            new FaultyLab() {
+              @Override
+              public Path run(HuntedCluster cluster) throws IOException {
+                Path results = super.run(cluster);
+                assertThat(firstRound).succeedsWithin(Duration.ofSeconds(20));
+                return results;
+              }
+            });
+    assertThat(record.causes()).hasSize(1);
+    assertThat(record.numbers().rounds()).isEqualTo(1);
   }
 }

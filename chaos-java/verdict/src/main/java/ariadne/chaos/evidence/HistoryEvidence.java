@@ -12,13 +12,15 @@ import java.util.Optional;
  * @param lost what no node showed at the end, although the lab read it repeatedly
  * @param reappeared writes that the final reads lacked at first, and showed later
  * @param brokenInvariants errors in the nodes' own state, as chains that differ; a sentence each
+ * @param otherAnomalies those that are independent of the first, if the model can tell
  */
 public record HistoryEvidence(
     HistoryCheck whole,
     Optional<HistoryCheck> withoutLosable,
     MissingWrites lost,
     long reappeared,
-    List<String> brokenInvariants) {
+    List<String> brokenInvariants,
+    Optional<List<HistoryCheck>> otherAnomalies) {
 
   /**
    * The result of one check.

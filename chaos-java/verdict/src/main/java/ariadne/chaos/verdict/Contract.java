@@ -32,6 +32,7 @@ public record Contract(
   public enum ContractKey {
     MAY_LOSE,
     MAY_BREAK,
+    MAY_LAG,
     MAY_EXIT,
     NEEDS_RESTART,
     QUORUM,
@@ -62,6 +63,7 @@ public record Contract(
     Function<ContractKey, String> value = key -> keys.getOrDefault(key.label(), "");
     require(value, ContractKey.MAY_BREAK, "clock", "it can only be clock");
     require(value, ContractKey.QUORUM, "majority|all|[1-9]", "majority, all, or a number of nodes");
+    require(value, ContractKey.MAY_LAG, "\\d{1,3}", "0 to 999 seconds");
     return new Contract(
         Collections.unmodifiableSortedMap(keys),
         LossAllowance.parse(value.apply(ContractKey.MAY_LOSE)),
@@ -104,6 +106,11 @@ public record Contract(
     Map<String, String> changed = new TreeMap<>(keys);
     changed.put(key.label(), value);
     return of(changed);
+  }
+
+  /** How long a recovered node may still return stale reads; 0 if reads must never be stale. */
+  public int mayLagSeconds() {
+    return Integer.parseInt(keys.getOrDefault(ContractKey.MAY_LAG.label(), "0"));
   }
 
   /** How many of so many nodes it needs in order to be available. */

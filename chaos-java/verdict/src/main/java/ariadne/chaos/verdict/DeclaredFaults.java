@@ -39,7 +39,9 @@ public record DeclaredFaults(Set<FaultKind> kinds, boolean never) {
 
   /** The first of these faults that is declared. */
   Optional<InjectedFault> firstOf(List<InjectedFault> faults) {
-    return faults.stream().filter(fault -> kinds.contains(fault.kind())).findFirst();
+    return faults.stream()
+        .filter(fault -> kinds.stream().anyMatch(fault.kind()::actsAs))
+        .findFirst();
   }
 
   /** The declaration that would also cover this kind. */

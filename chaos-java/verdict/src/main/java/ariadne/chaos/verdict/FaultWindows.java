@@ -24,9 +24,10 @@ final class FaultWindows {
   /** How long a shutdown may take, from the last acknowledged write. */
   private static final long SHUTDOWN_NANOS = 30_000_000_000L;
 
-  /** No server has a reason to stop because the connection of a client broke. */
+  /** No server has a reason to stop because of maintenance or a broken client connection. */
   private static final Set<FaultKind> NO_EXCUSE =
-      EnumSet.of(FaultKind.CLIENT_RESET, FaultKind.CLIENT_HALF, FaultKind.CLIENT_SLOW);
+      EnumSet.of(
+          FaultKind.CLIENT_RESET, FaultKind.CLIENT_HALF, FaultKind.CLIENT_SLOW, FaultKind.MAINTAIN);
 
   private final List<InjectedFault> faults;
 

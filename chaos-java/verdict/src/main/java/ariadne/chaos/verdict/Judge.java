@@ -44,6 +44,18 @@ public final class Judge {
         .filter(exit -> ofRecovery.stream().noneMatch(recovery -> covers(recovery, exit)))
         .forEach(all::add);
     history(evidence, contract).ifPresent(all::add);
+    evidence
+        .history()
+        .otherAnomalies()
+        .orElse(List.of())
+        .forEach(
+            check ->
+                all.add(
+                    TestFinding.of(
+                        FindingType.INVALID_HISTORY,
+                        List.of(),
+                        check.failedNanos(),
+                        new HistoryBasis(check, Optional.empty()))));
     evidence.history().brokenInvariants().stream()
         .limit(1)
         .forEach(text -> all.add(quote(FindingType.BROKEN_INVARIANT, List.of(), text)));

@@ -163,7 +163,8 @@ final class Scenario {
         rest.map(it -> new HistoryCheck(it, "stale read", "Another anomaly.", nanos(60))),
         new MissingWrites("writes", lost, 1_000),
         0,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   Scenario on(HostState machine) {

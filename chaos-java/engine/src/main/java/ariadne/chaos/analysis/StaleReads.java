@@ -1,0 +1,75 @@
+package ariadne.chaos.analysis;
+
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.checker.model.SequentialModel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Applies {@code may-lag} to a history of registers, sets or counters. A read during the workload
+ * proves nothing if staleness can explain it. The final reads still show a loss, and a read of
+ * something that nobody has written stays an anomaly.
+ */
+final class StaleReads {
+  private static final Set<SequentialModel> MODELS =
+      Set.of(SequentialModel.CAS_REGISTER, SequentialModel.SET, SequentialModel.COUNTER);
+
+  private StaleReads() {}
+
+  /** The same history, in which those reads have failed. */
+  static List<Op> excused(List<Op> ops, SequentialModel model, long finalReadsNanos) {
+    if (!MODELS.contains(model)) {
+      return ops;
+    }
+    Set<List<Object>> failed = new HashSet<>();
+    ops.stream()
+        .filter(op -> op.type() == OpType.FAIL)
+        .forEach(op -> written(op).ifPresent(failed::add));
+    Set<List<Object>> begun = new HashSet<>();
+    Map<Object, Op> invocations = new HashMap<>();
+    List<Op> excused = new ArrayList<>(ops.size());
+    for (Op op : ops) {
+      if (op.type() == OpType.INVOKE) {
+        invocations.put(op.process(), op);
+        written(op).filter(write -> !failed.contains(write)).ifPresent(begun::add);
+      }
+      excused.add(
+          op.timeNanos() < finalReadsNanos && mayBeStale(op, model, begun)
+              ? invocations
+                  .get(op.process())
+                  .fail("may be stale", op.timeNanos())
+                  .withIndex(op.index())
+                  .withNode(op.node())
+              : op);
+    }
+    return excused;
+  }
+
+  private static boolean mayBeStale(Op op, SequentialModel model, Set<List<Object>> begun) {
+    boolean isMismatch = op.f().equals("cas") && op.type() == OpType.FAIL && op.error() == null;
+    boolean isRead = op.type() == OpType.OK && (op.f().equals("read") || op.f().equals("count"));
+    Object seen = isRead ? op.value() : op.seen() == null ? null : op.seen().value();
+    Stream<?> values = seen instanceof Collection<?> all ? all.stream() : Stream.ofNullable(seen);
+    return (isRead || isMismatch)
+        && (model == SequentialModel.COUNTER
+            || values.allMatch(value -> begun.contains(Arrays.asList(op.key(), value))));
+  }
+
+  /** The key and the value of an update. */
+  private static Optional<List<Object>> written(Op op) {
+    return switch (op.f()) {
+      case "write", "add" -> Optional.of(Arrays.asList(op.key(), op.value()));
+      case "cas" -> Optional.of(Arrays.asList(op.key(), ((List<?>) op.value()).get(1)));
+      default -> Optional.empty();
+    };
+  }
+}
