@@ -77,7 +77,10 @@ class WatchStream:
 
     def receive(self, most: int) -> list[list[Any]]:
         """The next messages, as the client protocol has them. Waits only briefly."""
-        while len(self.messages) < most and select.select([self.socket], [], [], 0.003)[0]:
+        while len(self.messages) < most:
+            # The rest of a partial message is on its way.
+            if not select.select([self.socket], [], [], 0.05 if self.data else 0.001)[0]:
+                break
             received = self.socket.recv(WINDOW_BYTES)
             if not received:
                 raise OSError("the node closed the stream")

@@ -74,13 +74,19 @@ final class FeedWorkload implements Workload {
     boolean isBroken;
     long nextRevision;
 
+    /** The newest revision when a slow stream was last read slowly. */
+    long backlogRevision = Long.MAX_VALUE;
+
     FeedStream(List<Long> starts) {
       this.starts = starts;
     }
 
     /** A slow stream is drained, since a compaction may have cancelled only some of its watches. */
     boolean isOver(long nanos) {
-      return isBroken || nanos > endNanos || compacted >= (slowUntilNanos > 0 ? starts.size() : 1);
+      return isBroken
+          || nanos > endNanos
+          || nanos > slowUntilNanos && nextRevision > backlogRevision
+          || compacted >= (slowUntilNanos > 0 ? starts.size() : 1);
     }
   }
 
@@ -133,13 +139,13 @@ final class FeedWorkload implements Workload {
       stream =
           new FeedStream(
               List.of(now + random.nextInt(2), now + 2 + random.nextInt(MAX_FUTURE_REVISIONS)));
-      stream.endNanos = nanos + random.nextLong(20 * SECOND, 90 * SECOND);
+      stream.endNanos = Long.MAX_VALUE;
     } else if (client == 3) {
       stream =
           new FeedStream(
               Collections.nCopies(random.nextInt(MAX_SLOW_WATCHES / 2, MAX_SLOW_WATCHES), now));
       stream.slowUntilNanos = nanos + random.nextLong(2 * SECOND, 6 * SECOND);
-      stream.endNanos = stream.slowUntilNanos + 2 * SECOND;
+      stream.endNanos = stream.slowUntilNanos + 10 * SECOND;
     } else {
       List<Long> edges =
           List.of(oldest.get(), oldest.get(), resumed, now, now + random.nextInt(1, 30));
@@ -210,6 +216,9 @@ final class FeedWorkload implements Workload {
     Reply reply =
         new Reply(
             stream.isBroken ? ReplyStatus.FAILED : ReplyStatus.OK, null, "the stream has ended");
+    if (nanos < stream.slowUntilNanos) {
+      stream.backlogRevision = newest.get();
+    }
     if (stream.reads == 0) {
       reply =
           database.call(
