@@ -87,7 +87,9 @@ public record ShellProgram(
     Path directory = PlainPath.of(node.directory());
     environment.put("LAB_DATA", disk.resolve(node.data().getFileName()).toString());
     environment.put("LAB_CLOCK", directory.resolve(node.labClock().getFileName()).toString());
-    environment.put("LAB_JOIN", node.joinId() > 0 ? "yes" : "");
+    if (node.joinId() > 0) {
+      environment.put("LAB_JOIN", "yes");
+    }
     return environment;
   }
 
