@@ -50,15 +50,15 @@ final class AttributeChange {
     if ((what & GROUP) != 0) {
       changed = changed.withGroup(request.getInt(80));
     }
-    if (changed != inode.attributes) {
-      disk.apply(new SetAttributes(inode.number, changed));
-    }
     long now = Inode.now();
     if ((what & ACCESSED) != 0) {
-      inode.accessedNanos = (what & ACCESSED_NOW) != 0 ? now : time(32, 56);
+      changed = changed.withAccessed((what & ACCESSED_NOW) != 0 ? now : time(32, 56));
     }
-    if ((what & MODIFIED) != 0) {
-      inode.modifiedNanos = (what & MODIFIED_NOW) != 0 ? now : time(40, 60);
+    if ((what & (MODIFIED | SIZE)) == MODIFIED) { // A truncation has set the time already.
+      changed = changed.withModified((what & MODIFIED_NOW) != 0 ? now : time(40, 60));
+    }
+    if (!changed.equals(inode.attributes) || (what & (MODE | OWNER | GROUP)) != 0) {
+      disk.apply(new SetAttributes(inode.number, changed));
     }
     inode.changedNanos = now;
   }

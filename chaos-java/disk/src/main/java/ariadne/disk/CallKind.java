@@ -18,7 +18,15 @@ public enum CallKind {
   FSYNC,
   FSYNC_DIRECTORY,
   READ,
-  /** A close, a change of attributes, or the file system's own work. */
+  /** {@code sync} or {@code syncfs}. */
+  SYNC,
+  /** {@code sync_file_range}. */
+  SYNC_RANGE,
+  /** A change of permissions, owner, times or extended attributes. */
+  ATTRIBUTES,
+  /** The program has printed to its standard output, which may acknowledge something. */
+  OUTPUT,
+  /** A close, or the file system's own work. */
   OTHER;
 
   /** Whether it writes bytes. */
@@ -28,6 +36,11 @@ public enum CallKind {
 
   /** Whether the states that a crash can leave may differ after it. */
   public boolean changesDisk() {
-    return this != READ && this != OTHER;
+    return this != READ && this != OTHER && this != OUTPUT;
+  }
+
+  /** Whether a crash after it may be judged differently from one before it. */
+  public boolean isCrashPoint() {
+    return changesDisk() || this == OUTPUT;
   }
 }

@@ -7,8 +7,11 @@ import ariadne.disk.RecordedOperation.MoveName;
 import ariadne.disk.RecordedOperation.PunchHole;
 import ariadne.disk.RecordedOperation.ReadBytes;
 import ariadne.disk.RecordedOperation.RemoveName;
+import ariadne.disk.RecordedOperation.SetAttributes;
 import ariadne.disk.RecordedOperation.SetSize;
+import ariadne.disk.RecordedOperation.SyncDisk;
 import ariadne.disk.RecordedOperation.SyncInode;
+import ariadne.disk.RecordedOperation.WriteBackRange;
 import ariadne.disk.RecordedOperation.WriteBytes;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +37,8 @@ final class CallNames {
   }
 
   private String path(long folder, String name) {
-    return (folder == tree.top().number ? "" : path(folder) + "/") + FileName.shown(name);
+    return (folder == tree.top().number ? "" : path(folder) + "/")
+        + (name.isEmpty() ? "(unnamed)" : FileName.shown(name));
   }
 
   /** To be called before the operation is applied. */
@@ -55,6 +59,9 @@ final class CallNames {
               tree.inode(it.inode()) instanceof Folder ? CallKind.FSYNC_DIRECTORY : CallKind.FSYNC,
               path(it.inode()),
               "");
+      case SyncDisk it -> named(CallKind.SYNC, path(it.inode()), "");
+      case WriteBackRange it -> named(CallKind.SYNC_RANGE, path(it.file()), "");
+      case SetAttributes it -> named(CallKind.ATTRIBUTES, path(it.inode()), "");
       default -> named(CallKind.OTHER, "", "");
     };
   }
@@ -82,7 +89,7 @@ final class CallNames {
 
   /** To be called after the operation has succeeded. */
   void update(RecordedOperation operation, TracedCall call) {
-    if (operation instanceof CreateInode create && !create.name().isEmpty()) {
+    if (operation instanceof CreateInode) {
       paths.put(tree.newest().number, call.path());
     } else if (operation instanceof AddLink link) {
       paths.put(link.inode(), call.newPath());

@@ -8,6 +8,8 @@ public enum CrashKind {
   UNSYNCED_LOST(CrashModel.EXT4),
   /** The journal, with names and sizes, but no unsynced data. */
   JOURNAL_ONLY(CrashModel.EXT4),
+  /** A commit did not wait for the data of a renamed or rewritten file, which reads as zeros. */
+  DATA_IN_FLIGHT(CrashModel.EXT4),
   /** Writeback had begun: sizes and overwrites are there, and new blocks read as zeros. */
   SIZE_WITHOUT_DATA(CrashModel.EXT4),
   /** Everything but the unsynced data of one file. */

@@ -48,13 +48,13 @@ public final class CrashStates {
 
     disk = NodeDisk.inMemory(strict);
     for (RecordedOperation operation : trace.base().operations()) {
-      apply(operation);
+      apply(operation, 0);
     }
     disk.sync();
   }
 
-  private void apply(RecordedOperation operation) throws IOException {
-    disk.apply(operation);
+  private void apply(RecordedOperation operation, long wallNanos) throws IOException {
+    disk.apply(operation, wallNanos);
     if (operation instanceof CreateInode) {
       disk.tree().newest().lookups = 1; // It may be open until the trace releases it.
     } else if (operation instanceof RecordedOperation.WriteBytes write) {
@@ -71,7 +71,7 @@ public final class CrashStates {
       TracedCall call = trace.calls().get(moment);
       // Foreign names are still applied, since the numbers of inodes depend on them.
       if (!isForeign.test(call) || NAME_CHANGES.contains(call.kind())) {
-        apply(trace.effect(moment));
+        apply(trace.step(moment).effect(), trace.step(moment).wallNanos());
       }
     }
   }
@@ -93,6 +93,7 @@ public final class CrashStates {
       case KILL -> trace.hasMappedWrites() ? List.of() : List.of(visible());
       case UNSYNCED_LOST, POSIX_UNSYNCED_LOST -> List.of(after(fork -> fork.cut(CutKind.ALL)));
       case JOURNAL_ONLY, POSIX_NAMES_ONLY -> List.of(journaled((file, block) -> false));
+      case DATA_IN_FLIGHT -> inFlight();
       case SIZE_WITHOUT_DATA -> dirty.isEmpty() ? List.of() : List.of(after(this::sizesFirst));
       case ONE_FILE_BEHIND -> dirty.size() < 2 ? List.of() : oneFileBehind(dirty);
       case PARTIAL_WRITEBACK -> dirty.isEmpty() ? List.of() : partial(dirty.getFirst());
@@ -112,6 +113,32 @@ public final class CrashStates {
 
   private RegularFile file(long number) {
     return disk.tree().file(number);
+  }
+
+  private List<DiskImage> inFlight() throws IOException {
+    List<DiskImage> images = new ArrayList<>();
+    for (boolean commits : new boolean[] {false, true}) {
+      List<RegularFile> files = disk.inFlight(commits).reversed();
+      if (files.size() > 1) {
+        images.add(withoutData(commits, files));
+      }
+      for (RegularFile file : files.subList(0, Math.min(MOST_FILES_BEHIND, files.size()))) {
+        images.add(withoutData(commits, List.of(file)));
+      }
+    }
+    return images;
+  }
+
+  private DiskImage withoutData(boolean commits, List<RegularFile> files) throws IOException {
+    return after(
+        fork -> {
+          fork.cut(commits, (file, block) -> false);
+          for (RegularFile file : files) {
+            if (fork.tree().has(file.number)) {
+              fork.tree().file(file.number).bytes.loseUnawaited(file.bytes);
+            }
+          }
+        });
   }
 
   private void sizesFirst(NodeDisk fork) throws IOException {

@@ -65,7 +65,11 @@ final class DiskCommands {
       case "slow" -> disk.faults().slowMillis = Long.parseLong(words.getFirst());
       case "space" -> disk.space().leave(Long.parseLong(words.getFirst()));
       case "export" -> new DiskExport(Path.of(words.getFirst())).write(disk.tree());
-      case "record" -> record(disk, words);
+      case "record" -> record(disk, Path.of(words.getFirst()));
+      case "freeze" -> {
+        Path file = Path.of(words.getFirst());
+        TraceFile.write(file, DiskImage.freeze(disk.tree(), file.getParent()));
+      }
       case "head-start" -> disk.recorder.offerHeadStart();
       case "heal" -> disk.recorder.heal();
       case "position" -> {
@@ -93,17 +97,8 @@ final class DiskCommands {
     return List.of();
   }
 
-  private static void record(NodeDisk disk, List<String> words) throws IOException {
-    CallFault fault =
-        words.size() == 1
-            ? null
-            : new CallFault(
-                named(CallKind.class, words.get(1)),
-                words.get(2),
-                Long.parseLong(words.get(3)),
-                Boolean.parseBoolean(words.get(4)),
-                words.get(5).substring("/".length()));
-    disk.recorder = new DiskRecorder(disk, Path.of(words.getFirst()), fault);
+  private static void record(NodeDisk disk, Path file) throws IOException {
+    disk.recorder = new DiskRecorder(disk, file, TraceFile.read(file, RecorderSettings.class));
     disk.recorder.flush();
   }
 
@@ -123,7 +118,9 @@ final class DiskCommands {
 
   private List<?> discard(MountedDisk disk) throws IOException {
     synchronized (disk.disk) {
-      disk.disk.recorder.close();
+      if (disk.disk.recorder != null) {
+        disk.disk.recorder.close();
+      }
       disk.disk.recorder = null;
       disk.disk.tree().discard();
       disk.startAgain();

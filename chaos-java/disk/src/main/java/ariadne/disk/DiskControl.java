@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +125,19 @@ public final class DiskControl {
    */
   public void export(String node, Path folder) throws IOException {
     ask("export", node, folder.toAbsolutePath());
+  }
+
+  /**
+   * Turns a disk into an image, and frees the disk.
+   *
+   * @param folder gets the large files, and must exist as long as the image is used. It has to be
+   *     on the file system of the store
+   */
+  public DiskImage freeze(String node, Path folder) throws IOException {
+    Path file = Files.createDirectories(folder).toRealPath().resolve("image");
+    ask("freeze", node, file);
+    ask("discard", node);
+    return TraceFile.read(file, DiskImage.class);
   }
 
   public DiskReport report(String node) throws IOException {

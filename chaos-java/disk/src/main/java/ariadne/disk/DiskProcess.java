@@ -53,6 +53,8 @@ public final class DiskProcess implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, "disks"));
     command.add(mount.toString());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(
+        "-Xms64m"); // Else the garbage of writes fills a heap sized by the machine's memory.
     command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
     // A lab that saves the work of the optimizing compiler wants that for its disks, too.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

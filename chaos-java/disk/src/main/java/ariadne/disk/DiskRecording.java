@@ -21,6 +21,7 @@ public final class DiskRecording implements AutoCloseable {
   private final DiskImage base;
   private final ObjectInputStream in;
   private final List<TraceStep> steps = new ArrayList<>();
+  private final FileRoles roles;
   private boolean hasFailed;
 
   /**
@@ -29,9 +30,17 @@ public final class DiskRecording implements AutoCloseable {
    * @param name that no other disk of the server has had
    * @param base its files, all durable
    * @param fault makes one call fail
+   * @param output an existing file whose growth is recorded among the calls
    */
-  public DiskRecording(DiskProcess disks, String name, DiskImage base, Optional<CallFault> fault)
+  public DiskRecording(
+      DiskProcess disks,
+      String name,
+      DiskImage base,
+      FileRoles roles,
+      Optional<CallFault> fault,
+      Optional<Path> output)
       throws IOException {
+    this.roles = roles;
     this.control = disks.control();
     this.name = name;
     this.base = base;
@@ -44,20 +53,10 @@ public final class DiskRecording implements AutoCloseable {
       }
     }
     control.ask("load", name, file, operations.size());
-    if (fault.isEmpty()) {
-      control.ask("record", name, file);
-    } else {
-      CallFault it = fault.get();
-      control.ask(
-          "record",
-          name,
-          file,
-          it.kind(),
-          it.role(),
-          it.position(),
-          it.diskFull(),
-          "/" + it.directory());
-    }
+    TraceFile.write(
+        file,
+        new RecorderSettings(roles, fault.orElse(null), output.map(Path::toString).orElse("")));
+    control.ask("record", name, file);
     in = TraceFile.reader(file);
   }
 
@@ -102,7 +101,7 @@ public final class DiskRecording implements AutoCloseable {
 
   /** The calls up to the last {@link #position}. */
   public DiskTrace trace() {
-    return new DiskTrace(base, steps);
+    return new DiskTrace(base, steps, roles);
   }
 
   /** Frees the disk's files. Processes that still have one open get errors. */

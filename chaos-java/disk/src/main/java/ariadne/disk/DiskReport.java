@@ -1,8 +1,7 @@
 package ariadne.disk;
 
 /**
- * How a node uses its disk. The kernel tells no file system in user space of {@code sync} and
- * {@code syncfs}, so what a database forces by them only counts as not forced.
+ * How a node uses its disk.
  *
  * @param unforcedBytes what a cut would take now, in whole blocks
  * @param forces since the disk was made, failed ones too

@@ -96,9 +96,11 @@ public final class DiskServer {
   private static void serve(MountedDisks disks, Path socket, boolean gather) throws IOException {
     WaitingCalls waiting = new WaitingCalls();
     SlowForces slow = new SlowForces(waiting);
-    Semaphore mayWait = gather ? new Semaphore(THREADS - 1) : null;
+    Semaphore mayWait = new Semaphore(THREADS - 1);
     for (int i = 0; i < THREADS; i++) {
-      Thread.ofPlatform().name("disk " + i).start(new KernelWorker(disks, waiting, slow, mayWait));
+      Thread.ofPlatform()
+          .name("disk " + i)
+          .start(new KernelWorker(disks, waiting, slow, mayWait, gather));
     }
     DiskCommands commands = new DiskCommands(disks, waiting);
     Thread.ofPlatform().daemon().name("commands").start(new ControlSocket(socket, commands));

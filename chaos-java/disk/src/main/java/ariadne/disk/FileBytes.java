@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.NavigableMap;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 
@@ -22,7 +22,10 @@ final class FileBytes {
   static final long MOST_BYTES = 1L << 38;
 
   /** Some databases make a file as large as it may ever become. */
-  private static final long MOST_SIZE = 1L << 42;
+  static final long MOST_SIZE = 1L << 42;
+
+  /** A larger file stays on the host's disk when it is frozen. */
+  private static final int MAX_FROZEN_BYTES = 4 * BLOCK;
 
   private final StoreFile live;
 
@@ -45,6 +48,14 @@ final class FileBytes {
 
   /** Sent to new places on the disk. A commit before they arrive has zeros there. */
   private final BitSet underWay = new BitSet();
+
+  /**
+   * The same blocks, until a program has waited for them. Only then are they known to be written.
+   */
+  private final BitSet unawaited = new BitSet();
+
+  /** Dirty blocks whose writeback {@code sync_file_range} has started. */
+  private final BitSet submitted = new BitSet();
 
   /** Freed or placed since the last commit of the journal. */
   private final BitSet moved = new BitSet();
@@ -82,6 +93,8 @@ final class FileBytes {
     preallocated.or(other.preallocated);
     unplaced.or(other.unplaced);
     underWay.or(other.underWay);
+    unawaited.or(other.unawaited);
+    submitted.or(other.submitted);
     moved.or(other.moved);
     lost.or(other.lost);
     ends.or(other.ends);
@@ -96,9 +109,33 @@ final class FileBytes {
     return (BitSet) allocated.clone();
   }
 
-  /** The pages of a file in memory, by their offsets. */
-  NavigableMap<Long, MemoryPage> pages() {
-    return ((MemoryStoreFile) live).pages();
+  /** Of a file in memory. */
+  FileContents contents() {
+    return ((MemoryStoreFile) live).contents(size, allocatedBlocks());
+  }
+
+  /** Of a file on the host's disk that will not change again. A large one gets this link. */
+  FileContents freeze(Path link) throws IOException {
+    MemoryStoreFile copy = new MemoryStoreFile();
+    if (size > MAX_FROZEN_BYTES) {
+      linkTo(link);
+      copy.load(new BaseFile(link.toString(), size, allocated.get(0, blocksIn(size))));
+    } else {
+      lasting.copy(live, copy, 0, blocksIn(size));
+    }
+    return copy.contents(size, allocatedBlocks());
+  }
+
+  /** Gives a new file durable bytes. */
+  void load(BaseFile base) {
+    live.load(base);
+    allocated.or(base.blocks());
+    space.takeAnyway(allocatedBytes());
+    size = base.size();
+    for (FileVersion version : List.of(reached, lasting)) {
+      version.written.or(allocated);
+      version.size = size;
+    }
   }
 
   long size() {
@@ -189,6 +226,7 @@ final class FileBytes {
   /** To be called before these blocks change in memory. */
   private void change(int first, int stop) throws IOException {
     lost.clear(first, stop);
+    submitted.clear(first, stop);
     FileVersion.each(
         reached.kept,
         false,
@@ -269,7 +307,17 @@ final class FileBytes {
     keepLasting(first, stop);
     moved.set(first, stop);
     for (BitSet blocks :
-        new BitSet[] {reached.kept, reached.written, unplaced, underWay, lost, ends, earlier}) {
+        new BitSet[] {
+          reached.kept,
+          reached.written,
+          unplaced,
+          underWay,
+          unawaited,
+          submitted,
+          lost,
+          ends,
+          earlier
+        }) {
       blocks.clear(first, stop);
     }
     free(first, stop);
@@ -333,6 +381,7 @@ final class FileBytes {
   /** The same, but {@link #flush} or {@link #commit} comes before anything else can happen. */
   boolean reachForced(long from, long to) {
     underWay.clear((int) (from / BLOCK), blocksIn(to));
+    unawaited.clear((int) (from / BLOCK), blocksIn(to));
     int stop = Math.min(blocksIn(to), reached.kept.length());
     boolean isNew = Math.min(to, size) > reached.size;
     reached.size = Math.max(reached.size, Math.min(to, size));
@@ -367,7 +416,41 @@ final class FileBytes {
     sent.or(underWay);
     boolean needsJournal = reach(0, size);
     underWay.or(sent);
+    unawaited.or(sent);
     return needsJournal;
+  }
+
+  /** Starts the writeback of a range. That guarantees nothing before {@link #awaitWriteBack}. */
+  void submit(FileRange range) throws IOException {
+    FileVersion.each(reached.kept, true, range.firstBlock(), range.endBlock(), submitted::set);
+  }
+
+  /** As {@link #reach}, for the blocks of a range whose writeback has started. */
+  boolean awaitWriteBack(FileRange range) throws IOException {
+    underWay.clear(range.firstBlock(), range.endBlock());
+    unawaited.clear(range.firstBlock(), range.endBlock());
+    boolean needsJournal = false;
+    for (int block = submitted.nextSetBit(range.firstBlock());
+        block >= 0 && block < range.endBlock();
+        block = submitted.nextSetBit(block + 1)) {
+      needsJournal |= reach((long) block * BLOCK, (block + 1L) * BLOCK);
+    }
+    submitted.clear(range.firstBlock(), range.endBlock());
+    return needsJournal;
+  }
+
+  boolean hasUnawaited() {
+    return !unawaited.isEmpty();
+  }
+
+  /** On a fork after its cut: the blocks that the original had in flight never arrived. */
+  void loseUnawaited(FileBytes original) throws IOException {
+    FileVersion.each(
+        original.unawaited,
+        true,
+        0,
+        blocksIn(size),
+        (first, stop) -> live.writeZeros((long) first * BLOCK, (long) stop * BLOCK));
   }
 
   /** What was sent has been written. */
@@ -430,8 +513,10 @@ final class FileBytes {
   }
 
   /** As in Linux: the pages count as clean now, so the next force succeeds without them. */
-  void failForce() {
-    lost.or(reached.kept);
+  void failForce(FileRange range) {
+    reached.kept.stream()
+        .filter(it -> it >= range.firstBlock() && it < range.endBlock())
+        .forEach(lost::set);
   }
 
   /**
@@ -500,7 +585,8 @@ final class FileBytes {
     live.truncate(newSize);
     size = newSize;
     reached.size = newSize;
-    for (BitSet blocks : new BitSet[] {reached.kept, unplaced, underWay, lost, ends}) {
+    for (BitSet blocks :
+        new BitSet[] {reached.kept, unplaced, underWay, unawaited, submitted, lost, ends}) {
       blocks.clear();
     }
     moved.set(0); // What was written may have changed.

@@ -5,9 +5,11 @@ import ariadne.disk.RecordedOperation.CloseFile;
 import ariadne.disk.RecordedOperation.PunchHole;
 import ariadne.disk.RecordedOperation.ReadBytes;
 import ariadne.disk.RecordedOperation.SetAttributes;
+import ariadne.disk.RecordedOperation.SyncInode;
 import ariadne.disk.RecordedOperation.WriteBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** The kernel's requests about files by themselves, whatever their names are. */
 final class FileCalls {
@@ -17,8 +19,12 @@ final class FileCalls {
   private static final int OPENED_DSYNC = 010000;
   private static final int OPENED_SYNC = 04000000;
 
-  /** On x86; on ARM the second one. The other is for folders alone, which nobody writes. */
-  private static final int OPENED_DIRECT = 040000 | 0200000;
+  /** Each of these values is part of O_TMPFILE on the other architecture. */
+  private static final int OPENED_DIRECT =
+      System.getProperty("os.arch").matches("aarch64|arm") ? 0200000 : 040000;
+
+  /** The file handle of a descriptor that was opened with O_SYNC or O_DSYNC. */
+  private static final long SYNCHRONOUS_HANDLE = 1;
 
   private static final int FORCE_DATA = 1;
   private static final int ACCESS = 3;
@@ -68,11 +74,26 @@ final class FileCalls {
     return false;
   }
 
-  /** Whether the force that the request needs is one of {@code fdatasync}. */
-  boolean forcesDataOnly() {
-    return request.operation() == KernelOperation.WRITE
-        ? (request.getInt(32) & OPENED_SYNC) == 0
-        : (request.getInt(8) & FORCE_DATA) != 0;
+  /** The sync that the request needs. */
+  SyncInode sync(Inode inode) {
+    if (request.operation() == KernelOperation.WRITE) {
+      return new SyncInode(inode.number, (request.getInt(32) & OPENED_SYNC) == 0, writtenRange());
+    }
+    FileRange range =
+        inode instanceof RegularFile file ? file.synchronousWrites.remove(request.process()) : null;
+    return new SyncInode(
+        inode.number, (request.getInt(8) & FORCE_DATA) != 0, range == null ? FileRange.ALL : range);
+  }
+
+  private FileRange writtenRange() {
+    return new FileRange(request.getLong(8), request.getLong(8) + request.getInt(16));
+  }
+
+  /** Present if the request comes from the {@link SyncForwarder}. */
+  Optional<ForwardedSync> forwardedSync() {
+    return request.operation() == KernelOperation.GETXATTR
+        ? ForwardedSync.parse(request.text(8))
+        : Optional.empty();
   }
 
   /**
@@ -101,7 +122,7 @@ final class FileCalls {
     if ((request.getInt(0) & ACCESS) != WRITE_ONLY) {
       disk.unforced().opens(file);
     }
-    answer.putLong(0);
+    answer.putLong((request.getInt(0) & OPENED_DSYNC) != 0 ? SYNCHRONOUS_HANDLE : 0);
     answer.putInt(KEEP_PAGES);
     answer.putInt(0);
   }
@@ -117,14 +138,21 @@ final class FileCalls {
   }
 
   private boolean write(MountedDisk disk, RegularFile file) throws IOException {
-    int length = request.getInt(16);
-    boolean force = (request.getInt(32) & OPENED_DSYNC) != 0;
     change.dropPrivileges(disk.disk, file, request.getInt(20));
-    disk.disk.apply(
-        new WriteBytes(file.number, request.getLong(8), request.bytes(40, length), way()));
-    answer.putInt(length);
+    WriteBytes write =
+        new WriteBytes(
+            file.number, request.getLong(8), request.bytes(40, request.getInt(16)), way());
+    answer.putInt(((WriteBytes) disk.disk.apply(write)).data().length);
     answer.putInt(0);
-    return force;
+    if ((request.getInt(32) & OPENED_DSYNC) == 0) {
+      return false;
+    }
+    // The kernel follows such a write with an FSYNC request that lacks the range. After an
+    // asynchronous direct write it sends none, so a direct write is also synced at once.
+    if (way() == WriteWay.BUFFERED || request.getLong(0) == SYNCHRONOUS_HANDLE) {
+      file.synchronousWrites.merge(request.process(), writtenRange(), FileRange::span);
+    }
+    return way() != WriteWay.BUFFERED;
   }
 
   private WriteWay way() {
@@ -167,7 +195,13 @@ final class FileCalls {
         byte[] value = request.bytes(8 + name.length() + 1, request.getInt(0));
         disk.apply(new SetAttributes(inode.number, attributes.with(name, value)));
       }
-      case KernelOperation.GETXATTR -> sized(value(attributes, request.text(8)));
+      case KernelOperation.GETXATTR -> {
+        Optional<ForwardedSync> sync = forwardedSync();
+        if (sync.isPresent()) {
+          disk.apply(sync.get().on(inode));
+        }
+        sized(sync.isPresent() ? new byte[0] : value(attributes, request.text(8)));
+      }
       case KernelOperation.LISTXATTR -> {
         StringBuilder names = new StringBuilder();
         attributes.extended().keySet().forEach(name -> names.append(name).append('\0'));

@@ -76,7 +76,7 @@ final class Folder extends Inode {
       }
     }
     set(name, inode);
-    modifiedNanos = changedNanos = now();
+    changedNanos = now();
   }
 
   /** The folder is gone. What was moved through it still ties the others together. */

@@ -15,6 +15,9 @@ final class HostFile implements StoreFile {
   private final OpenStoreFiles open;
   private FileChannel channel;
 
+  /** Has the bytes until the first change. */
+  private BaseFile base = BaseFile.NONE;
+
   HostFile(Path path, OpenStoreFiles open) {
     this.path = path;
     this.open = open;
@@ -26,12 +29,18 @@ final class HostFile implements StoreFile {
       channel =
           FileChannel.open(
               path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      base.copyTo(channel);
+      base = BaseFile.NONE;
     }
     return channel;
   }
 
   @Override
   public void read(ByteBuffer into, long offset) throws IOException {
+    if (base.size() > 0) {
+      into.put(base.read(offset, into.remaining()));
+      return;
+    }
     FileChannel from = channel();
     long position = offset;
     while (into.hasRemaining()) {
@@ -99,5 +108,10 @@ final class HostFile implements StoreFile {
     open.forget(this);
     close();
     Files.deleteIfExists(path);
+  }
+
+  @Override
+  public void load(BaseFile initial) {
+    base = initial;
   }
 }

@@ -30,9 +30,7 @@ class Inode {
   /** The same for a force of its data alone. */
   long dataCommit;
 
-  long accessedNanos = now();
-  long modifiedNanos = accessedNanos;
-  long changedNanos = accessedNanos;
+  long changedNanos = now();
 
   Inode(long number, FileAttributes attributes) {
     this.number = number;

@@ -44,6 +44,14 @@ final class Journal {
   /** Files of which the disk has bytes in its own memory. */
   private final Set<RegularFile> unflushed = new LinkedHashSet<>();
 
+  /** Files whose bytes were sent without a wait, since the last commit and in the one before. */
+  private final Set<RegularFile> sent = new LinkedHashSet<>();
+
+  private final Set<RegularFile> sentBeforeCommit = new LinkedHashSet<>();
+
+  /** The time of the current call since 1970, for the times of files. */
+  long wallNanos;
+
   private long now;
 
   /** When the first change came that the next commit has. */
@@ -106,7 +114,7 @@ final class Journal {
 
   /** Gives a name to another inode, or to none if it is null. */
   void change(Folder folder, String name, Inode inode) {
-    change(folder);
+    touch(folder);
     for (Inode named : new Inode[] {folder.get(name), inode}) {
       if (named != null) {
         change(named);
@@ -123,6 +131,12 @@ final class Journal {
     }
     inode.attributes = attributes;
     inodes.add(inode);
+  }
+
+  /** Sets the modification time. */
+  void touch(Inode inode) {
+    change(inode, inode.attributes.withModified(wallNanos));
+    inode.changedNanos = wallNanos;
   }
 
   /** To be called before the bytes of a file change. */
@@ -172,6 +186,19 @@ final class Journal {
     arrive(file);
     reached(file, file.bytes.send());
     file.sentNanos = now;
+    sent.add(file);
+    sentBeforeCommit.remove(file);
+  }
+
+  /**
+   * The files whose new blocks a commit may have as zeros, because it does not wait for them. The
+   * commit after that one is assumed to have their data.
+   *
+   * @param ofNextCommit otherwise those of the last commit
+   */
+  List<RegularFile> inFlight(boolean ofNextCommit) {
+    return (ofNextCommit ? sent : sentBeforeCommit)
+        .stream().filter(it -> it.bytes.hasUnawaited()).toList();
   }
 
   private void arrive(RegularFile file) {
@@ -196,8 +223,9 @@ final class Journal {
    * @param dataOnly as {@code fdatasync} does, without what nobody needs to read the bytes
    * @return inodes that the disk no longer names
    */
-  Collection<Inode> force(Inode forced, boolean dataOnly) throws IOException {
-    if (forced instanceof RegularFile file && file.bytes.reachForced(0, file.size())) {
+  Collection<Inode> force(Inode forced, boolean dataOnly, FileRange range) throws IOException {
+    if (forced instanceof RegularFile file
+        && file.bytes.reachForced(range.from(), (long) range.endBlock() * FileBytes.BLOCK)) {
       changeData(file);
       inodes.add(file);
     }
@@ -249,6 +277,16 @@ final class Journal {
     }
   }
 
+  /** As {@code syncfs}. Unlike {@link #sync}, it does not write what a failed fsync has dropped. */
+  Collection<Inode> forceAll() {
+    for (RegularFile file : files.keySet()) {
+      file.bytes.reachForced(0, file.size());
+      file.forcedNanos = now;
+      inodes.add(file);
+    }
+    return commit();
+  }
+
   /** Everything lasts. Returns inodes that the disk no longer names. */
   Collection<Inode> sync() {
     for (RegularFile file : files.keySet()) {
@@ -262,6 +300,9 @@ final class Journal {
   Collection<Inode> commit() {
     commit++;
     committedAt = now;
+    sentBeforeCommit.clear();
+    sentBeforeCommit.addAll(sent);
+    sent.clear();
     changedSince = NEVER;
     flush();
     inodes.forEach(this::commitInode);

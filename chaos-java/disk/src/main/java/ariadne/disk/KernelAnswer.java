@@ -93,11 +93,11 @@ final class KernelAnswer {
   private void put(long fileNumber, Inode inode) {
     FileAttributes attributes = inode.attributes;
     buffer.putLong(fileNumber).putLong(inode.size()).putLong(inode.allocatedBytes() / 512);
-    buffer.putLong(Math.floorDiv(inode.accessedNanos, NANOS));
-    buffer.putLong(Math.floorDiv(inode.modifiedNanos, NANOS));
+    buffer.putLong(Math.floorDiv(attributes.accessedNanos(), NANOS));
+    buffer.putLong(Math.floorDiv(attributes.modifiedNanos(), NANOS));
     buffer.putLong(Math.floorDiv(inode.changedNanos, NANOS));
-    buffer.putInt((int) Math.floorMod(inode.accessedNanos, NANOS));
-    buffer.putInt((int) Math.floorMod(inode.modifiedNanos, NANOS));
+    buffer.putInt((int) Math.floorMod(attributes.accessedNanos(), NANOS));
+    buffer.putInt((int) Math.floorMod(attributes.modifiedNanos(), NANOS));
     buffer.putInt((int) Math.floorMod(inode.changedNanos, NANOS));
     buffer.putInt(attributes.mode()).putInt(inode.links);
     buffer.putInt(attributes.owner()).putInt(attributes.group());
@@ -146,9 +146,9 @@ final class KernelAnswer {
   }
 
   /** A notice: the kernel writes what was changed by mmap, and forgets the pages of the file. */
-  void forgetPages(long node) {
+  void forgetPages(long node, FileRange range) {
     clear();
-    buffer.putLong(node).putLong(0).putLong(0);
+    buffer.putLong(node).putLong(range.from()).putLong(range.to() - range.from());
     header(NOTICE_INODE, 0);
   }
 }

@@ -8,7 +8,7 @@ final class KernelNotices {
 
   /** The bytes of a file; what was changed by mmap comes to the disk first. */
   synchronized void forgetPages(MountedDisk disk, RegularFile file) {
-    channel.answer.forgetPages(disk.node(file));
+    channel.answer.forgetPages(disk.node(file), FileRange.ALL);
     channel.send();
   }
 

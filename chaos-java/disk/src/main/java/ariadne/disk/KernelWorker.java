@@ -2,6 +2,7 @@ package ariadne.disk;
 
 import ariadne.disk.RecordedOperation.SyncInode;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /** Answers the kernel's requests, one after the other. */
@@ -12,15 +13,23 @@ final class KernelWorker implements Runnable {
   private final WaitingCalls waiting;
   private final SlowForces slow;
 
-  /** For workers that wait until others have served a write; null if the kernel gathers none. */
+  /** For workers that wait until others have served a write. */
   private final Semaphore mayWait;
+
+  private final boolean gathers;
 
   private final KernelChannel channel = new KernelChannel();
   private final TopCalls top;
   private final NameCalls names = new NameCalls(channel);
   private final FileCalls files = new FileCalls(channel);
 
-  KernelWorker(MountedDisks disks, WaitingCalls waiting, SlowForces slow, Semaphore mayWait) {
+  KernelWorker(
+      MountedDisks disks,
+      WaitingCalls waiting,
+      SlowForces slow,
+      Semaphore mayWait,
+      boolean gathers) {
+    this.gathers = gathers;
     this.disks = disks;
     this.waiting = waiting;
     this.slow = slow;
@@ -94,7 +103,7 @@ final class KernelWorker implements Runnable {
    */
   private void fetchBytesOfRenamed(int operation, MountedDisk disk) {
     boolean isRename = operation == KernelOperation.RENAME || operation == KernelOperation.RENAME2;
-    if (!isRename || mayWait == null || !mayWait.tryAcquire()) {
+    if (!isRename || !gathers || !mayWait.tryAcquire()) {
       return;
     }
     try {
@@ -103,31 +112,55 @@ final class KernelWorker implements Runnable {
         file = names.replacing(operation, disk);
       }
       if (file != null) {
-        channel.answer.forgetPages(disk.node(file));
-        channel.send();
-        channel.answer.clear();
+        fetchPages(disk.node(file), FileRange.ALL);
       }
     } finally {
       mayWait.release();
     }
   }
 
+  /** The kernel knows nothing of a forwarded sync, and may still hold gathered or mapped writes. */
+  private void fetchBytesOfSynced(ForwardedSync sync, MountedDisk disk) {
+    List<Long> nodes;
+    synchronized (disk.disk) {
+      nodes =
+          sync.isWholeDisk()
+              ? disk.disk.tree().knownFiles().stream().map(disk::node).toList()
+              : List.of(channel.request.node());
+    }
+    if (!mayWait.tryAcquire()) {
+      throw LinuxError.EAGAIN;
+    }
+    try {
+      nodes.forEach(node -> fetchPages(node, sync.range()));
+    } finally {
+      mayWait.release();
+    }
+  }
+
+  private void fetchPages(long node, FileRange range) {
+    channel.answer.forgetPages(node, range);
+    channel.send();
+    channel.answer.clear();
+  }
+
   /** Returns whether the answer can be sent now. */
   private boolean serve(MountedDisk disk) throws IOException {
     fetchBytesOfRenamed(channel.request.operation(), disk);
+    files.forwardedSync().ifPresent(sync -> fetchBytesOfSynced(sync, disk));
     synchronized (disk.disk) {
       try {
         disk.disk.passTime();
         if (!call(disk)) {
           return true;
         }
+        SyncInode sync = files.sync(disk.inode(channel.request.node()));
         if (disk.disk.faults().slowMillis > 0) {
           disk.disk.faults().count(DiskEffect.DELAYED_FSYNC);
-          slow.add(disk, channel, files.forcesDataOnly());
+          slow.add(disk, channel, sync);
           return false;
         }
-        long inode = disk.inode(channel.request.node()).number;
-        disk.disk.apply(new SyncInode(inode, files.forcesDataOnly()));
+        disk.disk.apply(sync);
         return true;
       } catch (LinuxError e) {
         if (e != LinuxError.NO_POWER) {

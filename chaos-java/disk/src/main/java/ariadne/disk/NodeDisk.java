@@ -91,19 +91,34 @@ class NodeDisk {
     return new NodeDisk(this, forkRandom);
   }
 
-  /** Every call of a process comes through here. */
-  void apply(RecordedOperation operation) throws IOException {
+  /** Every call of a process comes through here. Returns the operation that took effect. */
+  RecordedOperation apply(RecordedOperation operation) throws IOException {
+    return apply(operation, Inode.now());
+  }
+
+  /** The same at a given time since 1970. */
+  RecordedOperation apply(RecordedOperation operation, long wallNanos) throws IOException {
+    journal.wallNanos = wallNanos;
     if (operation instanceof RecordedOperation.WriteBytes
         || operation instanceof RecordedOperation.CreateInode
         || operation instanceof RecordedOperation.MoveName
         || operation instanceof RecordedOperation.RemoveName) {
       lastWriteMillis = System.currentTimeMillis();
     }
-    if (recorder == null) {
-      operation.applyTo(this);
-    } else {
-      recorder.apply(operation);
+    if (recorder != null) {
+      return recorder.apply(operation);
     }
+    operation.applyTo(this);
+    return operation;
+  }
+
+  long wallNanos() {
+    return journal.wallNanos;
+  }
+
+  /** See {@link Journal#inFlight}. */
+  List<RegularFile> inFlight(boolean ofNextCommit) {
+    return journal.inFlight(ofNextCommit);
   }
 
   /** When data or a name was last written, since 1970; 0 if never. */
@@ -210,7 +225,7 @@ class NodeDisk {
             journal.grow(file, way == WriteWay.GATHERED);
           }
         });
-    touch(file);
+    journal.touch(file);
     faults.written(file, offset, length);
     lastWrite = new LastWrite(file, offset, length);
     if (faults.cutAt != null && tree.paths(file).anyMatch(faults.cutAt::matches)) {
@@ -255,11 +270,6 @@ class NodeDisk {
     return true;
   }
 
-  private static void touch(Inode inode) {
-    inode.modifiedNanos = Inode.now();
-    inode.changedNanos = inode.modifiedNanos;
-  }
-
   private void endLastWrite(Inode inode) {
     if (lastWrite != null && lastWrite.file() == inode) {
       lastWrite = null;
@@ -275,13 +285,13 @@ class NodeDisk {
       journal.resize(file, file.bytes.hasReached(size));
     }
     file.bytes.resize(size);
-    touch(file);
+    journal.touch(file);
   }
 
   void allocate(RegularFile file, long from, long to, boolean keepSize) throws IOException {
     journal.resize(file, false);
     retryWhenFull(() -> file.bytes.allocate(from, to, keepSize));
-    touch(file);
+    journal.touch(file);
   }
 
   void punch(RegularFile file, long from, long to) throws IOException {
@@ -292,7 +302,7 @@ class NodeDisk {
     } else {
       journal.change(file);
     }
-    touch(file);
+    journal.touch(file);
   }
 
   void force(Inode inode) throws IOException {
@@ -305,24 +315,41 @@ class NodeDisk {
    * @param dataOnly as {@code fdatasync} does
    */
   void force(Inode inode, boolean dataOnly) throws IOException {
+    force(inode, dataOnly, FileRange.ALL);
+  }
+
+  void force(Inode inode, boolean dataOnly, FileRange range) throws IOException {
     forces++;
     endLastWrite(inode);
     unforced.forces(inode);
     if (faults.fails(DiskCall.FORCE)) {
       faults.count(DiskEffect.FAILED_FSYNC);
       if (inode instanceof RegularFile file) {
-        file.bytes.failForce();
+        file.bytes.failForce(range);
       }
       throw LinuxError.EIO;
     }
-    tree.dropIfGone(journal.force(inode, dataOnly));
+    tree.dropIfGone(journal.force(inode, dataOnly, range));
+  }
+
+  /** The node calls {@code sync} or {@code syncfs}. */
+  void forceAll() throws IOException {
+    forces++;
+    lastWrite = null;
+    tree.all().forEach(named -> unforced.forces(named.inode()));
+    tree.dropIfGone(journal.forceAll());
+  }
+
+  void awaitWriteBack(RegularFile file, FileRange range) throws IOException {
+    endLastWrite(file);
+    journal.reached(file, file.bytes.awaitWriteBack(range));
   }
 
   /** Nobody blames a database for what the scripts around it have not forced. */
   void syncSettings() throws IOException {
     for (RegularFile file : unforced.settings(tree)) {
       note(new RecordedOperation.SyncInode(file.number, false));
-      tree.dropIfGone(journal.force(file, false));
+      tree.dropIfGone(journal.force(file, false, FileRange.ALL));
     }
   }
 

@@ -128,20 +128,61 @@ sealed interface RecordedOperation extends Serializable {
     }
   }
 
-  /** As fsync, or fdatasync. */
-  record SyncInode(long inode, boolean dataOnly) implements RecordedOperation {
+  /** As fsync or fdatasync; with a range, the end of a write with O_SYNC or O_DSYNC. */
+  record SyncInode(long inode, boolean dataOnly, FileRange range) implements RecordedOperation {
+    SyncInode(long inode, boolean dataOnly) {
+      this(inode, dataOnly, FileRange.ALL);
+    }
+
     @Override
     public void applyTo(NodeDisk disk) throws IOException {
-      disk.force(disk.tree().inode(inode), dataOnly);
+      disk.force(disk.tree().inode(inode), dataOnly, range);
+    }
+  }
+
+  /** As sync, or syncfs on this inode. */
+  record SyncDisk(long inode) implements RecordedOperation {
+    @Override
+    public void applyTo(NodeDisk disk) throws IOException {
+      disk.forceAll();
+    }
+  }
+
+  /** As sync_file_range. It neither commits the journal nor flushes the device. */
+  record WriteBackRange(long file, FileRange range, int flags) implements RecordedOperation {
+    private static final int WAIT_BEFORE = 1;
+    private static final int WRITE = 2;
+    private static final int WAIT_AFTER = 4;
+
+    @Override
+    public void applyTo(NodeDisk disk) throws IOException {
+      RegularFile target = disk.tree().file(file);
+      if ((flags & WAIT_BEFORE) != 0) {
+        disk.awaitWriteBack(target, range);
+      }
+      if ((flags & WRITE) != 0) {
+        target.bytes.submit(range);
+      }
+      if ((flags & WAIT_AFTER) != 0) {
+        disk.awaitWriteBack(target, range);
+      }
+    }
+  }
+
+  /** Gives a new file durable bytes, without copying them. */
+  record LoadFile(long file, BaseFile base) implements RecordedOperation {
+    @Override
+    public void applyTo(NodeDisk disk) {
+      disk.tree().file(file).bytes.load(base);
     }
   }
 
   /** What a failed fsync does: Linux marks the dirty pages as clean. */
-  record DropDirtyPages(long inode) implements RecordedOperation {
+  record DropDirtyPages(long inode, FileRange range) implements RecordedOperation {
     @Override
     public void applyTo(NodeDisk disk) {
       if (disk.tree().inode(inode) instanceof RegularFile file) {
-        file.bytes.failForce();
+        file.bytes.failForce(range);
       }
     }
   }

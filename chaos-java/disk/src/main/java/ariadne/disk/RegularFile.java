@@ -1,5 +1,8 @@
 package ariadne.disk;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /** A file with bytes. */
 final class RegularFile extends Inode {
   final FileBytes bytes;
@@ -10,6 +13,9 @@ final class RegularFile extends Inode {
 
   /** When bytes of it were last sent to the disk without a force, by the same clock. */
   long sentNanos;
+
+  /** By thread: the range of a write with O_SYNC or O_DSYNC, whose FSYNC request follows. */
+  final Map<Integer, FileRange> synchronousWrites = new HashMap<>();
 
   RegularFile(long number, FileAttributes attributes, FileBytes bytes) {
     super(number, attributes);

@@ -19,7 +19,7 @@ final class SlowForces {
   private record SlowForce(
       MountedDisk disk,
       long node,
-      boolean dataOnly,
+      SyncInode sync,
       long unique,
       byte[] answer,
       long startNanos,
@@ -36,7 +36,7 @@ final class SlowForces {
   }
 
   /** Forces the inode of the request later, and sends the answer that stands in the channel. */
-  void add(MountedDisk disk, KernelChannel channel, boolean dataOnly) {
+  void add(MountedDisk disk, KernelChannel channel, SyncInode sync) {
     KernelRequest request = channel.request;
     DiskRecorder recorder = disk.disk.recorder;
     boolean halved = recorder != null && recorder.hasHeadStart(disk.inode(request.node()).number);
@@ -44,7 +44,7 @@ final class SlowForces {
     byte[] answer = channel.answer.content();
     SlowForce force =
         new SlowForce(
-            disk, request.node(), dataOnly, request.unique(), answer, System.nanoTime(), halved);
+            disk, request.node(), sync, request.unique(), answer, System.nanoTime(), halved);
     timer.execute(() -> await(force));
   }
 
@@ -80,7 +80,10 @@ final class SlowForces {
       isAwaited = waiting.take(force.unique);
       try {
         disk.passTime();
-        disk.apply(new SyncInode(force.disk.inode(force.node).number, force.dataOnly));
+        if (!force.disk.isKnown(force.node)) {
+          throw LinuxError.ESTALE;
+        }
+        disk.apply(force.sync);
       } catch (LinuxError e) {
         error = e;
       } catch (IOException | RuntimeException e) {

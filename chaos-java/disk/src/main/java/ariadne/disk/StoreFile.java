@@ -15,4 +15,7 @@ sealed interface StoreFile permits HostFile, MemoryStoreFile {
   void truncate(long size) throws IOException;
 
   void delete() throws IOException;
+
+  /** Sets the bytes of a new file. */
+  void load(BaseFile initial);
 }

@@ -6,14 +6,15 @@ import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Carries operations between the disks' server and the process that started it. Both run the same
- * build, and the file is deleted after use, so this is not a stored format.
+ * Carries operations and traces between the processes of one test. They all run the same build, and
+ * the file is deleted after use, so this is not a stored format.
  */
-final class TraceFile {
+public final class TraceFile {
   private static final int BUFFER = 1 << 16;
 
   private TraceFile() {}
@@ -26,7 +27,7 @@ final class TraceFile {
     ObjectInputStream in =
         new ObjectInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER));
     in.setObjectInputFilter(
-        ObjectInputFilter.Config.createFilter("ariadne.disk.*;java.lang.*;java.util.*;!*"));
+        ObjectInputFilter.Config.createFilter("ariadne.**;java.lang.*;java.util.*;!*"));
     return in;
   }
 
@@ -35,6 +36,20 @@ final class TraceFile {
       return type.cast(in.readObject());
     } catch (ClassNotFoundException e) {
       throw new IOException("a trace of another build", e);
+    }
+  }
+
+  /** Writes a file with one value. */
+  public static void write(Path file, Serializable value) throws IOException {
+    try (ObjectOutputStream out = writer(file)) {
+      out.writeObject(value);
+    }
+  }
+
+  /** Reads a file with one value. */
+  public static <T> T read(Path file, Class<T> type) throws IOException {
+    try (ObjectInputStream in = reader(file)) {
+      return next(in, type);
     }
   }
 }

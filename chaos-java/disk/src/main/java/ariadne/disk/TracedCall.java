@@ -1,9 +1,6 @@
 package ariadne.disk;
 
 import java.io.Serializable;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 
 /**
  * A recorded call, as people and the explorer see it.
@@ -12,34 +9,33 @@ import java.util.regex.Pattern;
  * @param newPath of a rename or link; else empty
  * @param offset of a read or write; of a truncate, the new size
  * @param failed by an injected fault
+ * @param role of its file, by the {@link FileRoles} of its trace
+ * @param written the bytes that a failed write stored all the same: a short write
  */
 public record TracedCall(
-    CallKind kind, String path, String newPath, long offset, long length, boolean failed)
+    CallKind kind,
+    String path,
+    String newPath,
+    long offset,
+    long length,
+    boolean failed,
+    String role,
+    long written)
     implements Serializable {
-  /** Directories of hashes, long hexadecimal names, and the six letters of mkstemp. */
-  private static final Pattern RANDOM =
-      Pattern.compile(
-          "(?<![^/])[0-9a-f]{2}(?=/|$)(?<!db)|[0-9a-f]{8,}|(?<=[._-])(?=[a-z\\d]*[A-Z])\\w{6}$");
-
-  private static final Pattern NUMBERED = Pattern.compile("[\\d#][\\p{Alnum}#]*");
-
-  /** A trace has few paths and many calls. */
-  private static final Map<String, String> ROLES = new ConcurrentHashMap<>();
-
-  private static final int MOST_REMEMBERED = 100_000;
-
-  /** The path with # for what differs between files of one role, as in {@code wal/log-#.dat}. */
-  public String role() {
-    return roleOf(path);
+  public TracedCall(
+      CallKind kind, String path, String newPath, long offset, long length, boolean failed) {
+    this(kind, path, newPath, offset, length, failed, FileRoles.BY_FORM.of(path), 0);
   }
 
-  /** The same for any path. */
-  public static String roleOf(String path) {
-    if (ROLES.size() > MOST_REMEMBERED) {
-      ROLES.clear();
-    }
-    return ROLES.computeIfAbsent(
-        path, it -> NUMBERED.matcher(RANDOM.matcher(it).replaceAll("#")).replaceAll("#"));
+  /** The bytes up to a block boundary in the middle of this write; 0 if it is within one block. */
+  public int shortLength() {
+    FileRange range = new FileRange(offset, offset + length);
+    long middle = (range.firstBlock() + (long) range.endBlock()) / 2;
+    return (int) Math.max(0, middle * FileBytes.BLOCK - offset);
+  }
+
+  TracedCall with(FileRoles roles) {
+    return new TracedCall(kind, path, newPath, offset, length, failed, roles.of(path), written);
   }
 
   /** Whether it is on this directory at the top of the disk, or within it. */
@@ -51,7 +47,7 @@ public record TracedCall(
     return path.equals(directory) || path.startsWith(directory + "/");
   }
 
-  TracedCall asFailed() {
-    return new TracedCall(kind, path, newPath, offset, length, true);
+  TracedCall asFailed(long writtenBytes) {
+    return new TracedCall(kind, path, newPath, offset, length, true, role, writtenBytes);
   }
 }

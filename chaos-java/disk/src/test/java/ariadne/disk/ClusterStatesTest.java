@@ -42,9 +42,9 @@ class ClusterStatesTest {
   @Test
   void theShapeOfANodeHasOnlyItsOwnFiles() throws IOException {
     DiskImage image = states().visible();
-    assertThat(image.shape("n1")).isEqualTo("{n#/log=1, n#/vote=1}");
-    assertThat(image.shape("n2")).isEqualTo("{n#/log=1}");
-    assertThat(image.shape("")).contains("n#/log=2", "n#/vote=1");
+    assertThat(image.shape(FileRoles.BY_FORM, "n1")).isEqualTo("{n#/log=1, n#/vote=1}");
+    assertThat(image.shape(FileRoles.BY_FORM, "n2")).isEqualTo("{n#/log=1}");
+    assertThat(image.shape(FileRoles.BY_FORM, "")).contains("n#/log=2", "n#/vote=1");
   }
 
   @Test

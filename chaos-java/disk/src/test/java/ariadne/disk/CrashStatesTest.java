@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.disk.RecordedOperation.DropDirtyPages;
 import ariadne.disk.RecordedOperation.RemoveName;
+import ariadne.disk.RecordedOperation.SyncDisk;
+import ariadne.disk.RecordedOperation.SyncInode;
+import ariadne.disk.RecordedOperation.WriteBackRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -82,16 +85,61 @@ class CrashStatesTest {
   }
 
   @Test
-  void onlyStrictPosixRenamesAFileWithoutItsData() throws IOException {
+  void aRenameDoesNotWaitForTheDataOfItsFile() throws IOException {
     WrittenTrace trace = synced("f", "a").create("new").write("new", 0, "b").rename("new", "f");
-    assertThat(states(trace, false)).containsExactly("KILL f=1b", "UNSYNCED_LOST f=1a");
+    assertThat(states(trace, false))
+        .containsExactly("KILL f=1b", "UNSYNCED_LOST f=1a", "DATA_IN_FLIGHT f=1_");
     assertThat(states(trace, true))
         .containsExactly("POSIX_UNSYNCED_LOST f=1a", "POSIX_NAMES_ONLY f=");
+    assertThat(states(trace.fsync("."), false)).containsExactly("KILL f=1b", "DATA_IN_FLIGHT f=1_");
+    assertThat(states(trace.fsync("f"), false)).containsExactly("KILL f=1b");
+  }
+
+  @Test
+  void aSynchronousWriteSyncsOnlyItsBlocks() throws IOException {
+    WrittenTrace trace =
+        synced("f", "a".repeat(2 * BLOCK))
+            .write("f", BLOCK, "b")
+            .write("f", 0, "c")
+            .add(new SyncInode(2, true, new FileRange(0, 1)));
+    assertThat(states(trace, false))
+        .containsExactly("KILL f=1c4095a1b4095a", "UNSYNCED_LOST f=1c8191a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7, true, true",
+    "2 1, true, true",
+    "7, false, false",
+    "2, true, false",
+    "3, true, false",
+    "4, true, false"
+  })
+  void syncFileRangeNeedsAWaitAndACommit(String calls, boolean commits, boolean isDurable)
+      throws IOException {
+    WrittenTrace trace = synced("f", "").write("f", 0, "a");
+    for (String flags : calls.split(" ", -1)) {
+      trace.add(new WriteBackRange(2, FileRange.ALL, Integer.parseInt(flags)));
+    }
+    assertThat(states(commits ? trace.fsync(".") : trace, false).size() == 1).isEqualTo(isDurable);
+  }
+
+  @Test
+  void syncWritesEverythingButThePagesOfAFailedFsync() throws IOException {
+    WrittenTrace trace =
+        synced("f", "a")
+            .write("f", 0, "b")
+            .add(new DropDirtyPages(2, FileRange.ALL))
+            .create("g")
+            .write("g", 0, "c")
+            .add(new SyncDisk(1));
+    assertThat(states(trace, false)).containsExactly("KILL f=1b g=1c", "UNSYNCED_LOST f=1a g=1c");
   }
 
   @Test
   void aFailedFsyncLosesItsPagesThoughTheNextSucceeds() throws IOException {
-    WrittenTrace trace = synced("f", "a").write("f", 0, "b").add(new DropDirtyPages(2)).fsync("f");
+    WrittenTrace trace =
+        synced("f", "a").write("f", 0, "b").add(new DropDirtyPages(2, FileRange.ALL)).fsync("f");
     assertThat(states(trace, false).subList(0, 2))
         .containsExactly("KILL f=1b", "UNSYNCED_LOST f=1a");
   }
@@ -142,7 +190,7 @@ class CrashStatesTest {
       for (RecordedOperation operation : image.operations()) {
         loaded.apply(operation);
       }
-      assertThat(DiskImage.of(loaded.tree()).fingerprint()).isEqualTo(image.fingerprint());
+      assertThat(DiskImage.of(loaded.tree()).fingerprint(true)).isEqualTo(image.fingerprint(true));
       return report;
     }
   }
@@ -158,6 +206,6 @@ class CrashStatesTest {
     "data.script, data.script"
   })
   void filesOfOneRoleDifferInNumbersAndRandomNames(String path, String role) {
-    assertThat(TracedCall.roleOf(path)).isEqualTo(role);
+    assertThat(FileRoles.BY_FORM.of(path)).isEqualTo(role);
   }
 }

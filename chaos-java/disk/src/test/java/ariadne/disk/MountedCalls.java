@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,7 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The calls that databases use, on a mounted disk. Runs in namespaces of its own. */
@@ -131,6 +134,18 @@ final class MountedCalls {
     cut();
     assertFilled(data, 5, 5000);
     assertFilled(all, 6, 5000);
+    // The file stays open, so with --gather the kernel still has its pages.
+    for (String sync : List.of("sync", "sync -f .", "true")) {
+      List<String> command = new ArrayList<>(SyncForwarder.launcher(disk));
+      command.addAll(List.of("sh", "-c", sync));
+      Path file = disk.resolve("before " + sync);
+      try (OutputStream out = Files.newOutputStream(file)) {
+        out.write(7);
+        assertThat(run(disk, command.toArray(String[]::new))).isZero();
+      }
+      cut();
+      assertThat(file.toFile().length()).as(sync).isEqualTo(sync.equals("true") ? 0 : 1);
+    }
   }
 
   private void directWritesLastWhenAnythingIsForced() throws IOException, InterruptedException {

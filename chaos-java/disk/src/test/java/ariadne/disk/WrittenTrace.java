@@ -27,7 +27,7 @@ final class WrittenTrace {
   }
 
   private WrittenTrace add(CallKind kind, String path, RecordedOperation operation) {
-    steps.add(new TraceStep(new TracedCall(kind, path, "", 0, 0, false), operation));
+    steps.add(new TraceStep(new TracedCall(kind, path, "", 0, 0, false), operation, steps.size()));
     return this;
   }
 
@@ -65,7 +65,7 @@ final class WrittenTrace {
   }
 
   DiskTrace trace() {
-    return new DiskTrace(DiskImage.EMPTY, steps);
+    return new DiskTrace(DiskImage.EMPTY, steps, FileRoles.BY_FORM);
   }
 
   /** At the end of the trace. */

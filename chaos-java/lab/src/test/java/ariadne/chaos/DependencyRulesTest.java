@@ -122,7 +122,8 @@ final class DependencyRulesTest {
                   "cluster evidence lab logs network plan process report results terminal verdict"
                       + " workload",
                   EDN,
-                  DISK)),
+                  DISK,
+                  "com.sun.management")),
           entry(
               "hunt",
               uses(

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Database;
+import ariadne.disk.ImageDirectory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -79,9 +80,9 @@ final class ClusterSubject implements CrashSubject {
   }
 
   @Override
-  public CrashWorkload calibrate() throws IOException, InterruptedException {
+  public CrashWorkload calibrate(Path empty) throws IOException, InterruptedException {
     long began = System.nanoTime();
-    lab.startFirst(startMillis);
+    lab.startFirst(empty, startMillis);
     try {
       findWriter(nodes, startMillis);
     } catch (SubjectFailure e) {
@@ -127,7 +128,9 @@ final class ClusterSubject implements CrashSubject {
   /** A replay has to calibrate, too: the state does not say how the cluster behaves. */
   @Override
   public void assume(CrashWorkload known) throws IOException, InterruptedException {
-    calibrate();
+    if (workload == null) {
+      calibrate(workspace.refill(ImageDirectory::clear));
+    }
     workload = known;
   }
 
@@ -137,7 +140,7 @@ final class ClusterSubject implements CrashSubject {
       node.startIn(data);
     }
     for (DatabaseNode node : started) {
-      node.awaitListening(millis);
+      node.awaitListening(millis, started);
     }
   }
 
@@ -231,6 +234,11 @@ final class ClusterSubject implements CrashSubject {
       node.awaitAvailable(patienceMillis);
     }
     findWriterAmongRunning(patienceMillis);
+  }
+
+  @Override
+  public Optional<WorkloadRequests> writer() {
+    return Optional.of(new WorkloadRequests(workload, writer));
   }
 
   @Override
@@ -386,7 +394,7 @@ final class ClusterSubject implements CrashSubject {
       Map<String, String> changes = new TreeMap<>();
       for (DatabaseNode node : nodes) {
         node.requireRunning();
-        changes.put(node.name(), before.get(node.name()).changes());
+        changes.put(node.name(), before.get(node.name()).changes(workspace.roles()));
       }
       return new RecoveredState(changes, false, other -> workload.explains(found, other));
     } finally {

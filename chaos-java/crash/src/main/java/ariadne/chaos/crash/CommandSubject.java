@@ -9,6 +9,8 @@ import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.Watchdog;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
+import ariadne.disk.SyncForwarder;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -36,7 +38,10 @@ final class CommandSubject implements CrashSubject {
   /** Makes all that a command has started end with it; empty where the kernel refuses. */
   private final List<String> launcher = NamespaceNetwork.pidNamespace();
 
-  private long slowestCheckMillis;
+  /** Negative until a check has passed. */
+  private long slowestCheckMillis = -1;
+
+  private int lastExitCode;
 
   /**
    * @param limitMillis how long a command may take
@@ -47,19 +52,25 @@ final class CommandSubject implements CrashSubject {
     this.limitMillis = limitMillis;
   }
 
-  /** Runs everything once without a fault, since a command that fails then can show nothing. */
   @Override
-  public CrashWorkload calibrate() throws IOException, InterruptedException {
-    workspace.attach(workspace.refill(empty -> {}));
-    require("--setup", run(commands.setup(), WriteLedger.EMPTY, limitMillis));
-    require("--run", run(commands.run(), WriteLedger.EMPTY.plus(false), limitMillis));
-    long began = System.nanoTime();
-    require("--check", run(commands.check(), WriteLedger.EMPTY.plus(true), limitMillis));
-    slowestCheckMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-    return new CrashWorkload(false, false);
+  public CrashWorkload calibrate(Path empty) {
+    return new CrashWorkload(false, false, false);
   }
 
-  private void require(String option, int exitCode) throws IOException {
+  /** Runs {@code --setup} in an empty directory. */
+  void setUp(Path empty) throws IOException, InterruptedException {
+    workspace.attach(empty);
+    run(command(commands.setup(), WriteLedger.EMPTY), limitMillis);
+    requireSuccess("--setup", "");
+  }
+
+  /**
+   * Refuses the test if the last command failed: one that fails without a fault can show nothing.
+   *
+   * @param lastOutput is quoted if the command's log gives no reason
+   */
+  void requireSuccess(String option, String lastOutput) throws IOException {
+    int exitCode = lastExitCode;
     if (exitCode == TIMED_OUT) {
       throw new BadInput(
           option
@@ -67,7 +78,7 @@ final class CommandSubject implements CrashSubject {
               + limitMillis / 1000
               + " s; --start-seconds gives it more time");
     } else if (exitCode != 0) {
-      String words = lastWords();
+      String words = lastWords().isEmpty() ? lastOutput : lastWords();
       throw new BadInput(
           option
               + " exits with code "
@@ -82,9 +93,9 @@ final class CommandSubject implements CrashSubject {
     return LogReason.of(new NodeLog(log()).since(0), pid -> false);
   }
 
-  private int run(String command, WriteLedger ledger, long millis)
-      throws IOException, InterruptedException {
+  private ProcessBuilder command(String command, WriteLedger ledger) {
     List<String> words = new ArrayList<>(launcher);
+    words.addAll(SyncForwarder.launcher(workspace.data));
     words.addAll(List.of("/bin/sh", "-c", command));
     ProcessBuilder builder =
         new ProcessBuilder(words)
@@ -98,9 +109,15 @@ final class CommandSubject implements CrashSubject {
     environment.put("LAB_DATA", workspace.data.toString());
     environment.put("LAB_STARTED", Integer.toString(ledger.sent()));
     environment.put("LAB_ACKNOWLEDGED", Integer.toString(ledger.lastAcknowledged()));
-    Process process = builder.start();
+    return builder;
+  }
+
+  private int run(ProcessBuilder command, long millis) throws IOException, InterruptedException {
+    Process process = command.start();
     try {
-      return process.waitFor(millis, TimeUnit.MILLISECONDS) ? process.exitValue() : TIMED_OUT;
+      lastExitCode =
+          process.waitFor(millis, TimeUnit.MILLISECONDS) ? process.exitValue() : TIMED_OUT;
+      return lastExitCode;
     } finally {
       if (process.isAlive() || launcher.isEmpty()) {
         process.destroyForcibly();
@@ -113,12 +130,8 @@ final class CommandSubject implements CrashSubject {
   public void assume(CrashWorkload workload) {}
 
   @Override
-  public void start(Path data, boolean isFirst, Scrutiny scrutiny)
-      throws SubjectFailure, IOException, InterruptedException {
+  public void start(Path data, boolean isFirst, Scrutiny scrutiny) throws IOException {
     workspace.attach(data);
-    if (isFirst && run(commands.setup(), WriteLedger.EMPTY, limitMillis) != 0) {
-      throw new SubjectFailure(SymptomKind.EXITS, lastWords(), 0);
-    }
   }
 
   @Override
@@ -130,7 +143,13 @@ final class CommandSubject implements CrashSubject {
   private void check(WriteLedger ledger, long millis)
       throws SubjectFailure, IOException, InterruptedException {
     long began = System.nanoTime();
-    int exitCode = run(commands.check(), ledger, millis);
+    ProcessBuilder check = command(commands.check(), ledger);
+    check
+        .environment()
+        .put(
+            "LAB_OUTPUT",
+            PrintedOutput.copy(ledger.output(), workspace.lab.resolve("output")).file());
+    int exitCode = run(check, millis);
     if (exitCode == TIMED_OUT) {
       throw new SubjectFailure(SymptomKind.CHECK_HANGS, "", millis / 1000);
     } else if (exitCode != 0) {
@@ -142,7 +161,13 @@ final class CommandSubject implements CrashSubject {
 
   @Override
   public WriteOutcome write(WriteLedger ledger) throws IOException, InterruptedException {
-    return switch (run(commands.run(), ledger.plus(false), limitMillis)) {
+    ProcessBuilder run =
+        command(commands.run(), ledger.plus(false))
+            .redirectErrorStream(false)
+            .redirectError(log().toFile())
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(new File(ledger.output().orElseThrow().file())));
+    return switch (run(run, limitMillis)) {
       case 0 -> WriteOutcome.ACKNOWLEDGED;
       case TIMED_OUT -> WriteOutcome.UNANSWERED;
       default -> WriteOutcome.FAILED;
@@ -172,8 +197,12 @@ final class CommandSubject implements CrashSubject {
     workspace.attach(directory);
     Workspace.FileListing before = Workspace.FileListing.of(directory);
     long screening = Math.max(LEAST_PATIENCE_MILLIS, PATIENCE_IN_CHECKS * slowestCheckMillis);
-    check(ledger, scrutiny != Scrutiny.SCREEN ? limitMillis : Math.min(screening, limitMillis));
-    return new RecoveredState(before.changes(), false, ledger::equals);
+    check(
+        ledger,
+        scrutiny != Scrutiny.SCREEN || slowestCheckMillis < 0
+            ? limitMillis
+            : Math.min(screening, limitMillis));
+    return new RecoveredState(before.changes(workspace.roles()), false, ledger::equals);
   }
 
   @Override

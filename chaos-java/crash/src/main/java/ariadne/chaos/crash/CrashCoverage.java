@@ -1,8 +1,13 @@
 package ariadne.chaos.crash;
 
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** How much a crash test has tried. */
 public final class CrashCoverage {
@@ -10,6 +15,10 @@ public final class CrashCoverage {
   public enum CoverageCount {
     /** Acknowledged in the recorded runs. */
     WRITES(true),
+    DELETES(true),
+    /** Sent while another client's write was in flight. */
+    OVERLAPPING_WRITES(true),
+    MAINTENANCE_RUNS(true),
     /** Recorded calls that changed the disk. */
     CALLS(true),
     BYTES(true),
@@ -39,7 +48,7 @@ public final class CrashCoverage {
     /** Tried, but the program did not make that call again. */
     FAULTS_NOT_HIT(false);
 
-    /** Each worker makes its own recording, so such numbers do not add up. */
+    /** Each part makes its own recording, so such numbers do not add up. */
     private final boolean isOfRecording;
 
     CoverageCount(boolean isOfRecording) {
@@ -47,13 +56,35 @@ public final class CrashCoverage {
     }
   }
 
-  /** One number, as it is stored. */
-  public record CoverageEntry(CoverageCount count, long value) {}
+  /**
+   * One number, as it is stored: the sum of a value and the number of items.
+   *
+   * @param items hashes of names; each counts once, however many workers, parts or runs report it
+   */
+  public record CoverageEntry(CoverageCount count, long value, List<Long> items) {}
 
   private final Map<CoverageCount, Long> counts = new EnumMap<>(CoverageCount.class);
+  private final Map<CoverageCount, Set<Long>> items = new EnumMap<>(CoverageCount.class);
 
   public long get(CoverageCount count) {
-    return counts.getOrDefault(count, 0L);
+    return counts.getOrDefault(count, 0L) + items(count).size();
+  }
+
+  private Set<Long> items(CoverageCount count) {
+    return items.computeIfAbsent(count, it -> new TreeSet<>());
+  }
+
+  private static long hash(String name) {
+    return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+  }
+
+  /** Counts a group of crash points or calls. */
+  void add(CoverageCount count, String name) {
+    items(count).add(hash(name));
+  }
+
+  boolean has(CoverageCount count, String name) {
+    return items(count).contains(hash(name));
   }
 
   void add(CoverageCount count, long amount) {
@@ -65,11 +96,13 @@ public final class CrashCoverage {
     worker.forEach(
         it ->
             counts.merge(it.count(), it.value(), it.count().isOfRecording ? Long::max : Long::sum));
+    worker.forEach(it -> items(it.count()).addAll(it.items()));
+    items(CoverageCount.GROUPS_EXEMPT).removeAll(items(CoverageCount.GROUPS_JUDGED));
   }
 
   List<CoverageEntry> entries() {
-    return counts.entrySet().stream()
-        .map(it -> new CoverageEntry(it.getKey(), it.getValue()))
+    return Stream.of(CoverageCount.values())
+        .map(it -> new CoverageEntry(it, counts.getOrDefault(it, 0L), List.copyOf(items(it))))
         .toList();
   }
 

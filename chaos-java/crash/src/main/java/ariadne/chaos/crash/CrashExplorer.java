@@ -14,6 +14,7 @@ import ariadne.disk.CallKind;
 import ariadne.disk.CrashKind;
 import ariadne.disk.CrashModel;
 import ariadne.disk.DiskImage;
+import ariadne.disk.FileRoles;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,15 +31,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what to try, and in which order: the first moment of each event, then of each group, then
- * its last, then all others; one call of each group; and each kind of recovery.
+ * Decides what to try, and in which order: one state of each group; then all states of the first
+ * moment of each event, then of each group, then its last, then all others; one call of each group;
+ * and each kind of recovery.
  */
 final class CrashExplorer {
 
@@ -54,18 +57,18 @@ final class CrashExplorer {
   private final RunRecorder recorder;
   private final StateExaminer examiner;
   private final CrashCoverage coverage;
-  private final BooleanSupplier isOver;
+  private final CrashCoverage resumed;
+  private final LongSupplier millisLeft;
   private final JobLanes lanes;
   private final Set<String> events = new HashSet<>();
   private final WorkClaims groups;
-  private final Set<String> begunGroups = new HashSet<>();
-  private final Set<String> triedGroups = new HashSet<>();
-  private final WorkClaims faultGroups;
-  private final WorkClaims begunFaults;
+  private final Set<String> sharedGroups = new HashSet<>();
+  private final WorkClaims work;
   private final Set<String> faultFamilies = new HashSet<>();
   private final WorkClaims recoveries;
 
   /**
+   * @param resumed the coverage of the run that this one continues
    * @param claims a directory that the workers share
    */
   CrashExplorer(
@@ -73,19 +76,22 @@ final class CrashExplorer {
       RunRecorder recorder,
       StateExaminer examiner,
       CrashCoverage coverage,
+      CrashCoverage resumed,
       Path claims,
-      BooleanSupplier isOver)
+      LongSupplier millisLeft)
       throws IOException {
     groups = new WorkClaims(claims.resolve("groups"));
-    faultGroups = new WorkClaims(claims.resolve("faults"));
-    begunFaults = new WorkClaims(claims.resolve("begun-faults"));
+    work = new WorkClaims(claims.resolve("work"));
     recoveries = new WorkClaims(claims.resolve("recoveries"));
     this.plan = plan;
     this.recorder = recorder;
     this.examiner = examiner;
     this.coverage = coverage;
-    this.isOver = isOver;
-    lanes = new JobLanes(() -> System.nanoTime() - examiner.confirmationNanos());
+    this.resumed = resumed;
+    this.millisLeft = millisLeft;
+    lanes =
+        new JobLanes(
+            () -> System.nanoTime() - examiner.confirmationNanos(), !plan.clusterNodes().isEmpty());
     examiner.onRecovery(this::planRecovery);
   }
 
@@ -94,8 +100,37 @@ final class CrashExplorer {
     return lanes.step();
   }
 
+  private boolean isOver() {
+    return millisLeft.getAsLong() <= 0;
+  }
+
   /** Plans the crashes and failed calls of a run. */
   void add(RecordedRun run) {
+    addCrashes(run);
+    if (run.purpose() == RunPurpose.MAIN && !run.nodes().isEmpty()) {
+      lanes.add(JobLane.ELECTIONS, 0, true, new ElectionSweep(run, plan, examiner, work));
+    }
+    if (run.purpose() == RunPurpose.RECOVERY) {
+      addFaultsOfRecovery(run);
+    } else {
+      PlannedFault.of(run).stream()
+          .sorted(Comparator.comparing(it -> it.fault().kind()))
+          .filter(it -> plan.share().has(it.group()))
+          .forEach(this::addFault);
+    }
+  }
+
+  /** A group of a shared run is new to every worker, and one of a recovery only to its finder. */
+  private boolean isNewGroup(String group, boolean isRecovery) {
+    boolean isFirst = groups.claim(group);
+    if (isFirst) {
+      coverage.add(CoverageCount.GROUPS, group);
+    }
+    return (isRecovery ? isFirst : sharedGroups.add(group))
+        && !resumed.has(CoverageCount.GROUPS_TRIED, group);
+  }
+
+  private void addCrashes(RecordedRun run) {
     boolean isRecovery = run.purpose() == RunPurpose.RECOVERY;
     // No other worker has this recovery.
     Predicate<String> isMine = isRecovery ? item -> true : plan.share()::has;
@@ -105,12 +140,16 @@ final class CrashExplorer {
         .forEach(it -> byGroup.computeIfAbsent(it.group(), group -> new ArrayList<>()).add(it));
     List<List<CrashMoment>> tiers =
         Stream.<List<CrashMoment>>generate(ArrayList::new).limit(JobLanes.REPETITION + 1).toList();
+    List<CrashMoment> ofNewEvents = new ArrayList<>();
+    List<CrashMoment> ofNewGroups = new ArrayList<>();
     byGroup.forEach(
         (group, moments) -> {
-          boolean isNew = isMine.test(group) && groups.claim(group);
-          coverage.add(CoverageCount.GROUPS, isNew ? 1 : 0);
+          boolean isNew = isMine.test(group) && isNewGroup(group, isRecovery);
           CrashMoment first = moments.getFirst();
           boolean isNewEvent = isNew && events.add(first.event());
+          if (isNew && !resumed.has(CoverageCount.GROUPS_JUDGED, group)) {
+            (isNewEvent ? ofNewEvents : ofNewGroups).add(first);
+          }
           boolean isDestructive =
               destroysData(run, first) && (isRecovery ? isNewRecovery : isNewEvent);
           int firstTier = isNewEvent ? 0 : isNew || isDestructive ? 1 : 3;
@@ -121,37 +160,49 @@ final class CrashExplorer {
               tiers
                   .get(!isAtAnEnd ? JobLanes.REPETITION : i == 0 ? firstTier : lastTier)
                   .add(moments.get(i));
-              coverage.add(CoverageCount.MOMENTS, 1);
             }
           }
         });
     for (int tier = 0; tier < tiers.size(); tier++) {
       addSweeps(run, tiers.get(tier), tier);
     }
-    if (run.purpose() == RunPurpose.MAIN && !run.nodes().isEmpty()) {
-      lanes.add(JobLane.ELECTIONS, 0, true, new ElectionSweep(run, plan, examiner));
-    }
-    if (isRecovery) {
-      addFaultsOfRecovery(run);
-    } else {
-      addFaults(run);
+    addSurvey(run, ofNewEvents, JobLanes.SURVEY - 2);
+    addSurvey(run, ofNewGroups, JobLanes.SURVEY - 1);
+    if (isRecovery || work.claim("count " + run.purpose())) {
+      tiers.forEach(it -> coverage.add(CoverageCount.MOMENTS, it.size()));
     }
   }
 
-  /** Shares differ in cost, so a worker that is done with its own calls helps the others. */
-  private void addFaults(RecordedRun run) {
-    List<PlannedFault> faults = new ArrayList<>(PlannedFault.of(run));
-    faults.sort(Comparator.comparing(it -> it.fault().kind()));
-    faults.stream()
-        .filter(it -> plan.share().has(it.group()) && faultGroups.claim(it.group()))
-        .forEach(this::addFault);
-    lanes.add(
-        JobLane.FAILED_CALLS, JobLanes.REPETITION + 1, true, experiments(faults, this::begins));
+  private void addSurvey(RecordedRun run, List<CrashMoment> moments, int tier) {
+    JobLane lane = run.purpose() == RunPurpose.RECOVERY ? JobLane.RECOVERIES : JobLane.FIRST_STATES;
+    byStage(moments)
+        .forEach(
+            (stage, own) ->
+                lanes.add(
+                    lane,
+                    stage == RunStage.FIRST_START ? JobLanes.SURVEY : tier,
+                    true,
+                    sweep(run, own, TOTAL_LOSS, "survey")::survey));
   }
 
-  /** True once, in one of the workers, for each call that one of them has planned. */
-  private boolean begins(PlannedFault fault) {
-    return faultGroups.isTaken(fault.group()) && begunFaults.claim(fault.group());
+  /** A sweep over those moments that no other worker has taken for this job by then. */
+  private MomentSweep sweep(
+      RecordedRun run, List<CrashMoment> moments, Set<CrashKind> kinds, String job) {
+    Iterator<CrashMoment> claimed =
+        moments.stream()
+            .filter(
+                at ->
+                    run.purpose() == RunPurpose.RECOVERY
+                        || work.claim(job + run.purpose() + at.moment() + " " + at.mark()))
+            .iterator();
+    return new MomentSweep(run, claimed, kinds, plan, examiner, this::tried);
+  }
+
+  /** Each stage gets its own sweep, so that a short test reaches all of them. */
+  private static Map<RunStage, List<CrashMoment>> byStage(List<CrashMoment> moments) {
+    return moments.stream()
+        .sorted(Comparator.comparingInt(CrashMoment::moment))
+        .collect(Collectors.groupingBy(CrashMoment::stage, TreeMap::new, Collectors.toList()));
   }
 
   /** After such a call, the next recovery no longer finds what this one found. */
@@ -177,55 +228,54 @@ final class CrashExplorer {
   private void addFaultsOfRecovery(RecordedRun run) {
     DiskImage base = run.trace().base();
     List<PlannedFault> faults = new ArrayList<>(PlannedFault.of(run));
-    faults.removeIf(
-        it ->
-            it.stage() != RunStage.RECOVERY
-                || !faultGroups.claim(base.shape(it.fault().directory()) + it.family()));
-    Collections.shuffle(faults, new SplittableRandom(base.shape("").hashCode()));
-    coverage.add(CoverageCount.FAULTS, faults.size());
-    lanes.add(JobLane.FAILED_CALLS_IN_RECOVERIES, 0, true, experiments(faults, it -> true));
+    FileRoles roles = run.trace().roles();
+    Function<PlannedFault, String> name =
+        it -> base.shape(roles, it.fault().directory()) + it.family();
+    faults.removeIf(it -> it.stage() != RunStage.RECOVERY || !work.claim("plan " + name.apply(it)));
+    Collections.shuffle(faults, new SplittableRandom(base.shape(roles, "").hashCode()));
+    faults.forEach(it -> coverage.add(CoverageCount.FAULTS, name.apply(it)));
+    lanes.add(JobLane.FAILED_CALLS_IN_RECOVERIES, 0, true, experiments(faults, name));
   }
 
-  /** One sweep for each stage, so that a short test reaches all of them. */
   private void addSweeps(RecordedRun run, List<CrashMoment> moments, int tier) {
-    Map<RunStage, List<CrashMoment>> byStage =
-        moments.stream()
-            .sorted(Comparator.comparingInt(CrashMoment::moment))
-            .collect(Collectors.groupingBy(CrashMoment::stage, TreeMap::new, Collectors.toList()));
     boolean isFirst = tier <= 1; // The first moments of the groups are in these tiers.
-    byStage.forEach(
-        (stage, own) -> {
-          Function<Set<CrashKind>, MomentSweep> sweep =
-              kinds -> new MomentSweep(run, own, kinds, plan, examiner, this::tried);
-          if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
-            JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
-            lanes.add(lane, tier, isFirst, sweep.apply(TOTAL_LOSS));
-            lanes.add(lane, tier + 2, isFirst, sweep.apply(PARTIAL_LOSS));
-            return;
-          }
-          lanes.add(JobLane.CRASHES, tier, isFirst, sweep.apply(TOTAL_LOSS));
-          lanes.add(JobLane.PARTIAL_CRASHES, tier, isFirst, sweep.apply(PARTIAL_LOSS));
-          for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
-            lanes.add(JobLane.NOTES, tier + 1, false, sweep.apply(kinds));
-          }
-        });
+    byStage(moments)
+        .forEach(
+            (stage, own) -> {
+              Function<Set<CrashKind>, MomentSweep> sweep =
+                  kinds -> sweep(run, own, kinds, kinds.toString());
+              if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
+                JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
+                lanes.add(lane, tier, isFirst, sweep.apply(TOTAL_LOSS));
+                lanes.add(lane, tier + 2, isFirst, sweep.apply(PARTIAL_LOSS));
+                return;
+              }
+              lanes.add(JobLane.CRASHES, tier, isFirst, sweep.apply(TOTAL_LOSS));
+              lanes.add(JobLane.PARTIAL_CRASHES, tier, isFirst, sweep.apply(PARTIAL_LOSS));
+              for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
+                lanes.add(JobLane.NOTES, tier + 1, false, sweep.apply(kinds));
+              }
+            });
   }
 
   private void tried(CrashMoment moment, CoverageCount count) {
     boolean isDone = count == CoverageCount.GROUPS_TRIED;
     coverage.add(CoverageCount.MOMENTS_TRIED, isDone ? 1 : 0);
-    if (groups.isOwn(moment.group()) && (isDone ? triedGroups : begunGroups).add(moment.group())) {
-      coverage.add(count, 1);
-      if (count == CoverageCount.GROUPS_EXEMPT && triedGroups.add(moment.group())) {
-        coverage.add(CoverageCount.GROUPS_TRIED, 1);
+    if (groups.isTaken(moment.group())) {
+      coverage.add(count, moment.group());
+      if (count == CoverageCount.GROUPS_EXEMPT) {
+        coverage.add(CoverageCount.GROUPS_TRIED, moment.group());
       }
     }
   }
 
   private void addFault(PlannedFault fault) {
-    coverage.add(CoverageCount.FAULTS, 1);
+    if (coverage.has(CoverageCount.FAULTS, fault.group())) {
+      return; // The main run has this call, too, and is shorter to repeat.
+    }
+    coverage.add(CoverageCount.FAULTS, fault.group());
     CallFault call = fault.fault();
-    boolean isNewCall = faultFamilies.add(call.kind() + call.role() + call.diskFull());
+    boolean isNewCall = faultFamilies.add(call.kind() + call.role() + call.error());
     boolean isNewHere = faultFamilies.add(fault.family());
     boolean mayNotFail = call.diskFull() && call.kind().isWrite() && call.kind() != CallKind.APPEND;
     int tier =
@@ -236,7 +286,7 @@ final class CrashExplorer {
         JobLane.FAILED_CALLS,
         fault.stage() == RunStage.FIRST_START ? JobLanes.REPETITION : tier,
         true,
-        experiments(List.of(fault), this::begins));
+        experiments(List.of(fault), PlannedFault::group));
   }
 
   /** The errors that programs meet most often, and handle worst. */
@@ -249,19 +299,28 @@ final class CrashExplorer {
     };
   }
 
-  private ExplorerJob experiments(List<PlannedFault> faults, Predicate<PlannedFault> begins) {
+  private ExplorerJob experiments(List<PlannedFault> faults, Function<PlannedFault, String> name) {
     Iterator<PlannedFault> left = faults.iterator();
     return () -> {
-      PlannedFault fault = left.hasNext() ? left.next() : null;
-      if (fault != null && begins.test(fault)) {
-        boolean wasHit = new FaultExperiment(fault, recorder, examiner, plan).run(isOver);
-        if (wasHit || !isOver.getAsBoolean()) {
-          coverage.add(CoverageCount.FAULTS_TRIED, 1);
-          coverage.add(CoverageCount.FAULTS_NOT_HIT, wasHit ? 0 : 1);
-        }
+      if (left.hasNext()) {
+        PlannedFault fault = left.next();
+        experiment(fault, name.apply(fault));
       }
       return left.hasNext();
     };
+  }
+
+  private void experiment(PlannedFault fault, String name)
+      throws IOException, InterruptedException {
+    if (resumed.has(CoverageCount.FAULTS_TRIED, name) || !work.claim("fail " + name)) {
+      return;
+    }
+    if (new FaultExperiment(fault, recorder, examiner, plan).run(this::isOver)) {
+      coverage.add(CoverageCount.FAULTS_TRIED, name);
+    } else if (!isOver()) {
+      coverage.add(CoverageCount.FAULTS_TRIED, name);
+      coverage.add(CoverageCount.FAULTS_NOT_HIT, name);
+    }
   }
 
   /**
@@ -282,31 +341,49 @@ final class CrashExplorer {
     boolean isNewHere = false;
     for (Map.Entry<String, String> node : changes.entrySet()) {
       if (!node.getValue().isEmpty()) {
-        String kind = from.image().shape(node.getKey()) + node.getValue();
+        String kind =
+            from.image().shape(from.run().trace().roles(), node.getKey()) + node.getValue();
         isNew |= recoveries.claim(kind);
         isNewHere |= recoveries.claim(kind + from.run().purpose() + lastCalls);
       }
     }
     if (isNewHere) {
-      RunOrigin origin = new RunOrigin(from.image(), from.ledger(), RunStage.RECOVERY, false);
+      RunOrigin origin =
+          new RunOrigin(
+              from.image(), from.ledger(), RunStage.RECOVERY, false, from.run().trace().roles());
       lanes.add(
           JobLane.RECOVERIES,
           isNew ? 0 : last.stream().anyMatch(CrashExplorer::destroysData) ? 1 : 2,
           isNew,
-          () -> recordRecovery(origin));
+          () -> addRecovery(origin));
     }
   }
 
-  private boolean recordRecovery(RunOrigin origin) throws IOException, InterruptedException {
-    try (OpenRun run = recorder.begin(RunPurpose.RECOVERY, origin, Optional.empty())) {
-      if (run.take(RunStep.START) && run.take(RunStep.READ)) {
-        if (plan.program() instanceof CrashPlan.DatabaseProgram) {
-          run.take(RunStep.WRITE);
-        }
-        coverage.add(CoverageCount.RECOVERIES, 1);
-        add(run.run());
-      }
+  private boolean addRecovery(RunOrigin origin) throws IOException, InterruptedException {
+    if (!plan.clusterNodes().isEmpty()
+        && millisLeft.getAsLong() < TimeUnit.SECONDS.toMillis(plan.seconds()) / 4) {
+      return false; // The rest of the time is too short for the groups that it would add.
     }
+    Optional<RecordedRun> run = recordRecovery(origin);
+    if (run.isPresent() && !plan.isOfDatabase() && !run.get().trace().createdPaths().isEmpty()) {
+      run =
+          recordRecovery(origin).map(run.get()::comparedWith); // --check has its own random names.
+    }
+    coverage.add(CoverageCount.RECOVERIES, run.isPresent() ? 1 : 0);
+    run.ifPresent(this::add);
     return false;
+  }
+
+  private Optional<RecordedRun> recordRecovery(RunOrigin origin)
+      throws IOException, InterruptedException {
+    try (OpenRun run = recorder.begin(RunPurpose.RECOVERY, origin, Optional.empty())) {
+      if (!run.take(RunStep.START) || !run.take(RunStep.READ)) {
+        return Optional.empty();
+      }
+      if (plan.isOfDatabase()) {
+        run.take(RunStep.WRITE);
+      }
+      return Optional.of(run.run());
+    }
   }
 }

@@ -8,11 +8,13 @@ import ariadne.chaos.verdict.CrashFinding;
 import ariadne.chaos.verdict.CrashJudge;
 import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * The reports of all workers, judged.
+ * The results of all workers and earlier runs, judged.
  *
  * @param workload empty if no worker got so far
  */
@@ -21,9 +23,10 @@ record CrashOutcome(
     CrashCoverage coverage,
     List<String> files,
     List<CrashFinding> findings,
-    List<WorkerReport.NamedTimeline> timelines) {
+    List<CrashResults.NamedTimeline> timelines,
+    String firstFailure) {
 
-  static CrashOutcome of(List<WorkerReport> reports, Contract contract) {
+  static CrashOutcome of(List<CrashResults> reports, Contract contract) {
     CrashCoverage coverage = new CrashCoverage();
     reports.forEach(report -> coverage.merge(report.coverage()));
     // Files outside $LAB_DATA are shared by all runs and workers, so their contents prove nothing.
@@ -37,7 +40,22 @@ record CrashOutcome(
         coverage,
         reports.stream().flatMap(report -> report.files().stream()).distinct().sorted().toList(),
         CrashJudge.findings(evidence, contract),
-        reports.stream().flatMap(report -> report.timelines().stream()).toList());
+        reports.stream().flatMap(report -> report.timelines().stream()).toList(),
+        reports.stream()
+            .map(CrashResults::firstFailure)
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(""));
+  }
+
+  /** With one example of each finding, in the folder that the report gives it. */
+  CrashResults toStore() {
+    List<CrashEvidence> examples =
+        findings.stream().map(it -> it.example().withStates(it.states())).toList();
+    Map<String, String> folders = new HashMap<>();
+    examples.forEach(it -> folders.put(it.folder(), CrashSummary.folder(folders.size())));
+    return new CrashResults(workload, coverage.entries(), files, examples, timelines, firstFailure)
+        .renamed(folders);
   }
 
   long count(Standing standing) {

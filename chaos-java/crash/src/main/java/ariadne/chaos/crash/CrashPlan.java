@@ -41,6 +41,7 @@ public record CrashPlan(
    * @param reopens whether its client has the operations {@code close} and {@code open}
    * @param allowsFastClock whether all its timers follow the lab's clock, at any rate
    * @param repair the command that is meant to run if it refuses to start; may be empty
+   * @param maintenance a command for each of its maintenance tasks
    */
   public record DatabaseProgram(
       TestedProgram program,
@@ -49,7 +50,8 @@ public record CrashPlan(
       int nodes,
       boolean reopens,
       boolean allowsFastClock,
-      String repair)
+      String repair,
+      List<String> maintenance)
       implements CrashProgram {}
 
   /** Connects to the nodes of a lab, which do not run yet. */
@@ -69,10 +71,6 @@ public record CrashPlan(
    * @param index from 0
    */
   public record WorkShare(long index, long count) {
-    /** The share of one of the workers of this part. */
-    public WorkShare divided(int worker, int workers) {
-      return new WorkShare(index + count * worker, count * workers);
-    }
 
     boolean has(String item) {
       return new SplittableRandom(item.hashCode()).nextLong(Long.MAX_VALUE) % count == index;
@@ -91,6 +89,10 @@ public record CrashPlan(
   /** What a power loss of these nodes of a cluster, or of the single node, may take. */
   LossAllowance mayLose(List<String> nodes) {
     return contract.mayLose().forCut(Math.max(1, nodes.size()), Math.max(1, clusterNodes().size()));
+  }
+
+  boolean isOfDatabase() {
+    return program instanceof DatabaseProgram;
   }
 
   CrashSubject open(Workspace workspace) throws IOException {

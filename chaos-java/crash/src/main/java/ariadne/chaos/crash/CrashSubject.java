@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The program of a crash test: a database, or commands that write files. For one thread. */
@@ -15,7 +16,9 @@ interface CrashSubject extends AutoCloseable {
     SCREEN,
     /** In a new process, with the timeouts that the user gave. */
     CONFIRM,
-    /** The same without the kill that follows the recovery, for a control. */
+    /**
+     * The same without the kill that follows the recovery, for the control of an earlier failure.
+     */
     CONFIRM_WITHOUT_KILL
   }
 
@@ -45,9 +48,10 @@ interface CrashSubject extends AutoCloseable {
   /**
    * Finds out what the program can do, and how long it takes.
    *
+   * @param empty a directory for its data
    * @throws BadInput if it can't be tested
    */
-  CrashWorkload calibrate() throws IOException, InterruptedException;
+  CrashWorkload calibrate(Path empty) throws IOException, InterruptedException;
 
   /** Takes what an earlier {@link #calibrate} found. */
   void assume(CrashWorkload workload) throws IOException, InterruptedException;
@@ -72,6 +76,11 @@ interface CrashSubject extends AutoCloseable {
    * After a failed write: whether it runs, but accepts no write. Blocks up to the start timeout.
    */
   boolean staysUnavailable(WriteOutcome last) throws InterruptedException;
+
+  /** Of a database: the requests to the node that takes the writes. */
+  default Optional<WorkloadRequests> writer() {
+    return Optional.empty();
+  }
 
   /** Of a cluster: kills the node whose turn it is, and waits until the others accept writes. */
   default void killNode(Scrutiny scrutiny) throws SubjectFailure, InterruptedException {}

@@ -17,10 +17,12 @@ import ariadne.chaos.results.RunResult;
 import ariadne.chaos.verdict.CrashFinding;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.FindingTags;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.command.ShellQuotes;
+import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -36,13 +38,13 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The results of a crash test, as a report for people and as EDN for programs.
- *
- * @param command that starts the same program, to which {@code --replay} can be added
- */
+/** The results of a crash test, as a report for people and as EDN for programs. */
 record CrashSummary(
-    CrashPlan plan, CrashOutcome outcome, Path directory, String command, double seconds) {
+    CrashScope scope,
+    double minCoveragePercent,
+    CrashOutcome outcome,
+    Path directory,
+    double seconds) {
 
   private static final int LAST_CALLS = 8;
 
@@ -63,7 +65,7 @@ record CrashSummary(
   }
 
   private Validity validity() {
-    return outcome.validity(plan.minCoveragePercent());
+    return outcome.validity(minCoveragePercent);
   }
 
   ReportVerdict verdict() {
@@ -93,7 +95,7 @@ record CrashSummary(
   }
 
   private boolean isPartial() {
-    return !outcome.coverage().isComplete() || plan.share().count() > 1;
+    return !outcome.coverage().isComplete() || scope.missingParts() > 0;
   }
 
   private String extent() {
@@ -104,7 +106,13 @@ record CrashSummary(
         Locale.ROOT,
         " %s coverage%s: %,d of %s of crash points, %,d of %s%s.",
         isPartial() ? "Partial" : "Full",
-        plan.share().count() > 1 ? ", in one of " + plan.share().count() + " parts" : "",
+        scope.missingParts() > 0
+            ? ", in "
+                + (scope.parts().size() == 1 ? "one" : scope.parts().size())
+                + " of "
+                + scope.partCount()
+                + " parts"
+            : "",
         count(CoverageCount.GROUPS_JUDGED),
         counted(coverage.groups(), "group"),
         coverage.failedCalls(),
@@ -118,9 +126,13 @@ record CrashSummary(
 
   private String whyUnknown() {
     if (outcome.findings().stream().anyMatch(CrashFinding::affectsVerdict)) {
-      return "States failed, but so did their controls.";
+      return "States failed, but so did their controls."
+          + (scope.ofDatabase()
+              ? ""
+              : " --check must not depend on files that --run changes outside $LAB_DATA;"
+                  + " $LAB_OUTPUT has what --run had printed.");
     } else if (count(CoverageCount.WRITES) == 0) {
-      return "No write was acknowledged within the time limit.";
+      return "No write was acknowledged before the test ended. Raise --time-limit.";
     } else if (!outcome.hasRecordedWrite()) {
       return "No write reached $LAB_DATA, so there was nothing to crash. The program must keep its"
           + " files there.";
@@ -128,20 +140,21 @@ record CrashSummary(
       return "No state was judged. Raise --time-limit, or use fewer parts.";
     }
     return "No bug was proved, but --min-coverage requires "
-        + decimal(plan.minCoveragePercent())
+        + decimal(minCoveragePercent)
         + " % of the groups. Raise --time-limit."
         + extent();
   }
 
   /** What was tried, assumed and left out. */
   private List<CoverageNote> coverage() {
-    boolean isDatabase = plan.program() instanceof CrashPlan.DatabaseProgram;
+    boolean isDatabase = scope.ofDatabase();
     long rollovers = count(CoverageCount.ROLLOVERS);
     String recorded =
         String.format(
             Locale.ROOT,
             "%s, %s, %.1f MB%s",
-            counted(count(CoverageCount.WRITES), isDatabase ? "write" : "run"),
+            counted(count(CoverageCount.WRITES), isDatabase ? "write" : "run")
+                + (isDatabase ? kindsOfWrites() : ""),
             counted(count(CoverageCount.CALLS), "call"),
             count(CoverageCount.BYTES) / 1e6,
             rollovers > 0
@@ -170,6 +183,16 @@ record CrashSummary(
         new CoverageNote("assumed", String.join("; ", assumptions())));
   }
 
+  private String kindsOfWrites() {
+    long maintenance = count(CoverageCount.MAINTENANCE_RUNS);
+    return " ("
+        + counted(count(CoverageCount.DELETES), "delete")
+        + ", "
+        + count(CoverageCount.OVERLAPPING_WRITES)
+        + " concurrent)"
+        + (maintenance == 0 ? "" : ", " + counted(maintenance, "maintenance run"));
+  }
+
   private List<String> gaps() {
     List<String> gaps = new ArrayList<>();
     BiConsumer<Long, String> gap =
@@ -196,24 +219,28 @@ record CrashSummary(
     gap.accept(
         count(CoverageCount.STEPS_FAILED),
         "part of the recording, as %s of its starts, failovers or requests failed");
-    if (plan.share().count() > 1) {
-      gaps.add("the other " + counted(plan.share().count() - 1, "part"));
+    if (!outcome.firstFailure().isEmpty()) {
+      gaps.add("the first such request got \"" + FindingText.plain(outcome.firstFailure()) + "\"");
+    }
+    if (scope.missingParts() > 0) {
+      gaps.add("the other " + counted(scope.missingParts(), "part"));
     }
     return gaps;
   }
 
   private List<String> assumptions() {
     List<String> assumed = new ArrayList<>(List.of("ext4 with its default options"));
-    double mayLose = plan.mayLose(plan.clusterNodes()).seconds();
+    assumed.add("recovery ignores inode numbers, ctimes and attributes outside user.*");
+    double mayLose = scope.contract().mayLose().forCut(scope.nodes(), scope.nodes()).seconds();
     if (Double.isInfinite(mayLose)) {
       assumed.add(
           "may-lose=all, so no power loss"
-              + (plan.clusterNodes().isEmpty() ? "" : " of all nodes")
+              + (scope.nodes() == 1 ? "" : " of all nodes")
               + " was tried");
     } else if (mayLose > 0) {
       assumed.add("a power loss may take the last " + decimal(mayLose) + " s of writes (may-lose)");
     }
-    if (plan.program() instanceof CrashPlan.DatabaseProgram) {
+    if (scope.ofDatabase()) {
       outcome
           .workload()
           .filter(it -> !it.largeValues())
@@ -228,19 +255,22 @@ record CrashSummary(
 
   private FindingCard card(int index) {
     CrashFinding finding = outcome.findings().get(index);
-    List<String> calls = finding.example().lastCalls().stream().map(CrashText::line).toList();
+    List<TracedCall> all = finding.example().lastCalls();
+    List<TracedCall> last = all.subList(Math.max(0, all.size() - LAST_CALLS), all.size());
+    List<String> calls = new ArrayList<>(last.stream().map(CrashText::line).toList());
+    finding
+        .example()
+        .fault()
+        .filter(it -> !last.contains(it.call()))
+        .ifPresent(it -> calls.addAll(0, List.of(CrashText.line(it.call()), "...")));
     String folder = folder(index);
     return new FindingCard(
         finding.standing().label(),
         "",
         CrashText.sentence(finding),
         CrashText.support(finding),
-        new CardEvidence(
-            "last calls",
-            calls.subList(Math.max(0, calls.size() - LAST_CALLS), calls.size()),
-            List.of(),
-            timelines(finding.example().folder())),
-        command + " --replay " + ShellQuotes.quote(directory.resolve(folder).toString()),
+        new CardEvidence("last calls", calls, List.of(), timelines(finding.example().folder())),
+        scope.command() + " --replay " + ShellQuotes.quote(directory.resolve(folder).toString()),
         List.of(
             new FileLink(folder + "/" + KeptState.STATE + "/", "state"),
             new FileLink(folder + "/output.log", "the program's output"),
@@ -248,7 +278,7 @@ record CrashSummary(
   }
 
   RunReport report() {
-    // Each worker has recorded the runs for itself; the page shows the one with most failures.
+    // Each worker has marked the crash points that it judged; the page shows most failures.
     Map<String, CallTimeline> runs = new LinkedHashMap<>();
     for (CallTimeline run : timelines("")) {
       runs.merge(
@@ -257,17 +287,18 @@ record CrashSummary(
     List<FindingCard> cards =
         IntStream.range(0, outcome.findings().size()).mapToObj(this::card).toList();
     return new RunReport(
-        "crash test of " + plan.name(),
+        "crash test of " + scope.name(),
         verdict(),
         Map.of("Findings", cards),
         coverage(),
-        new CrashFigures(outcome.files(), List.copyOf(runs.values())));
+        new CrashFigures(
+            outcome.files().stream().map(FindingText::plain).toList(), List.copyOf(runs.values())));
   }
 
   private List<CallTimeline> timelines(String folder) {
     return outcome.timelines().stream()
         .filter(it -> it.folder().equals(folder))
-        .map(WorkerReport.NamedTimeline::timeline)
+        .map(CrashResults.NamedTimeline::timeline)
         .toList();
   }
 
@@ -293,10 +324,7 @@ record CrashSummary(
       CrashEvidence example = finding.example();
       entry.put(
           Keyword.of("evidence"),
-          EdnRecords.toEdn(
-              example
-                  .judgedAgain(example.symptom(), example.confirmation(), folder(i))
-                  .withStates(finding.states())));
+          EdnRecords.toEdn(example.inFolder(folder(i)).withStates(finding.states())));
       findings.add(entry);
     }
     results.put(Keyword.of("findings"), findings);
@@ -307,5 +335,9 @@ record CrashSummary(
     results.put(Keyword.of("coverage"), counts);
     results.put(Keyword.of("files"), outcome.files());
     Files.writeString(directory.resolve(RunResult.CRASH_TEST_FILE), Edn.pretty(results) + "\n");
+    Files.writeString(
+        directory.resolve(CrashProgress.FILE),
+        new CrashProgress(CrashProgress.FORMAT, scope, (long) (seconds * 1000), outcome.toStore())
+            .text());
   }
 }

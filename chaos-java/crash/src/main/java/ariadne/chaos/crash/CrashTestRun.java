@@ -1,33 +1,34 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashCoverage.CoverageCount;
+import ariadne.chaos.evidence.CrashEvidence;
+import ariadne.chaos.evidence.CrashEvidence.Confirmation;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.process.InterruptHandler;
-import ariadne.chaos.report.RunReport;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
 import ariadne.command.BadInput;
-import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A whole crash test: starts the workers, shows their progress, and reports what they found. */
 public final class CrashTestRun {
 
   private static final long POLL_MILLIS = 100;
   private static final int SECONDS_BETWEEN_LINES = 10;
+
+  /** With less time left, a new worker would do little more than start. */
+  private static final int MIN_WORKER_SECONDS = 30;
 
   /** Starts the process of a worker. */
   public interface WorkerStarter {
@@ -41,11 +42,18 @@ public final class CrashTestRun {
   private final TestOutput output;
   private final List<Process> workers = new ArrayList<>();
   private final long beganNanos = System.nanoTime();
+  private final CrashScope scope;
+  private final WorkerStarter starter;
+  private final WorkerScaling scaling = new WorkerScaling();
+  private CrashResults resumed = CrashResults.NONE;
+  private long endMillis;
   private Path shared;
   private long announced;
   private boolean hasLostWorker;
 
-  public CrashTestRun(CrashPlan plan, TestOutput output) {
+  public CrashTestRun(CrashPlan plan, CrashScope scope, WorkerStarter starter, TestOutput output) {
+    this.scope = scope;
+    this.starter = starter;
     this.plan = plan;
     this.output = output;
   }
@@ -53,14 +61,23 @@ public final class CrashTestRun {
   /**
    * Runs the test. The first Ctrl-C ends it early, with a verdict.
    *
-   * @param command that starts the same program, for the replay commands
+   * @param fixedWorkers if empty, their number follows the CPU load
+   * @param resume the folder of the run to continue, which stays unchanged
    */
-  public RunResult run(Path store, int count, WorkerStarter starter, String command)
+  public RunResult run(Path store, Optional<Integer> fixedWorkers, Optional<Path> resume)
       throws IOException, InterruptedException {
-    StoreDirectory stored =
-        StoreDirectory.create(
-            store, "crash-test-" + plan.name(), LocalDateTime.now(ZoneId.systemDefault()));
-    shared = Files.createDirectory(stored.path().resolve("workers")).toAbsolutePath();
+    Optional<CrashProgress> earlier = resume.map(this::resumable);
+    CrashTestFolder folder = new CrashTestFolder(store, scope);
+    shared = folder.shared;
+    if (earlier.isPresent()) {
+      resumed = earlier.get().copyFindings(resume.get(), shared).withoutMoments();
+      List<CrashEvidence> settled =
+          resumed.evidence().stream()
+              .filter(it -> it.confirmation() == Confirmation.CONFIRMED)
+              .toList();
+      new WorkerReport(resumed, settled, "", "").write(shared.resolve(CrashWorker.RESUMED));
+    }
+    int count = fixedWorkers.orElseGet(() -> scaling.initial(scope.nodes()));
     output.print(
         "crash-test",
         plan.name()
@@ -72,38 +89,39 @@ public final class CrashTestRun {
             + " s");
     InterruptHandler.onFirst(this::askToStop);
     InterruptHandler.onTermination(this::askToStop);
-    long endMillis = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(plan.seconds());
+    endMillis = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(plan.seconds());
+    List<WorkerReport> reports;
     try {
-      for (int i = 0; i < count; i++) {
-        workers.add(
-            starter
-                .command(shared, i, endMillis)
-                .redirectErrorStream(true)
-                .redirectOutput(log(i).toFile())
-                .start());
-      }
-      await();
+      addWorkers(count);
+      await(fixedWorkers.isEmpty());
+      reports = reports(); // Before a worker that is terminated reports the exit of its nodes.
     } finally {
       workers.forEach(Process::destroy);
       workers.forEach(worker -> worker.onExit().join());
       output.clear();
     }
-    CrashOutcome outcome = outcome();
-    for (int i = 0; i < outcome.findings().size(); i++) {
-      Files.move(
-          shared.resolve(outcome.findings().get(i).example().folder()),
-          stored.path().resolve(CrashSummary.folder(i)));
+    double seconds = seconds() + earlier.map(CrashProgress::millis).orElse(0L) / 1e3;
+    return folder.finish(outcome(reports), plan.minCoveragePercent(), seconds, output);
+  }
+
+  private CrashProgress resumable(Path folder) {
+    CrashProgress progress = CrashProgress.read(folder);
+    scope.requireSameTest(progress.scope(), folder);
+    BadInput.require(
+        progress.scope().parts().equals(scope.parts()),
+        folder + " has other parts; resume each part from its own folder, with its --part");
+    return progress;
+  }
+
+  private void addWorkers(int count) throws IOException {
+    for (int i = 0; i < count; i++) {
+      workers.add(
+          starter
+              .command(shared, workers.size(), endMillis)
+              .redirectErrorStream(true)
+              .redirectOutput(log(workers.size()).toFile())
+              .start());
     }
-    SystemTool.attempt(List.of("chmod", "-R", "u+rwX", shared.toString()));
-    FileTrees.delete(shared);
-    CrashSummary summary = new CrashSummary(plan, outcome, stored.path(), command, seconds());
-    summary.writeResults();
-    RunReport report = summary.report();
-    report.write(stored.path());
-    stored.publish();
-    output.print(report, stored.path());
-    output.print(report.verdict());
-    return RunResult.read(stored.path());
   }
 
   private Path log(int worker) {
@@ -122,16 +140,22 @@ public final class CrashTestRun {
     }
   }
 
-  private CrashOutcome outcome() throws IOException {
+  private List<WorkerReport> reports() throws IOException {
     List<WorkerReport> reports = new ArrayList<>();
     for (int i = 0; i < workers.size(); i++) {
       reports.add(WorkerReport.read(CrashWorker.reportFile(shared, i)));
       BadInput.require(reports.getLast().refusal().isEmpty(), reports.getLast().refusal());
     }
-    return CrashOutcome.of(reports, plan.contract());
+    return reports;
   }
 
-  private void await() throws IOException, InterruptedException {
+  private CrashOutcome outcome(List<WorkerReport> reports) {
+    return CrashOutcome.of(
+        Stream.concat(reports.stream().map(WorkerReport::results), Stream.of(resumed)).toList(),
+        plan.contract());
+  }
+
+  private void await(boolean scales) throws IOException, InterruptedException {
     int shownSecond = 0;
     boolean isRunning = true;
     while (isRunning) {
@@ -144,7 +168,20 @@ public final class CrashTestRun {
       }
       if ((int) seconds() > shownSecond) {
         shownSecond = (int) seconds();
-        show(outcome(), shownSecond);
+        List<WorkerReport> reports = reports();
+        CrashOutcome outcome = outcome(reports);
+        show(outcome, reports.getFirst().activity(), shownSecond);
+        if (Files.exists(shared.resolve(CrashWorker.STOP))) {
+          // A step of the recording may take long, and nothing would be judged after it.
+          isRunning &=
+              SharedRecording.existsIn(shared)
+                  || !reports.getFirst().results().evidence().isEmpty();
+        } else if (scales && plan.seconds() - shownSecond > MIN_WORKER_SECONDS) {
+          boolean isSteady =
+              workers.stream().allMatch(Process::isAlive)
+                  && reports.stream().allMatch(it -> it.activity().isEmpty());
+          addWorkers(scaling.toAdd(workers.size(), isSteady));
+        }
       }
     }
   }
@@ -153,7 +190,7 @@ public final class CrashTestRun {
   private void endWithout(int worker) throws IOException {
     String reason = LogReason.of(new NodeLog(log(worker)).since(0), pid -> false);
     String failure = "a worker failed: " + reason.replaceFirst("^ariadne: ", "") + "; see ";
-    if (outcome().count(Standing.PROVED) == 0) {
+    if (outcome(reports()).count(Standing.PROVED) == 0) {
       throw new LabException(failure + log(worker));
     }
     Path kept = Files.copy(log(worker), shared.resolveSibling(log(worker).getFileName()));
@@ -162,7 +199,7 @@ public final class CrashTestRun {
     askToStop();
   }
 
-  private void show(CrashOutcome outcome, int second) {
+  private void show(CrashOutcome outcome, String activity, int second) {
     long proved = outcome.count(Standing.PROVED);
     if (proved > announced) {
       output.event(System.nanoTime() - beganNanos, "proved finding " + proved);
@@ -172,17 +209,18 @@ public final class CrashTestRun {
     if (output.isLive() || second % SECONDS_BETWEEN_LINES == 0) {
       String time = String.format(Locale.ROOT, "%3d/%d s  ", second, plan.seconds());
       output.status(
-          coverage.get(CoverageCount.CALLS) == 0
-              ? time + "recording"
+          !activity.isEmpty()
+              ? time + "recording: waiting for " + activity
               : String.format(
                   Locale.ROOT,
-                  "%s%,d states  groups %d/%d  failed calls %d/%d",
+                  "%s%,d states  groups %d/%d  failed calls %d/%d  workers %d",
                   time,
                   coverage.get(CoverageCount.STATES),
                   coverage.get(CoverageCount.GROUPS_JUDGED),
                   coverage.groups(),
                   coverage.get(CoverageCount.FAULTS_TRIED),
-                  coverage.get(CoverageCount.FAULTS)));
+                  coverage.get(CoverageCount.FAULTS),
+                  workers.size()));
     }
   }
 }

@@ -4,11 +4,14 @@ import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.CrashSymptom;
+import ariadne.chaos.evidence.RunStage;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
 import ariadne.disk.DiskImage;
+import ariadne.disk.ImageDirectory;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,25 +25,37 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
- * One process of a crash test, in its own namespaces. It records the program for itself, and
- * explores its share of the moments and calls.
+ * One process of a crash test, in its own namespaces. The first worker records the program. Then
+ * each explores the crash points and calls that no other has claimed.
  */
 public final class CrashWorker {
   /** The command creates this file in the workers' directory to end them early. */
   static final String STOP = "stop";
+
+  /** In the same directory: the results of the run that this one continues. */
+  static final String RESUMED = "resumed.edn";
+
+  private static final long POLL_MILLIS = 50;
 
   private static final long REPORT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final CrashPlan plan;
   private final Path directory;
   private final String name;
-  private final long endMillis;
+  private final boolean records;
+  private long endMillis;
   private final CrashCoverage coverage = new CrashCoverage();
   private final Set<String> files = new HashSet<>();
   private final RunTimelines timelines = new RunTimelines();
+  private String activity = "";
+  private String firstFailure = "";
+
+  /** Both are null until the program is calibrated. */
+  private CrashWorkload workload;
+
+  private StateExaminer examiner;
 
   /**
    * @param directory that all workers share
@@ -50,6 +65,7 @@ public final class CrashWorker {
     this.plan = plan;
     this.directory = directory;
     this.name = name(number);
+    this.records = number == 0;
     this.endMillis = endMillis;
   }
 
@@ -63,65 +79,130 @@ public final class CrashWorker {
 
   /** Explores until everything is tried or the time is over. */
   public void run() throws IOException, InterruptedException {
-    try (Workspace workspace = new Workspace(directory.resolve(name), plan.clusterNodes());
+    try (Workspace workspace = new Workspace(directory.resolve(name), plan);
         CrashSubject subject = plan.open(workspace);
         RunRecorder recorder = new RunRecorder(subject, workspace, plan.clusterNodes())) {
-      explore(workspace, subject, recorder);
+      Optional<SharedRecording> recording =
+          records ? Optional.of(record(subject, recorder)) : join(workspace, subject, recorder);
+      if (recording.isPresent()) {
+        explore(recording.get().runs(), workspace, recorder);
+      }
     } catch (BadInput e) {
       report(WorkerReport.refusing(e.getMessage()));
     }
   }
 
-  private void explore(Workspace workspace, CrashSubject subject, RunRecorder recorder)
-      throws IOException, InterruptedException {
-    CrashWorkload workload = subject.calibrate();
-    StateExaminer examiner =
-        new StateExaminer(subject, workload, coverage, timelines, directory, name);
+  private void prepare(CrashWorkload calibrated, CrashSubject subject, RunRecorder recorder)
+      throws IOException {
+    workload = calibrated;
+    examiner = new StateExaminer(subject, workload, coverage, timelines, directory, name);
     examiner.shareWith(this::settledByAll);
     recorder.onFailure(examiner::noteInRecording);
+  }
+
+  private SharedRecording record(CrashSubject subject, RunRecorder recorder)
+      throws IOException, InterruptedException {
+    RunRecorder.CalibrationRun calibration = recorder.calibrate();
+    prepare(calibration.workload(), subject, recorder);
+    MainRuns main = new MainRuns(plan, subject, recorder, coverage, this::isOver, this::announce);
+    SharedRecording recording;
+    if (subject instanceof CommandSubject commands) {
+      announce("--setup");
+      long began = System.nanoTime();
+      DiskImage base = recorder.setUp(commands);
+      long setupMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+      endMillis += setupMillis;
+      recording =
+          new SharedRecording(
+              workload, List.of(main.ofCommands(commands, base, examiner)), setupMillis);
+    } else {
+      recording = new SharedRecording(workload, main.ofDatabase(calibration.createdPaths()), 0);
+    }
+    firstFailure = main.firstFailure();
+    recording.write(directory);
+    return recording;
+  }
+
+  /** Measures its own copy of the program, and waits for the recording. Empty if it cannot help. */
+  private Optional<SharedRecording> join(
+      Workspace workspace, CrashSubject subject, RunRecorder recorder)
+      throws IOException, InterruptedException {
+    try {
+      subject.calibrate(workspace.refill(ImageDirectory::clear));
+    } catch (BadInput | LabException e) {
+      return Optional.empty(); // The first worker decides whether the program can be tested.
+    }
+    while (!SharedRecording.existsIn(directory)) {
+      if (Files.exists(directory.resolve(STOP))) {
+        return Optional.empty();
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    SharedRecording recording = SharedRecording.read(directory);
+    endMillis += recording.setupMillis();
+    subject.assume(recording.workload());
+    prepare(recording.workload(), subject, recorder);
+    return Optional.of(recording);
+  }
+
+  private void explore(List<RecordedRun> runs, Workspace workspace, RunRecorder recorder)
+      throws IOException, InterruptedException {
+    RecordedRun main = runs.getFirst();
+    workspace.setRoles(main.trace().roles());
+    if (plan.isOfDatabase() && runs.stream().allMatch(run -> run.trace().worksOnTmpfs())) {
+      workspace.useMemory();
+    } else if (!plan.isOfDatabase() && main.marks().getFirst().stage() == RunStage.WRITING) {
+      examiner.setBaseline(main.trace().base());
+    }
+    CrashCoverage resumed = new CrashCoverage();
+    resumed.merge(WorkerReport.read(directory.resolve(RESUMED)).results().coverage());
     CrashExplorer explorer =
         new CrashExplorer(
-            plan, recorder, examiner, coverage, directory.resolve("claims"), this::isOver);
-    List<RecordedRun> runs = record(recorder, examiner);
-    if (runs.stream().anyMatch(run -> run.trace().hasDirectWrites())) {
-      subject.kill();
-      workspace.allowDirectWrites();
-    }
+            plan,
+            recorder,
+            examiner,
+            coverage,
+            resumed,
+            directory.resolve("claims"),
+            this::millisLeft);
     runs.forEach(this::count);
     if (coverage.get(CoverageCount.CALLS) > 0) {
       runs.forEach(explorer::add);
     }
+    activity = "";
     long reported = System.nanoTime() - REPORT_NANOS;
     do {
       if (System.nanoTime() - reported >= REPORT_NANOS) {
-        report(progress(workload, examiner, List.of()));
+        report(progress(List.of()));
         reported = System.nanoTime();
       }
     } while (!isOver() && explorer.step());
-    report(progress(workload, examiner, timelines.all()));
+    report(progress(timelines.all()));
   }
 
-  private WorkerReport progress(
-      CrashWorkload workload, StateExaminer examiner, List<WorkerReport.NamedTimeline> finished) {
-    return new WorkerReport(
-        Optional.of(workload),
-        coverage.entries(),
-        List.copyOf(files),
-        examiner.evidence(),
-        examiner.settled(),
-        finished,
-        "");
-  }
-
-  private List<RecordedRun> record(RunRecorder recorder, StateExaminer examiner)
-      throws IOException, InterruptedException {
-    MainRuns runs = new MainRuns(plan, recorder, coverage, this::isOver);
-    if (plan.program() instanceof CrashPlan.FileCommands) {
-      DiskImage base = runs.setUpCommands();
-      return List.of(runs.ofCommands(base, examiner.passes(base, WriteLedger.EMPTY)));
+  private void announce(String next) {
+    try {
+      if (!next.equals(activity)) {
+        activity = next;
+        report(progress(List.of()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    RecordedRun main = runs.main();
-    return Stream.concat(Stream.of(main), runs.longRun(main).stream()).toList();
+  }
+
+  private WorkerReport progress(List<CrashResults.NamedTimeline> finished) {
+    return new WorkerReport(
+        new CrashResults(
+            Optional.of(workload),
+            coverage.entries(),
+            List.copyOf(files),
+            examiner.evidence(),
+            finished,
+            firstFailure),
+        examiner.settled(),
+        activity,
+        "");
   }
 
   private void count(RecordedRun run) {
@@ -131,7 +212,7 @@ public final class CrashWorker {
         CoverageCount.WRITES,
         last.sent() - last.uncertain().size() - run.marks().getFirst().ledger().sent());
     List<TracedCall> calls = run.callsBefore(run.marks().getLast().moment(), Integer.MAX_VALUE);
-    coverage.add(CoverageCount.CALLS, calls.size());
+    coverage.add(CoverageCount.CALLS, calls.stream().filter(it -> it.kind().changesDisk()).count());
     calls.stream().filter(call -> call.kind().isWrite()).map(TracedCall::role).forEach(files::add);
     coverage.add(CoverageCount.BYTES, MainRuns.bytesWritten(run));
     coverage.add(CoverageCount.ROLLOVERS, run.rollovers());
@@ -150,7 +231,11 @@ public final class CrashWorker {
   }
 
   private boolean isOver() {
-    return System.currentTimeMillis() >= endMillis || Files.exists(directory.resolve(STOP));
+    return millisLeft() <= 0;
+  }
+
+  private long millisLeft() {
+    return Files.exists(directory.resolve(STOP)) ? 0 : endMillis - System.currentTimeMillis();
   }
 
   private void report(WorkerReport report) throws IOException {
@@ -167,14 +252,14 @@ public final class CrashWorker {
       throws IOException, InterruptedException {
     KeptState kept = KeptState.read(folder);
     Path scratch = Files.createTempDirectory("ariadne-replay");
-    try (Workspace workspace = new Workspace(scratch, plan.clusterNodes());
+    try (Workspace workspace = new Workspace(scratch, plan);
         CrashSubject subject = plan.open(workspace)) {
-      workspace.allowDirectWrites();
+
       subject.assume(kept.workload());
       try {
         subject.recover(
             StateSource.copyOf(folder.resolve(KeptState.STATE), kept.owners()),
-            kept.ledger(),
+            kept.ledgerIn(folder),
             Scrutiny.CONFIRM);
         return Optional.empty();
       } catch (SubjectFailure e) {

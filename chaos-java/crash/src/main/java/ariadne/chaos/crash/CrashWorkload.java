@@ -2,7 +2,10 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
+import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +25,10 @@ import java.util.stream.IntStream;
  *
  * @param largeValues from 60 B to 28 KB; otherwise a value is the number of its write
  * @param transactions whether every fourth write changes two or three keys at once
+ * @param deletes whether every fourth write deletes a key that was written shortly before
  */
-public record CrashWorkload(boolean largeValues, boolean transactions) {
+public record CrashWorkload(boolean largeValues, boolean transactions, boolean deletes)
+    implements Serializable {
   /** Written after each recovery. */
   static final String PROBE_KEY = "probe";
 
@@ -45,11 +50,34 @@ public record CrashWorkload(boolean largeValues, boolean transactions) {
     return transactions && write % (write < VARIED_WRITES ? 4 : 64) == 0;
   }
 
+  boolean isDelete(int write) {
+    return deletes && write % (write < VARIED_WRITES ? 4 : 16) == 3;
+  }
+
+  /** Whether a second client sends the next write while this one is in flight. */
+  boolean overlapsNext(int write) {
+    return write < VARIED_WRITES
+        && (write % 8 == 5 || write % 16 == 9)
+        && Collections.disjoint(keys(write), keys(write + 1));
+  }
+
+  /** Whether the last acknowledged write to a key is a delete. */
+  boolean isDeleted(String key, WriteLedger ledger) {
+    return isDelete(
+        IntStream.rangeClosed(1, ledger.sent())
+            .filter(it -> ledger.isAcknowledged(it) && keys(it).contains(key))
+            .max()
+            .orElse(0));
+  }
+
   static boolean isTransactionKey(String key) {
     return Character.isDigit(key.charAt(0));
   }
 
   List<String> keys(int write) {
+    if (isDelete(write)) {
+      return keys(write - (write % 8 == 3 ? 1 : 5)); // Both are puts to a hot key.
+    }
     SplittableRandom random = new SplittableRandom(write);
     if (isTransaction(write)) {
       int first = random.nextInt(TRANSACTION_KEYS);
@@ -94,6 +122,7 @@ public record CrashWorkload(boolean largeValues, boolean transactions) {
       int write = found.get(read.getKey());
       if (write < 1
           || write > ledger.sent()
+          || isDelete(write)
           || !keys(write).contains(read.getKey())
           || !value(write).equals(read.getValue())) {
         return Optional.of(new CrashSymptom(SymptomKind.FOREIGN_VALUE, read.getKey(), 1));
@@ -134,11 +163,21 @@ public record CrashWorkload(boolean largeValues, boolean transactions) {
   /** The keys that lack one of these writes. A write without an answer may take effect late. */
   private SortedSet<String> behind(
       IntStream writes, Map<String, Integer> found, WriteLedger ledger) {
+    // An absent key is explained by its last delete, or by any that may have come late.
+    Map<String, Integer> deleted = new HashMap<>();
+    IntStream.rangeClosed(1, ledger.sent())
+        .filter(this::isDelete)
+        .forEach(
+            it ->
+                deleted.merge(
+                    keys(it).getFirst(),
+                    it,
+                    (earlier, later) -> ledger.isAcknowledged(earlier) ? later : earlier));
     SortedSet<String> keys = new TreeSet<>();
     writes.forEach(
         write -> {
           for (String key : keys(write)) {
-            int has = found.getOrDefault(key, 0);
+            int has = found.getOrDefault(key, deleted.getOrDefault(key, 0));
             if (has < write && (has == 0 || ledger.isAcknowledged(has))) {
               keys.add(key);
             }

@@ -38,8 +38,8 @@ final class DatabaseLab implements AutoCloseable {
   }
 
   /** The first start of all: a failure is explained as in a test. */
-  void startFirst(long millis) throws IOException, InterruptedException {
-    attach(workspace.refill(empty -> {}), true);
+  void startFirst(Path empty, long millis) throws IOException, InterruptedException {
+    attach(empty, true);
     lab.startAll(millis);
     cluster.awaitServing(millis);
   }

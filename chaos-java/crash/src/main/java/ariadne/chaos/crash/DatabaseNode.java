@@ -20,6 +20,7 @@ final class DatabaseNode {
   private static final long POLL_MILLIS = 5;
   private static final long RETRY_MILLIS = 25;
   private static final long STOP_MILLIS = 10_000;
+  private static final long MAINTENANCE_SECONDS = 30;
 
   /** A request to the node. */
   interface NodeRequest {
@@ -34,6 +35,11 @@ final class DatabaseNode {
 
   /** Null while there is none. */
   private Database client;
+
+  /** For a write that overlaps one of the first client; null while there is none. */
+  private Database secondClient;
+
+  private String lastFailure = "";
 
   /** Whether its process has closed the database, and waits for {@link #open}. */
   private boolean isIdle;
@@ -104,8 +110,16 @@ final class DatabaseNode {
   }
 
   void awaitListening(long millis) throws SubjectFailure, InterruptedException {
+    awaitListening(millis, List.of(this));
+  }
+
+  /** Fails at once if one of the started nodes exits, since this node may be waiting for it. */
+  void awaitListening(long millis, List<DatabaseNode> started)
+      throws SubjectFailure, InterruptedException {
     for (long end = after(millis); !lab.listens(name); ) {
-      requireRunning();
+      for (DatabaseNode node : started) {
+        node.requireRunning();
+      }
       if (System.nanoTime() - end > 0) {
         throw new SubjectFailure(SymptomKind.NOT_AVAILABLE, lastWords(), millis / 1000);
       }
@@ -118,6 +132,40 @@ final class DatabaseNode {
     return cluster instanceof AnyCluster programs
         && programs.run(database.repair(), name, log().resolveSibling("repair.log"), millis / 1000)
             == 0;
+  }
+
+  /** Runs each maintenance task. Returns whether all succeeded. */
+  boolean maintain() throws IOException, InterruptedException {
+    boolean succeeded = true;
+    Path output = log().resolveSibling("maintain.log");
+    for (String command : database.maintenance()) {
+      if (((AnyCluster) cluster).run(command, name, output, MAINTENANCE_SECONDS) != 0) {
+        lastFailure =
+            "maintain failed: " + LogReason.of(new NodeLog(output).since(0), pid -> false);
+        succeeded = false;
+      }
+    }
+    return succeeded;
+  }
+
+  /** The reason of the last request or maintenance task that failed. */
+  String lastFailure() {
+    return named(lastFailure);
+  }
+
+  /** Another client, which another thread may use until {@link #disconnect}. */
+  Database secondClient() {
+    if (secondClient == null) {
+      secondClient = cluster.open((long) lab.nodes().indexOf(name) + lab.nodes().size());
+    }
+    return secondClient;
+  }
+
+  Database client() {
+    if (client == null) {
+      client = cluster.open(lab.nodes().indexOf(name));
+    }
+    return client;
   }
 
   /** Waits until the program {@code ready} agrees, or else until a read succeeds. */
@@ -133,10 +181,10 @@ final class DatabaseNode {
 
   /** Sends a request once. */
   Database.Reply ask(NodeRequest request) throws InterruptedException {
-    if (client == null) {
-      client = cluster.open(lab.nodes().indexOf(name));
+    Database.Reply reply = request.send(client());
+    if (reply.status() != Database.ReplyStatus.OK) {
+      lastFailure = reply.reason();
     }
-    Database.Reply reply = request.send(client);
     if (reply.status() == Database.ReplyStatus.INDETERMINATE) {
       disconnect();
     }
@@ -254,6 +302,10 @@ final class DatabaseNode {
   }
 
   void disconnect() {
+    if (secondClient != null) {
+      secondClient.close();
+      secondClient = null;
+    }
     if (client != null) {
       client.close();
       client = null;

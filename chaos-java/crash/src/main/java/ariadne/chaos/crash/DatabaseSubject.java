@@ -5,6 +5,7 @@ import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.evidence.FatalSignal;
 import ariadne.command.FileTrees;
+import ariadne.disk.ImageDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -57,9 +59,9 @@ final class DatabaseSubject implements CrashSubject {
   }
 
   @Override
-  public CrashWorkload calibrate() throws IOException, InterruptedException {
+  public CrashWorkload calibrate(Path empty) throws IOException, InterruptedException {
     long began = System.nanoTime();
-    lab.startFirst(startMillis);
+    lab.startFirst(empty, startMillis);
     try {
       node.awaitAvailable(startMillis);
       node.insist(it -> it.put(CrashWorkload.PROBE_KEY, "1"), startMillis, SymptomKind.WRITE_FAILS);
@@ -107,7 +109,7 @@ final class DatabaseSubject implements CrashSubject {
   private void open(Path data) throws SubjectFailure, IOException, InterruptedException {
     if (!node.isIdle() || failedOpens > MOST_FAILED_OPENS) {
       node.kill();
-      startProcess(workspace.refill(empty -> {}), true, startMillis);
+      startProcess(workspace.refill(ImageDirectory::clear), true, startMillis);
       isReused = true;
       failedOpens = 0;
       node.release();
@@ -158,6 +160,11 @@ final class DatabaseSubject implements CrashSubject {
   @Override
   public boolean mayFailToStart() {
     return reopens || hasRepair;
+  }
+
+  @Override
+  public Optional<WorkloadRequests> writer() {
+    return Optional.of(requests());
   }
 
   private WorkloadRequests requests() {
@@ -221,7 +228,7 @@ final class DatabaseSubject implements CrashSubject {
       Workspace.FileListing before = Workspace.FileListing.of(directories.peek());
       boolean repaired = startOrRepair(directories.peek(), reuse, scrutiny);
       Map<String, String> values = requests().verified(ledger, retryMillis(scrutiny));
-      String changes = before.changes();
+      String changes = before.changes(workspace.roles());
       Map<String, Integer> found = CrashWorkload.writes(values);
       String probe = workload.value(CrashWorkload.PROBE);
       node.insist(
@@ -234,8 +241,12 @@ final class DatabaseSubject implements CrashSubject {
           directories.push(node.snapshot(directories.peek(), workspace));
         }
         release();
-        startAgain(directories.peek(), reuse, scrutiny);
-        requireUnchanged(values, requests().read(values.keySet(), retryMillis(scrutiny)));
+        try {
+          startAgain(directories.peek(), reuse, scrutiny);
+          requireUnchanged(values, requests().read(values.keySet(), retryMillis(scrutiny)));
+        } catch (SubjectFailure e) {
+          throw e.afterSecondKill();
+        }
       }
       isReused = reopens; // A process that has passed can go on screening.
       return new RecoveredState(

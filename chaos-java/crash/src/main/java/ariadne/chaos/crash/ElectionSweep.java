@@ -40,12 +40,15 @@ final class ElectionSweep implements ExplorerJob {
   /** Made in one pass at the first step, because a trace replays only forwards. */
   private final Map<CrashMoment, DiskImage> images = new HashMap<>();
 
-  ElectionSweep(RecordedRun run, CrashPlan plan, StateExaminer examiner) {
+  private final WorkClaims claims;
+
+  ElectionSweep(RecordedRun run, CrashPlan plan, StateExaminer examiner, WorkClaims claims) {
+    this.claims = claims;
     this.run = run;
     this.plan = plan;
     this.examiner = examiner;
     List<CrashMoment> all = moments(run.marks(), run.trace().calls(), run.nodes());
-    // Each worker has recorded other failovers, and one moment of each may be the decisive one.
+    // Each part has recorded other failovers, and one moment of each may be the decisive one.
     IntStream.range(0, all.size())
         .filter(i -> all.get(i).stage() == RunStage.FAILOVER || plan.share().has("election " + i))
         .mapToObj(all::get)
@@ -104,9 +107,13 @@ final class ElectionSweep implements ExplorerJob {
     }
     CrashMoment at = moments.remove();
     WriteLedger ledger = MomentSweep.ledger(run, at, LOSS, mayLose(at));
-    if (!examiner.screens(run, at.moment(), images.remove(at), ledger)) {
+    DiskImage image = images.remove(at);
+    if (claims.claim("election " + at.moment())
+        && !examiner.screens(run, at.moment(), image, ledger)) {
       // It tries a kill first, so that a power loss is blamed only if it takes one.
-      new MomentSweep(run, List.of(at), EnumSet.of(LOSS), plan, examiner, (it, count) -> {}).step();
+      new MomentSweep(
+              run, List.of(at).iterator(), EnumSet.of(LOSS), plan, examiner, (it, count) -> {})
+          .step();
     }
     return true;
   }

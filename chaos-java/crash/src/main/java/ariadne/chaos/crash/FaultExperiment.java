@@ -63,9 +63,9 @@ final class FaultExperiment {
       boolean isUp = true;
       for (RunStep step : planned.steps()) {
         boolean succeeded = open.take(step);
-        unnoticed = succeeded;
+        unnoticed = succeeded && (unnoticed || step != RunStep.AWAIT_WRITE);
         isUp = step != RunStep.STOP && (succeeded || step != RunStep.START);
-        if (open.hasFailedCall() || !isUp || isOver.getAsBoolean()) {
+        if (step != RunStep.WRITE_TWO && (open.hasFailedCall() || !isUp || isOver.getAsBoolean())) {
           break;
         }
       }

@@ -16,6 +16,9 @@ import java.util.function.Predicate;
  * jobs could take hours.
  */
 final class JobLanes {
+  /** Jobs of this tier and below give groups their first state. No group gets a second before. */
+  static final int SURVEY = -1;
+
   /** Jobs of this tier and above only try more of what has been tried. */
   static final int REPETITION = 4;
 
@@ -26,6 +29,8 @@ final class JobLanes {
   enum JobLane {
     /** Of a cluster. They are few, and are what replication adds to the crashes of one node. */
     ELECTIONS(150),
+    /** The first state of each group of the runs without faults. */
+    FIRST_STATES(90),
     /** Kills, and power losses that drop all unsynced data. */
     CRASHES(16),
     /** Power losses that keep some of it; there are many for each moment. */
@@ -43,15 +48,18 @@ final class JobLanes {
     }
   }
 
-  private record QueuedJob(int tier, long turn, boolean addsCoverage, ExplorerJob job) {}
+  private record QueuedJob(
+      JobLane lane, int tier, long turn, boolean addsCoverage, ExplorerJob job) {}
 
   private final Map<JobLane, TreeSet<QueuedJob>> queues = new EnumMap<>(JobLane.class);
   private final Map<JobLane, Double> spent = new EnumMap<>(JobLane.class);
   private final LongSupplier nanoClock;
   private final long beganNanos;
+  private final boolean isCluster;
   private long turns;
 
-  JobLanes(LongSupplier nanoClock) {
+  JobLanes(LongSupplier nanoClock, boolean isCluster) {
+    this.isCluster = isCluster;
     this.nanoClock = nanoClock;
     beganNanos = nanoClock.getAsLong();
   }
@@ -66,7 +74,7 @@ final class JobLanes {
             it ->
                 new TreeSet<>(
                     Comparator.comparingInt(QueuedJob::tier).thenComparingLong(QueuedJob::turn)))
-        .add(new QueuedJob(tier, turns++, addsCoverage, job));
+        .add(new QueuedJob(lane, tier, turns++, addsCoverage, job));
   }
 
   private boolean hasJobs(JobLane lane) {
@@ -82,6 +90,13 @@ final class JobLanes {
   /** Takes one step of the job whose turn it is. Returns false if all jobs are done. */
   boolean step() throws IOException, InterruptedException {
     boolean isLong = nanoClock.getAsLong() - beganNanos > SAMPLING_NANOS;
+    if (queues.values().stream().anyMatch(it -> !it.isEmpty() && it.first().tier <= SURVEY)) {
+      return step(
+          job ->
+              job.tier <= SURVEY
+                  || job.lane == JobLane.ELECTIONS
+                  || (job.lane == JobLane.FAILED_CALLS && !isCluster));
+    }
     return (isLong && step(QueuedJob::addsCoverage)) || step(job -> true);
   }
 
@@ -100,7 +115,8 @@ final class JobLanes {
     if (queued.job.step()) {
       add(lane, queued.tier, queued.addsCoverage, queued.job);
     }
-    double price = queued.tier >= REPETITION ? 4.0 : 1.0;
+    // The survey of a cluster must not wait for all of its elections.
+    double price = queued.tier >= REPETITION ? 4.0 : isCluster && queued.tier <= SURVEY ? 0.2 : 1.0;
     spent.merge(lane, (nanoClock.getAsLong() - began) * price / lane.share, Double::sum);
     return true;
   }

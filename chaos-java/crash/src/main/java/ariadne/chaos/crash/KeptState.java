@@ -10,6 +10,7 @@ import ariadne.disk.DiskImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,11 @@ public record KeptState(
   static final String STATE = "state";
   static final String FILE = "replay.edn";
 
-  private static final long FORMAT = 1;
+  private static final String PRINTED = "printed.txt";
+
+  /** Format 1 has no deletes and no output. It is still written for such states. */
+  private static final long FORMAT = 2;
+
   private static final int MOST_WRITES = CrashWorkload.PROBE;
 
   /** Writes a state and its description into a new folder. */
@@ -37,14 +42,25 @@ public record KeptState(
       Path folder, DiskImage image, CrashWorkload workload, WriteLedger ledger, int clusterNodes)
       throws IOException {
     image.export(Files.createDirectories(folder.resolve(STATE)));
+    Optional<PrintedOutput> output = ledger.output().filter(it -> it.bytes() > 0);
+    if (output.isPresent()) {
+      PrintedOutput.copy(output, folder.resolve(PRINTED));
+    }
     KeptState kept =
         new KeptState(
-            FORMAT,
+            workload.deletes() || output.isPresent() ? FORMAT : 1,
             workload,
-            ledger,
+            ledger.with(Optional.empty()),
             image.owners(),
             Optional.of(clusterNodes).filter(count -> count > 0));
     Files.writeString(folder.resolve(FILE), kept.text());
+  }
+
+  /** The ledger, with the output that the folder has. */
+  WriteLedger ledgerIn(Path folder) throws IOException {
+    Path printed = folder.resolve(PRINTED);
+    return ledger.with(
+        Files.exists(printed) ? Optional.of(PrintedOutput.of(printed)) : Optional.empty());
   }
 
   String text() {
@@ -75,10 +91,18 @@ public record KeptState(
   static KeptState parse(String text) {
     Object edn = Edn.parse(text);
     if (!(edn instanceof Map<?, ?> map)
-        || !Long.valueOf(FORMAT).equals(map.get(Keyword.of("format")))) {
-      throw new IllegalArgumentException("this is not a state of :format " + FORMAT);
+        || !(map.get(Keyword.of("format")) instanceof Long format)
+        || format < 1
+        || format > FORMAT) {
+      throw new IllegalArgumentException("this is not a state of :format 1 or " + FORMAT);
     }
-    KeptState kept = EdnRecords.fromEdn(KeptState.class, edn);
+    Map<Object, Object> current = new HashMap<>(map);
+    if (format == 1 && map.get(Keyword.of("workload")) instanceof Map<?, ?> old) {
+      Map<Object, Object> workload = new HashMap<>(old);
+      workload.put(Keyword.of("deletes"), false);
+      current.put(Keyword.of("workload"), workload);
+    }
+    KeptState kept = EdnRecords.fromEdn(KeptState.class, current);
     List<Integer> uncertain = kept.ledger.uncertain();
     if (kept.ledger.sent() < 0
         || kept.ledger.sent() >= MOST_WRITES

@@ -10,6 +10,7 @@ import ariadne.chaos.verdict.CrashText;
 import ariadne.command.BadInput;
 import ariadne.disk.ClusterStates;
 import ariadne.disk.DiskImage;
+import ariadne.disk.FileRoles;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Records the runs without faults from which all states and experiments are derived. */
 final class MainRuns {
@@ -43,43 +46,85 @@ final class MainRuns {
   private final CrashCoverage coverage;
   private final BooleanSupplier isOver;
 
-  MainRuns(CrashPlan plan, RunRecorder recorder, CrashCoverage coverage, BooleanSupplier isOver) {
+  private final CrashSubject subject;
+  private final Consumer<String> onActivity;
+  private String firstFailure = "";
+  private int rejectedWrites;
+  private boolean overlapsWrites = true;
+
+  /**
+   * @param onActivity hears what the recording waits for next
+   */
+  MainRuns(
+      CrashPlan plan,
+      CrashSubject subject,
+      RunRecorder recorder,
+      CrashCoverage coverage,
+      BooleanSupplier isOver,
+      Consumer<String> onActivity) {
     this.plan = plan;
+    this.subject = subject;
+    this.onActivity = onActivity;
     this.recorder = recorder;
     this.coverage = coverage;
     this.isOver = isOver;
   }
 
-  /** What {@code --setup} leaves. It is not tested, and counts as durable. */
-  DiskImage setUpCommands() throws IOException, InterruptedException {
-    try (OpenRun setup = recorder.begin(RunPurpose.FIRST_START, empty(), Optional.empty())) {
-      requireStart(setup);
-      return visible(setup.run(), setup.steps());
-    }
+  /** The program's answer to the first request that failed; may be empty. */
+  String firstFailure() {
+    return firstFailure;
   }
 
-  /**
-   * Runs {@code --run}.
-   *
-   * @param passesCheck whether the base does. If not, no crash in the first run can be a finding
-   */
-  RecordedRun ofCommands(DiskImage base, boolean passesCheck)
+  /** Runs {@code --run} on the files of {@code --setup}, which count as durable. */
+  RecordedRun ofCommands(CommandSubject commands, DiskImage base, StateExaminer examiner)
       throws IOException, InterruptedException {
-    RunStage stage = passesCheck ? RunStage.WRITING : RunStage.FIRST_START;
-    RunOrigin origin = new RunOrigin(base, WriteLedger.EMPTY, stage, false);
+    onActivity.accept("--run and --check");
+    // If the base fails the check, no crash in the first run can be a finding.
+    RunStage stage =
+        examiner.passes(base, WriteLedger.EMPTY) ? RunStage.WRITING : RunStage.FIRST_START;
+    RunOrigin origin = new RunOrigin(base, WriteLedger.EMPTY, stage, false, FileRoles.BY_FORM);
+    RecordedRun rehearsal = runCommand(commands, origin, 1);
+    int end = rehearsal.marks().size() - 1;
+    examiner.passes(visible(rehearsal, end), rehearsal.marks().get(end).ledger());
+    commands.requireSuccess("--check", "");
+    return runCommand(commands, origin, plan.writes().orElse(1)).comparedWith(rehearsal);
+  }
+
+  private RecordedRun runCommand(CommandSubject commands, RunOrigin origin, int times)
+      throws IOException, InterruptedException {
     try (OpenRun run = recorder.begin(RunPurpose.MAIN, origin, Optional.empty())) {
       run.take(RunStep.START);
-      write(run, plan.writes().orElse(1), 0);
+      run.take(RunStep.WRITE);
+      commands.requireSuccess("--run", run.ledger().output().orElseThrow().lastLine());
+      write(run, times - 1, 0);
       return run.run();
     }
   }
 
-  private static RunOrigin empty() {
-    return new RunOrigin(DiskImage.EMPTY, WriteLedger.EMPTY, RunStage.FIRST_START, true);
+  /**
+   * The main run of a database, and its long run if there is one.
+   *
+   * @param rehearsed the paths that its calibration created
+   */
+  List<RecordedRun> ofDatabase(List<String> rehearsed) throws IOException, InterruptedException {
+    RecordedRun main = main();
+    overlapsWrites = false;
+    List<RecordedRun> runs = Stream.concat(Stream.of(main), longRun(main).stream()).toList();
+    FileRoles roles =
+        FileRoles.BY_FORM.learn(
+            DiskImage.EMPTY,
+            rehearsed,
+            runs.stream().flatMap(it -> it.trace().createdPaths().stream()).toList());
+    return runs.stream().map(it -> it.with(roles)).toList();
   }
 
-  private static void requireStart(OpenRun run) throws IOException, InterruptedException {
-    if (!run.take(RunStep.START)) {
+  private static RunOrigin empty() {
+    return new RunOrigin(
+        DiskImage.EMPTY, WriteLedger.EMPTY, RunStage.FIRST_START, true, FileRoles.BY_FORM);
+  }
+
+  private void requireStart(OpenRun run) throws IOException, InterruptedException {
+    if (!attempt(run, RunStep.START)) {
       throw new BadInput(
           "on the recording disk, without any fault, "
               + CrashText.symptom(run.failure().orElseThrow()));
@@ -87,18 +132,45 @@ final class MainRuns {
   }
 
   /** First start, writes, clean stop; restart, writes, kill; recovery, writes, clean stop. */
-  RecordedRun main() throws IOException, InterruptedException {
+  private RecordedRun main() throws IOException, InterruptedException {
     try (OpenRun run = recorder.begin(RunPurpose.MAIN, empty(), Optional.empty())) {
       requireStart(run);
       int writes = plan.writes().orElse(FIRST_WRITES);
-      write(run, writes, pauseMillis(writes));
+      writeAndMaintain(run, writes, pauseMillis(writes));
+      if (rejectedWrites >= Math.clamp(writes / 4, 2, MOST_FAILED_WRITES / 2)
+          && subject.exits().isEmpty()) {
+        throw WorkloadRequests.refusal(
+            rejectedWrites
+                + " of "
+                + run.ledger().sent()
+                + " writes are rejected: \""
+                + firstFailure
+                + "\"");
+      }
       failOver(run);
-      run.take(RunStep.STOP);
+      attempt(run, RunStep.STOP);
       if (restart(run)) {
-        write(run, LATER_WRITES, 0);
+        writeAndMaintain(run, limited(LATER_WRITES), 0);
         crashAndRecover(run);
       }
       return run.run();
+    }
+  }
+
+  private int limited(int writes) {
+    return Math.min(writes, plan.writes().orElse(writes));
+  }
+
+  /** Maintenance comes late, so that it has garbage to collect, but some writes follow it. */
+  private void writeAndMaintain(OpenRun run, int count, long pauseMillis)
+      throws IOException, InterruptedException {
+    boolean maintains =
+        plan.program() instanceof CrashPlan.DatabaseProgram database
+            && !database.maintenance().isEmpty();
+    int after = maintains ? (count + 2) / 4 : 0;
+    if (write(run, count - after, pauseMillis) && maintains) {
+      coverage.add(CoverageCount.MAINTENANCE_RUNS, attempt(run, RunStep.MAINTAIN) ? 1 : 0);
+      write(run, after, pauseMillis);
     }
   }
 
@@ -106,7 +178,7 @@ final class MainRuns {
   private void failOver(OpenRun run) throws IOException, InterruptedException {
     for (int i = 0; i < plan.clusterNodes().size() && !isOver.getAsBoolean(); i++) {
       if (attempt(run, RunStep.KILL_NODE)) {
-        write(run, i == 0 ? LONG_OUTAGE_WRITES : LATER_WRITES, 0);
+        write(run, limited(i == 0 ? LONG_OUTAGE_WRITES : LATER_WRITES), 0);
       }
       if (!attempt(run, RunStep.START_NODE)) {
         return;
@@ -123,7 +195,7 @@ final class MainRuns {
   }
 
   /** Goes on from the first clean stop of the main run, until files roll over. */
-  Optional<RecordedRun> longRun(RecordedRun main) throws IOException, InterruptedException {
+  private Optional<RecordedRun> longRun(RecordedRun main) throws IOException, InterruptedException {
     List<Integer> restarts = starts(main);
     if (plan.writes().isPresent() || isOver.getAsBoolean() || restarts.size() < 2) {
       return Optional.empty();
@@ -139,7 +211,7 @@ final class MainRuns {
           break;
         }
       }
-      run.take(RunStep.STOP);
+      attempt(run, RunStep.STOP);
       return Optional.of(run.run());
     }
   }
@@ -158,8 +230,8 @@ final class MainRuns {
   private void crashAndRecover(OpenRun run) throws IOException, InterruptedException {
     run.take(RunStep.KILL);
     if (restart(run)) {
-      write(run, LATER_WRITES, 0);
-      run.take(RunStep.STOP);
+      write(run, limited(LATER_WRITES), 0);
+      attempt(run, RunStep.STOP);
     }
   }
 
@@ -177,19 +249,55 @@ final class MainRuns {
   private boolean write(OpenRun run, int count, long pauseMillis)
       throws IOException, InterruptedException {
     int failed = 0;
-    for (int i = 0; i < count; i++) {
+    for (int last = run.ledger().sent() + count; run.ledger().sent() < last; ) {
       if (isOver.getAsBoolean() || failed == MOST_FAILED_WRITES) {
         return false;
       }
-      failed = attempt(run, RunStep.WRITE) ? 0 : failed + 1;
-      TimeUnit.MILLISECONDS.sleep(pauseMillis);
+      int next = run.ledger().sent() + 1;
+      if (next < last && failed == 0 && canOverlap(next)) {
+        // A database may reject one of the two, as SQLite does while it is locked.
+        run.take(RunStep.WRITE_TWO);
+        run.take(RunStep.AWAIT_WRITE);
+        coverage.add(CoverageCount.OVERLAPPING_WRITES, 2);
+      } else if (subject.writer().filter(it -> it.workload().isDelete(next)).isPresent()) {
+        // Some clients report the delete of an absent key as a failure.
+        coverage.add(CoverageCount.DELETES, run.take(RunStep.WRITE) ? 1 : 0);
+      } else {
+        failed = attempt(run, RunStep.WRITE) ? 0 : failed + 1;
+        rejectedWrites += failed > 0 && !run.lastWriteWasUnanswered() ? 1 : 0;
+      }
+      TimeUnit.MILLISECONDS.sleep(pauseMillis * (run.ledger().sent() - next + 1));
     }
     return true;
   }
 
+  private boolean canOverlap(int write) throws InterruptedException {
+    Optional<WorkloadRequests> writer =
+        subject.writer().filter(it -> it.workload().overlapsNext(write));
+    if (overlapsWrites
+        && writer.isPresent()
+        && coverage.get(CoverageCount.OVERLAPPING_WRITES) == 0) {
+      overlapsWrites = writer.get().servesTwoClients();
+    }
+    return overlapsWrites && writer.isPresent();
+  }
+
   /** Takes a step whose failure leaves a gap in the recording. */
   private boolean attempt(OpenRun run, RunStep step) throws IOException, InterruptedException {
+    onActivity.accept(
+        switch (step) {
+          case START -> "a start";
+          case STOP -> "a clean stop";
+          case READ -> "reads";
+          case MAINTAIN -> "maintenance";
+          case KILL_NODE -> "a failover";
+          case START_NODE -> "a node that catches up";
+          default -> "writes";
+        });
     boolean succeeded = run.take(step);
+    if (!succeeded && firstFailure.isEmpty() && (step.isWrite() || step == RunStep.MAINTAIN)) {
+      firstFailure = subject.writer().map(it -> it.node().lastFailure()).orElse("");
+    }
     coverage.add(CoverageCount.STEPS_FAILED, succeeded ? 0 : 1);
     return succeeded;
   }
@@ -205,9 +313,9 @@ final class MainRuns {
   /** An origin for runs that repeat what followed this mark. */
   static RunOrigin origin(RecordedRun run, int mark) {
     RunStage stage = run.marks().get(mark + 1).stage();
-    boolean isFirst =
-        mark == 0 && stage == RunStage.FIRST_START && run.trace().base() == DiskImage.EMPTY;
-    return new RunOrigin(visible(run, mark), run.marks().get(mark).ledger(), stage, isFirst);
+    boolean isFirst = mark == 0 && stage == RunStage.FIRST_START && run.trace().base().isEmpty();
+    return new RunOrigin(
+        visible(run, mark), run.marks().get(mark).ledger(), stage, isFirst, run.trace().roles());
   }
 
   /** The files at the end of a step. */

@@ -47,13 +47,13 @@ final class MomentSweep implements ExplorerJob {
    */
   MomentSweep(
       RecordedRun run,
-      List<CrashMoment> moments,
+      Iterator<CrashMoment> moments,
       Set<CrashKind> kinds,
       CrashPlan plan,
       StateExaminer examiner,
       BiConsumer<CrashMoment, CoverageCount> onTried) {
     this.run = run;
-    this.moments = moments.iterator();
+    this.moments = moments;
     this.kinds = kinds;
     this.model = kinds.iterator().next().model();
     this.plan = plan;
@@ -63,13 +63,24 @@ final class MomentSweep implements ExplorerJob {
 
   @Override
   public boolean step() throws IOException, InterruptedException {
+    return step(false);
+  }
+
+  /**
+   * As {@link #step}, but judges only the most telling state: the one without any unsynced data.
+   */
+  boolean survey() throws IOException, InterruptedException {
+    return step(true);
+  }
+
+  private boolean step(boolean isSurvey) throws IOException, InterruptedException {
     if (!moments.hasNext() || hasItsExample()) {
       return false;
     }
     CrashMoment at = moments.next();
     if (at.stage() != RunStage.FIRST_START || !examiner.hasSeen(CrashCategory.FIRST_START)) {
       advanceTo(at);
-      crashAt(at);
+      crashAt(at, isSurvey);
     } else {
       onTried.accept(at, CoverageCount.GROUPS_EXEMPT);
     }
@@ -102,7 +113,7 @@ final class MomentSweep implements ExplorerJob {
     states.advanceTo(at.moment());
   }
 
-  private void crashAt(CrashMoment at) throws IOException, InterruptedException {
+  private void crashAt(CrashMoment at, boolean isSurvey) throws IOException, InterruptedException {
     DiskImage visible = states.visible();
     LossAllowance mayLose = plan.mayLose(run.nodes());
     CrashKind whole = run.trace().hasMappedWrites() ? CrashKind.ALL_WRITTEN : CrashKind.KILL;
@@ -124,10 +135,14 @@ final class MomentSweep implements ExplorerJob {
             visible,
             visible,
             ledger);
-    if (!examiner.examine(kill, this::control)) {
-      return; // A power loss would show the same, and be blamed for it.
+    List<CrashCase> total =
+        isSurvey ? powerCuts(at, CrashKind.UNSYNCED_LOST, run.nodes(), visible) : List.of();
+    if (!total.isEmpty()) {
+      examiner.examine(total.getFirst(), this::control, () -> survives(kill));
+      return;
+    } else if (!survives(kill) || isSurvey) {
+      return; // After a failed kill, a power loss would show the same, and be blamed for it.
     }
-    earlier = new ControlState(visible, ledger);
     for (CrashKind kind : kindsAt(at, visible)) {
       cutPower(at, kind, run.nodes(), visible);
       // A partial loss on one node shows nothing more, unless the contract excuses that of all.
@@ -135,6 +150,14 @@ final class MomentSweep implements ExplorerJob {
         cutPower(at, kind, List.of(at.node()), visible);
       }
     }
+  }
+
+  private boolean survives(CrashCase kill) throws IOException, InterruptedException {
+    boolean passed = examiner.examine(kill, this::control);
+    if (passed) {
+      earlier = new ControlState(kill.image(), kill.ledger());
+    }
+    return passed;
   }
 
   /**
@@ -168,17 +191,29 @@ final class MomentSweep implements ExplorerJob {
 
   private void cutPower(CrashMoment at, CrashKind kind, List<String> nodes, DiskImage visible)
       throws IOException, InterruptedException {
+    for (CrashCase cut : powerCuts(at, kind, nodes, visible)) {
+      examiner.examine(cut, this::control);
+    }
+  }
+
+  /** The states of a kind that lose something. */
+  private List<CrashCase> powerCuts(
+      CrashMoment at, CrashKind kind, List<String> nodes, DiskImage visible) throws IOException {
+    List<CrashCase> cuts = new ArrayList<>();
     LossAllowance mayLose = plan.mayLose(nodes);
     for (DiskImage image :
         isTested(run, at, kind, mayLose) ? states.states(kind, nodes) : List.<DiskImage>of()) {
       List<String> files =
-          image.differences(visible).stream().map(TracedCall::roleOf).distinct().toList();
+          image.differences(visible).stream()
+              .map(it -> run.trace().roles().of(it.path()))
+              .distinct()
+              .toList();
       CrashCase cut =
           new CrashCase(
               run,
               at.moment(),
               at.stage(),
-              kind,
+              plainestKind(kind, image, nodes),
               nodes,
               Optional.empty(),
               files,
@@ -186,9 +221,25 @@ final class MomentSweep implements ExplorerJob {
               visible,
               ledger(run, at, kind, mayLose));
       if (!files.isEmpty()) {
-        examiner.examine(cut, this::control);
+        cuts.add(cut);
       }
     }
+    return cuts;
+  }
+
+  /** A finding must not speak of overwrites if there were none. */
+  private CrashKind plainestKind(CrashKind kind, DiskImage image, List<String> nodes)
+      throws IOException {
+    CrashKind plain =
+        switch (kind) {
+          case OVERWRITES_ONLY -> CrashKind.UNSYNCED_LOST;
+          case SOME_OVERWRITES -> CrashKind.JOURNAL_ONLY;
+          default -> kind;
+        };
+    return plain != kind
+            && states.states(plain, nodes).getFirst().fingerprint() == image.fingerprint()
+        ? plain
+        : kind;
   }
 
   /**

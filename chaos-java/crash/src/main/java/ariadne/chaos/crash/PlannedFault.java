@@ -5,6 +5,7 @@ import ariadne.chaos.crash.RecordedRun.RunStep;
 import ariadne.chaos.crash.RunRecorder.RunOrigin;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.disk.CallFault;
+import ariadne.disk.CallFault.CallError;
 import ariadne.disk.CallKind;
 import ariadne.disk.TracedCall;
 import java.util.ArrayList;
@@ -75,9 +76,9 @@ record PlannedFault(
               .forEach(blocks::add);
         } else if (call.kind().changesDisk()) {
           long number = counts.merge(node + event, 1L, Long::sum);
-          for (boolean full : errors(call.kind())) {
-            String family = stage + " " + event + " " + full;
-            CallFault fault = new CallFault(call.kind(), call.role(), number, full, node);
+          for (CallError error : errors(call)) {
+            String family = stage + " " + event + " " + error;
+            CallFault fault = new CallFault(call.kind(), call.role(), number, error, node);
             faults.add(
                 new PlannedFault(
                     origin,
@@ -98,14 +99,18 @@ record PlannedFault(
     return faults;
   }
 
-  /** Whether the disk is full, for each error that a call may get. */
-  private static List<Boolean> errors(CallKind kind) {
-    return switch (kind) {
-      case APPEND -> List.of(true, false);
-      case CREATE, LINK, RENAME, ALLOCATE -> List.of(true);
-      case OVERWRITE, WRITE_HEADER -> List.of(false, true); // A sparse file needs new blocks.
+  private static List<CallError> errors(TracedCall call) {
+    return switch (call.kind()) {
+      case APPEND ->
+          call.shortLength() > 0
+              ? List.of(CallError.ENOSPC, CallError.SHORT_WRITE, CallError.EIO)
+              : List.of(CallError.ENOSPC, CallError.EIO);
+      case CREATE, LINK, RENAME, ALLOCATE -> List.of(CallError.ENOSPC);
+      // A sparse file needs new blocks.
+      case OVERWRITE, WRITE_HEADER -> List.of(CallError.EIO, CallError.ENOSPC);
       case WRITEBACK -> List.of(); // The program learns of its failure as of a failed fsync.
-      default -> List.of(false);
+      case SYNC, SYNC_RANGE, ATTRIBUTES -> List.of();
+      default -> List.of(CallError.EIO);
     };
   }
 
@@ -119,7 +124,7 @@ record PlannedFault(
     for (double place : blocks.isEmpty() ? new double[0] : READ_PLACES) {
       CallFault fault =
           new CallFault(
-              CallKind.READ, role, blocks.get((int) (place * blocks.size())), false, node);
+              CallKind.READ, role, blocks.get((int) (place * blocks.size())), CallError.EIO, node);
       if (faults.stream().noneMatch(known -> known.fault.equals(fault))) {
         String size =
             " "

@@ -4,8 +4,10 @@ import ariadne.chaos.evidence.RunStage;
 import ariadne.disk.CallKind;
 import ariadne.disk.ClusterStates;
 import ariadne.disk.DiskTrace;
+import ariadne.disk.FileRoles;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
+import java.io.Serializable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,13 +25,13 @@ import java.util.Set;
  * @param marks the first is at moment 0 and has no step
  * @param nodes as {@link CrashPlan#clusterNodes}
  */
-record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, List<String> nodes) {
+record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, List<String> nodes)
+    implements Serializable {
   /** A moment's group is its stage and so many distinct events before it. */
   private static final int CONTEXT = 3;
 
   /** Why a run was recorded. */
   enum RunPurpose {
-    FIRST_START,
     MAIN,
     LONG,
     RECOVERY,
@@ -42,11 +44,21 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
     START,
     READ,
     WRITE,
+    /** Sends two overlapping writes, and ends with the first answer. */
+    WRITE_TWO,
+    /** Always follows {@link #WRITE_TWO}, and ends with the other answer. */
+    AWAIT_WRITE,
+    MAINTAIN,
     STOP,
     KILL,
     /** Of one node of a cluster; the nodes take turns. */
     KILL_NODE,
-    START_NODE
+    START_NODE;
+
+    /** Whether it ends with the answer to a write. */
+    boolean isWrite() {
+      return this == WRITE || this == WRITE_TWO || this == AWAIT_WRITE;
+    }
   }
 
   /**
@@ -62,7 +74,8 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
       RunStage stage,
       WriteLedger ledger,
       List<String> leaders,
-      long nanos) {}
+      long nanos)
+      implements Serializable {}
 
   /**
    * A time at which the program may crash.
@@ -74,6 +87,16 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
    */
   record CrashMoment(
       int moment, int mark, RunStage stage, String event, String group, String node) {}
+
+  RecordedRun with(FileRoles roles) {
+    return new RecordedRun(purpose, trace.with(roles), marks, nodes);
+  }
+
+  /** With the random names that show in comparison with another run from the same origin. */
+  RecordedRun comparedWith(RecordedRun other) {
+    return with(
+        trace.roles().learn(trace.base(), other.trace.createdPaths(), trace.createdPaths()));
+  }
 
   /** The node of a cluster that made a call; else empty. */
   String nodeOf(TracedCall call) {
@@ -102,7 +125,7 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
       RunMark mark = marks.get(i);
       for (int call = marks.get(i - 1).moment(); call < mark.moment(); call++) {
         TracedCall traced = trace.calls().get(call);
-        if (traced.kind().changesDisk()) {
+        if (traced.kind().isCrashPoint()) {
           node = nodeOf(traced);
           String event =
               (mark.leaders().contains(node) ? "leader " : "")
@@ -116,7 +139,8 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
         boolean isFirstWrite =
             mark.stage() == RunStage.FIRST_START && mark.ledger().lastAcknowledged() > 0;
         RunStage stage = isFirstWrite ? RunStage.WRITING : mark.stage();
-        moments.add(moment(mark.moment(), i, stage, recent, mark.step().name(), node));
+        RunStep event = mark.step().isWrite() ? RunStep.WRITE : mark.step();
+        moments.add(moment(mark.moment(), i, stage, recent, event.name(), node));
       }
     }
     return moments;
@@ -144,12 +168,20 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
     return new CrashMoment(marks.get(mark).moment(), mark, marks.get(mark).stage(), "", "", "");
   }
 
-  /** What had been written by then, with the write that was in flight. */
+  /** What had been written by then, with the writes that were in flight. */
   WriteLedger ledger(CrashMoment at) {
     RunMark last = marks.get(at.mark());
-    boolean inWrite =
-        at.moment() > last.moment() && marks.get(at.mark() + 1).step() == RunStep.WRITE;
-    return inWrite ? last.ledger().plus(false) : last.ledger();
+    if (at.moment() == last.moment()) {
+      return last.ledger();
+    }
+    WriteLedger ledger = last.ledger().sentUpTo(marks.get(at.mark() + 1).ledger().sent());
+    long printed =
+        trace.calls().subList(last.moment(), at.moment()).stream()
+            .filter(it -> it.kind() == CallKind.OUTPUT)
+            .mapToLong(TracedCall::length)
+            .sum();
+    return ledger.with(
+        ledger.output().map(it -> new PrintedOutput(it.file(), it.bytes() + printed)));
   }
 
   /** The same after a power loss that may take the writes of so many seconds. */
@@ -159,13 +191,15 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
     while (mark > 0 && marks.get(mark).nanos() > since) {
       mark--;
     }
-    return ledger(at).uncertainAfter(marks.get(mark).ledger().sent());
+    WriteLedger old = marks.get(mark).ledger();
+    int answered = old.sent() - (marks.get(mark).step() == RunStep.WRITE_TWO ? 2 : 0);
+    return ledger(at).uncertainAfter(answered).with(old.output());
   }
 
   /** The last calls before a moment that changed the disk or failed, oldest first. */
   List<TracedCall> callsBefore(int moment, int count) {
     return trace.calls().subList(0, moment).reversed().stream()
-        .filter(call -> call.kind().changesDisk() || call.failed())
+        .filter(call -> call.kind().isCrashPoint() || call.failed())
         .limit(count)
         .toList()
         .reversed();
@@ -176,7 +210,7 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
     Map<String, Set<Integer>> writesByEvent = new HashMap<>();
     int writes = 0;
     for (int i = 1; i < marks.size(); i++) {
-      if (marks.get(i).stage() == RunStage.WRITING && marks.get(i).step() == RunStep.WRITE) {
+      if (marks.get(i).stage() == RunStage.WRITING && marks.get(i).step().isWrite()) {
         writes++;
         for (TracedCall call :
             trace.calls().subList(marks.get(i - 1).moment(), marks.get(i).moment())) {

@@ -13,13 +13,17 @@ import ariadne.disk.CallFault;
 import ariadne.disk.DiskImage;
 import ariadne.disk.DiskProcess;
 import ariadne.disk.DiskRecording;
+import ariadne.disk.FileRoles;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** Runs the program step by step on a disk that records its calls. */
@@ -34,6 +38,9 @@ final class RunRecorder implements AutoCloseable {
    * newer. On a fast disk, that happens only by chance.
    */
   private static final long FAILOVER_FSYNC_MILLIS = 200;
+
+  /** Long enough for a second write to arrive during the fsync of the first. */
+  private static final long OVERLAP_FSYNC_MILLIS = 60;
 
   private static final Set<RunStep> LEADERS_MAY_CHANGE =
       EnumSet.of(RunStep.START, RunStep.KILL_NODE, RunStep.START_NODE);
@@ -56,8 +63,10 @@ final class RunRecorder implements AutoCloseable {
    *
    * @param stage of its first start
    * @param isFirst the program has to be set up
+   * @param roles of its files
    */
-  record RunOrigin(DiskImage image, WriteLedger ledger, RunStage stage, boolean isFirst) {}
+  record RunOrigin(
+      DiskImage image, WriteLedger ledger, RunStage stage, boolean isFirst, FileRoles roles) {}
 
   /** Mounts the disks. Do that before the program starts, which gets the mounts of that time. */
   RunRecorder(CrashSubject subject, Workspace workspace, List<String> nodes) throws IOException {
@@ -79,6 +88,31 @@ final class RunRecorder implements AutoCloseable {
     server = DiskProcess.start(workspace.disks.resolve("" + disks), "--no-background");
   }
 
+  /** A calibration, and the paths that it created, from which random names are learned. */
+  record CalibrationRun(CrashWorkload workload, List<String> createdPaths) {}
+
+  CalibrationRun calibrate() throws IOException, InterruptedException {
+    try (DiskRecording disk =
+        new DiskRecording(
+            server,
+            "calibration",
+            DiskImage.EMPTY,
+            FileRoles.BY_FORM,
+            Optional.empty(),
+            Optional.empty())) {
+      CrashWorkload workload = subject.calibrate(disk.directory());
+      subject.kill();
+      disk.position();
+      return new CalibrationRun(workload, disk.trace().createdPaths());
+    }
+  }
+
+  /** Runs {@code --setup} without recording it, and returns its files. */
+  DiskImage setUp(CommandSubject commands) throws IOException, InterruptedException {
+    commands.setUp(Files.createDirectory(server.mount().resolve("setup")));
+    return server.control().freeze("setup", workspace.disks.resolve("setup"));
+  }
+
   /** Begins a run. Only one may be open at a time. */
   OpenRun begin(RunPurpose purpose, RunOrigin origin, Optional<CallFault> fault)
       throws IOException {
@@ -87,8 +121,7 @@ final class RunRecorder implements AutoCloseable {
       server.close();
       startServer();
     }
-    return new OpenRun(
-        purpose, origin, fault, new DiskRecording(server, "run" + disks, origin.image(), fault));
+    return new OpenRun(purpose, origin, fault);
   }
 
   /** A run that is being recorded. */
@@ -100,21 +133,30 @@ final class RunRecorder implements AutoCloseable {
     private final DiskRecording disk;
     private final List<RunMark> marks = new ArrayList<>();
     private WriteLedger ledger;
+    private final Optional<Path> output;
+    private OverlappingWrites overlapping;
     private RunStage stage;
     private List<String> leaders = List.of();
     private CrashSubject.WriteOutcome lastWrite;
     private Optional<CrashSymptom> failure = Optional.empty();
     private final Set<List<Object>> reported = new HashSet<>();
 
-    private OpenRun(
-        RunPurpose purpose, RunOrigin origin, Optional<CallFault> fault, DiskRecording disk) {
+    private OpenRun(RunPurpose purpose, RunOrigin origin, Optional<CallFault> fault)
+        throws IOException {
       // A program may hang after a failed call, so such a run gets the short timeouts.
       this.scrutiny = fault.isPresent() ? Scrutiny.SCREEN : Scrutiny.CONFIRM;
       this.fault = fault;
       this.purpose = purpose;
       this.origin = origin;
-      this.disk = disk;
       ledger = origin.ledger();
+      output =
+          Optional.of(workspace.scratch.resolve("printed" + disks))
+              .filter(it -> subject instanceof CommandSubject);
+      if (output.isPresent()) {
+        ledger = ledger.with(Optional.of(PrintedOutput.copy(ledger.output(), output.get())));
+      }
+      disk =
+          new DiskRecording(server, "run" + disks, origin.image(), origin.roles(), fault, output);
       stage = origin.stage();
       marks.add(new RunMark(RunStep.NONE, 0, stage, ledger, leaders, System.nanoTime()));
     }
@@ -123,7 +165,7 @@ final class RunRecorder implements AutoCloseable {
     boolean take(RunStep step) throws IOException, InterruptedException {
       if (step == RunStep.STOP && stage != RunStage.FIRST_START) {
         stage = RunStage.STOPPING;
-      } else if (step == RunStep.WRITE && stage != RunStage.FIRST_START) {
+      } else if (step.isWrite() && stage != RunStage.FIRST_START) {
         stage = RunStage.WRITING;
       } else if (step == RunStep.KILL_NODE || step == RunStep.START_NODE) {
         stage = step == RunStep.KILL_NODE ? RunStage.FAILOVER : RunStage.CATCH_UP;
@@ -143,7 +185,7 @@ final class RunRecorder implements AutoCloseable {
       Map<String, CrashSymptom> exits = subject.exits();
       marks.add(new RunMark(step, disk.position(), stage, ledger, leaders, System.nanoTime()));
       reportFailures(exits, step == RunStep.START && subject.mayFailToStart());
-      if (step == RunStep.WRITE && succeeded) {
+      if (step.isWrite() && succeeded) {
         stage = RunStage.WRITING;
       } else if (stage != RunStage.FIRST_START && (step == RunStep.STOP || step == RunStep.KILL)) {
         stage = step == RunStep.STOP ? RunStage.RESTART : RunStage.RECOVERY;
@@ -193,7 +235,19 @@ final class RunRecorder implements AutoCloseable {
         case WRITE -> {
           lastWrite = subject.write(ledger);
           ledger = ledger.plus(lastWrite == CrashSubject.WriteOutcome.ACKNOWLEDGED);
+          if (output.isPresent()) {
+            ledger = ledger.with(Optional.of(PrintedOutput.of(output.get())));
+          }
           return lastWrite == CrashSubject.WriteOutcome.ACKNOWLEDGED;
+        }
+        case WRITE_TWO -> {
+          return writeTwo();
+        }
+        case AWAIT_WRITE -> {
+          return awaitWrite();
+        }
+        case MAINTAIN -> {
+          return subject.writer().orElseThrow().node().maintain();
         }
         case STOP -> subject.stop();
         case KILL -> subject.kill();
@@ -202,6 +256,27 @@ final class RunRecorder implements AutoCloseable {
         case NONE -> {}
       }
       return true;
+    }
+
+    private boolean writeTwo() throws IOException, InterruptedException {
+      disk.delayFsyncs(purpose == RunPurpose.MAIN ? OVERLAP_FSYNC_MILLIS : 0);
+      try {
+        overlapping = new OverlappingWrites(subject.writer().orElseThrow(), ledger.sent() + 1);
+        ledger = ledger.sentUpTo(ledger.sent() + 2);
+        return awaitWrite();
+      } finally {
+        disk.delayFsyncs(0);
+      }
+    }
+
+    private boolean awaitWrite() throws InterruptedException {
+      OptionalInt acknowledged = overlapping.awaitNext();
+      acknowledged.ifPresent(write -> ledger = ledger.acknowledging(write));
+      return acknowledged.isPresent();
+    }
+
+    WriteLedger ledger() {
+      return ledger;
     }
 
     private void failOver() throws SubjectFailure, IOException, InterruptedException {

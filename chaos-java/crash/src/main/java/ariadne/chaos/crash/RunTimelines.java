@@ -1,14 +1,15 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.crash.CrashResults.NamedTimeline;
 import ariadne.chaos.crash.RecordedRun.RunMark;
 import ariadne.chaos.crash.RecordedRun.RunPurpose;
-import ariadne.chaos.crash.WorkerReport.NamedTimeline;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.report.CallTimeline;
 import ariadne.chaos.report.CallTimeline.TickStyle;
 import ariadne.chaos.report.CallTimeline.TimelineRow;
 import ariadne.chaos.report.CallTimeline.TimelineStage;
 import ariadne.chaos.report.CallTimeline.TimelineTick;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.disk.DiskTrace;
 import ariadne.disk.TracedCall;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class RunTimelines {
     int calls = 0;
     for (int i = from; i < to; i++) {
       TracedCall call = run.trace().calls().get(i);
-      if (call.kind().changesDisk() || call.failed()) {
+      if (call.kind().isCrashPoint() || call.failed()) {
         calls++;
         String row =
             rows.size() < MOST_ROWS || rows.containsKey(call.role()) ? call.role() : "other files";
@@ -100,7 +101,7 @@ final class RunTimelines {
             .map(
                 row ->
                     new TimelineRow(
-                        row.getKey(),
+                        FindingText.plain(row.getKey()),
                         row.getValue().entrySet().stream()
                             .map(it -> new TimelineTick(it.getKey(), it.getValue()))
                             .toList()))
@@ -130,7 +131,7 @@ final class RunTimelines {
       return TickStyle.FAILED;
     }
     return switch (call.kind()) {
-      case FSYNC, FSYNC_DIRECTORY -> TickStyle.FSYNC;
+      case FSYNC, FSYNC_DIRECTORY, SYNC, SYNC_RANGE -> TickStyle.FSYNC;
       case APPEND, WRITE_HEADER, OVERWRITE, WRITEBACK, ALLOCATE -> TickStyle.WRITE;
       default -> TickStyle.NAME_CHANGE;
     };

@@ -19,9 +19,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -72,7 +74,10 @@ final class StateExaminer {
   /** An example, and what its screening showed, which is what later failures are compared with. */
   private record KnownFailure(CrashEvidence screened, CrashEvidence evidence) {}
 
-  private record JudgedState(long fingerprint, WriteLedger ledger) {}
+  /** Examines a milder crash at the same moment, and returns whether that passes. */
+  interface MilderCrash {
+    boolean passes() throws IOException, InterruptedException;
+  }
 
   private final CrashSubject subject;
   private final CrashWorkload workload;
@@ -82,7 +87,16 @@ final class StateExaminer {
   private final String worker;
   private final List<KnownFailure> failures = new ArrayList<>();
   private final List<CrashEvidence> unconfirmed = new ArrayList<>();
-  private final Map<JudgedState, Boolean> judged = new HashMap<>();
+  private final Set<String> failedStates = new HashSet<>();
+
+  /** Both are shared by all workers. */
+  private final WorkClaims passedStates;
+
+  private final WorkClaims seenCategories;
+
+  /** A state that passed before {@code --run} first ran, and must still pass for a proof. */
+  private Optional<DiskImage> baseline = Optional.empty();
+
   private final Map<Long, Predicate<WriteLedger>> recovered = new HashMap<>();
   private Supplier<List<CrashEvidence>> ofOthers = List::of;
   private long confirmationNanos;
@@ -98,13 +112,25 @@ final class StateExaminer {
       CrashCoverage coverage,
       RunTimelines timelines,
       Path directory,
-      String worker) {
+      String worker)
+      throws IOException {
+    passedStates = new WorkClaims(directory.resolve("claims/passed"));
+    seenCategories = new WorkClaims(directory.resolve("claims/categories"));
     this.subject = subject;
     this.workload = workload;
     this.coverage = coverage;
     this.timelines = timelines;
     this.directory = directory;
     this.worker = worker;
+  }
+
+  void setBaseline(DiskImage image) {
+    baseline = Optional.of(image);
+  }
+
+  /** Programs such as make go by the times of files. For a database they would only add states. */
+  private long fingerprint(DiskImage image) {
+    return image.fingerprint(subject instanceof CommandSubject);
   }
 
   void onRecovery(RecoveryListener newListener) {
@@ -126,25 +152,36 @@ final class StateExaminer {
 
   /** Returns whether the program recovers. A state that was judged before is not judged again. */
   boolean examine(CrashCase state, CaseControl control) throws IOException, InterruptedException {
-    JudgedState key = new JudgedState(state.image().fingerprint(), state.ledger());
-    Boolean passed = judged.get(key);
-    if (passed == null && recovered.getOrDefault(key.fingerprint, it -> false).test(key.ledger)) {
-      passed = true;
-    } else if (passed == null) {
+    return examine(state, control, () -> true);
+  }
+
+  /** The same, but a failure is blamed on this state only if a milder crash passes. */
+  boolean examine(CrashCase state, CaseControl control, MilderCrash milder)
+      throws IOException, InterruptedException {
+    long fingerprint = fingerprint(state.image());
+    String key = fingerprint + " " + state.ledger().key();
+    boolean passed =
+        passedStates.isTaken(key)
+            || recovered.getOrDefault(fingerprint, it -> false).test(state.ledger());
+    if (!passed && !failedStates.contains(key)) {
       coverage.add(CoverageCount.STATES, 1);
       try {
         CrashSubject.RecoveredState result =
             subject.recover(StateSource.of(state.image()), state.ledger(), Scrutiny.SCREEN);
         coverage.add(CoverageCount.STATES_REPAIRED, result.repaired() ? 1 : 0);
-        recovered.put(key.fingerprint, result.satisfies());
+        recovered.put(fingerprint, result.satisfies());
         listener.recovered(state, result.changes());
         passed = true;
       } catch (SubjectFailure e) {
-        passed = !holdsUp(state, e.symptom(), control);
+        Path log = copyLog();
+        passed = milder.passes() && !holdsUp(state, e.symptom(), control, log);
+        Files.deleteIfExists(log);
       }
-      // A state that only an unusual device leaves may yet turn up as an ordinary one.
-      if (passed || state.crash().model().compareTo(CrashModel.EXT4) <= 0) {
-        judged.put(key, passed);
+      if (passed) {
+        passedStates.claim(key);
+      } else if (state.crash().model().compareTo(CrashModel.EXT4) <= 0) {
+        // A state that only an unusual device leaves may yet turn up as an ordinary one.
+        failedStates.add(key);
       }
     }
     timelines.judged(state.run(), state.moment(), passed);
@@ -154,13 +191,15 @@ final class StateExaminer {
   /** Whether the program recovers from a state. A failure is left to {@link #examine}. */
   boolean screens(RecordedRun run, int moment, DiskImage image, WriteLedger ledger)
       throws IOException, InterruptedException {
-    JudgedState key = new JudgedState(image.fingerprint(), ledger);
-    if (!judged.containsKey(key) && passes(image, ledger, Scrutiny.SCREEN)) {
+    String key = fingerprint(image) + " " + ledger.key();
+    if (!passedStates.isTaken(key)
+        && !failedStates.contains(key)
+        && passes(image, ledger, Scrutiny.SCREEN)) {
       coverage.add(CoverageCount.STATES, 1);
       timelines.judged(run, moment, true);
-      judged.put(key, true);
+      passedStates.claim(key);
     }
-    return judged.getOrDefault(key, false);
+    return passedStates.isTaken(key);
   }
 
   /** Whether the program recovers from a state, in a new process. */
@@ -181,7 +220,7 @@ final class StateExaminer {
   /** Notes a failure of the running program, for which there is nothing to replay. */
   void note(CrashCase state, CrashSymptom symptom) throws IOException, InterruptedException {
     timelines.judged(state.run(), state.moment(), false);
-    holdsUp(state, symptom, () -> new ControlState(state.whole(), state.ledger()));
+    holdsUp(state, symptom, () -> new ControlState(state.whole(), state.ledger()), copyLog());
   }
 
   /** Keeps a failure in the last step of a run. The run is still open, so this starts nothing. */
@@ -206,30 +245,35 @@ final class StateExaminer {
         evidence(state, List.of(), symptom)
             .judgedAgain(symptom, Confirmation.SEEN_IN_RECORDING, "");
     if (!countsAsKnown(seen)) {
-      failures.add(new KnownFailure(seen, keep(state, seen, copyLog())));
+      failures.add(new KnownFailure(seen, keep(state, seen, image, copyLog())));
     }
   }
 
   private Path copyLog() throws IOException {
     return Files.copy(
-        subject.log(), directory.resolve(worker + ".last"), StandardCopyOption.REPLACE_EXISTING);
+        subject.log(),
+        Files.createTempFile(directory, worker, ".last"),
+        StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private boolean holdsUp(CrashCase state, CrashSymptom symptom, CaseControl control)
+  private boolean holdsUp(CrashCase state, CrashSymptom symptom, CaseControl control, Path log)
       throws IOException, InterruptedException {
     if (countsAsKnown(
         evidence(state, state.files().size() == 1 ? state.files() : List.of(), symptom))) {
       return true;
     }
-    Path log = copyLog();
     CrashEvidence screened = evidence(state, culprits(state), symptom);
     if (countsAsKnown(screened)) {
       return true;
     }
     CrashEvidence evidence = screened;
+    DiskImage reference = state.whole();
     if (CrashJudge.category(screened) == CrashCategory.ORDINARY) {
       long began = System.nanoTime();
-      evidence = confirm(state, screened, control, log);
+      // First all that a running process can do, since the confirmation ends it.
+      ControlState other = control.make();
+      reference = other.image;
+      evidence = confirm(state, screened, other, log);
       confirmationNanos += System.nanoTime() - began;
       if (evidence.confirmation() != Confirmation.CONFIRMED) {
         unconfirmed.add(screened);
@@ -237,9 +281,11 @@ final class StateExaminer {
     }
     boolean repeats = evidence.confirmation() != Confirmation.NOT_REPEATED;
     if (repeats || countsOnce(symptom)) {
-      failures.add(new KnownFailure(screened, keep(state, evidence, log)));
+      failures.add(new KnownFailure(screened, keep(state, evidence, reference, log)));
+    } else if (symptom.isOwnExit()) {
+      CrashEvidence once = evidence.judgedAgain(symptom, Confirmation.ONLY_IN_REUSED_PROCESS, "");
+      failures.add(new KnownFailure(screened, keep(state, once, reference, log)));
     }
-    Files.deleteIfExists(log);
     return repeats;
   }
 
@@ -293,7 +339,7 @@ final class StateExaminer {
     DiskImage image = state.image();
     long end = System.nanoTime() + RESTORE_NANOS;
     for (String role : state.files().subList(0, Math.min(MOST_RESTORED, needed.size()))) {
-      DiskImage restored = image.withRole(role, state.whole());
+      DiskImage restored = image.withRole(state.run().trace().roles(), role, state.whole());
       if (needed.size() > 1
           && System.nanoTime() - end < 0
           && !passes(restored, state.ledger(), Scrutiny.SCREEN)) {
@@ -318,28 +364,28 @@ final class StateExaminer {
   }
 
   private CrashEvidence confirm(
-      CrashCase state, CrashEvidence screened, CaseControl control, Path log)
+      CrashCase state, CrashEvidence screened, ControlState control, Path log)
       throws IOException, InterruptedException {
-    // First all that a running process can do, since the confirmation ends it.
-    ControlState other = control.make();
-    boolean controlPasses =
-        state.fault().isEmpty() || passes(other.image, other.ledger, Scrutiny.SCREEN);
     try {
       subject.recover(StateSource.of(state.image()), state.ledger(), Scrutiny.CONFIRM);
       return screened.judgedAgain(screened.symptom(), Confirmation.NOT_REPEATED, "");
     } catch (SubjectFailure e) {
       Files.copy(subject.log(), log, StandardCopyOption.REPLACE_EXISTING);
-      Scrutiny scrutiny = controlPasses ? Scrutiny.CONFIRM_WITHOUT_KILL : Scrutiny.CONFIRM;
+      // The ledger decides which keys are read, and the control must read all of them.
+      WriteLedger ledger =
+          subject instanceof CommandSubject
+              ? control.ledger
+              : control.ledger.sentUpTo(state.ledger().sent());
+      boolean controlPasses =
+          passes(control.image, ledger, e.scrutinyOfControl())
+              && (baseline.isEmpty() || passes(baseline.get(), WriteLedger.EMPTY));
       return screened.judgedAgain(
-          e.symptom(),
-          passes(other.image, other.ledger, scrutiny)
-              ? Confirmation.CONFIRMED
-              : Confirmation.CONTROL_FAILED,
-          "");
+          e.symptom(), controlPasses ? Confirmation.CONFIRMED : Confirmation.CONTROL_FAILED, "");
     }
   }
 
-  private CrashEvidence keep(CrashCase state, CrashEvidence evidence, Path log) throws IOException {
+  private CrashEvidence keep(CrashCase state, CrashEvidence evidence, DiskImage control, Path log)
+      throws IOException {
     String name = worker + "-" + (failures.size() + 1);
     Path folder = directory.resolve(name);
     KeptState.write(folder, state.image(), workload, state.ledger(), state.run().nodes().size());
@@ -350,12 +396,15 @@ final class StateExaminer {
             .map(CrashText::line)
             .toList());
     timelines.keep(state.run(), state.moment(), name);
-    return evidence.judgedAgain(evidence.symptom(), evidence.confirmation(), name);
+    seenCategories.claim(CrashJudge.category(evidence).name());
+    return evidence
+        .inFolder(name)
+        .explainedBy(new StateExplainer(state, evidence).explain(workload, control));
   }
 
   /** Whether a failure of this category was seen. One example of a harmless category is enough. */
   boolean hasSeen(CrashCategory category) {
-    return failures.stream().anyMatch(it -> CrashJudge.category(it.screened) == category);
+    return seenCategories.isTaken(category.name());
   }
 
   /** The time that confirmations have taken. */

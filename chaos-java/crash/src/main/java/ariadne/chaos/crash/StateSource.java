@@ -2,35 +2,34 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.lab.SystemTool;
 import ariadne.disk.DiskImage;
+import ariadne.disk.ImageDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Puts a crash state into an empty directory. */
+/** Replaces the contents of a directory with a crash state. */
 interface StateSource {
-  void writeTo(Path directory) throws IOException;
+  void writeTo(ImageDirectory directory) throws IOException;
 
   /** From an image, with the owners of its files. */
   static StateSource of(DiskImage image) {
-    return directory -> {
-      image.export(directory);
-      own(directory, image.owners());
-    };
+    return directory -> directory.write(image, true);
   }
 
   /** From a directory that stays unchanged. */
   static StateSource copyOf(Path state, List<DiskImage.FileOwner> owners) {
     return directory -> {
-      SystemTool.run("cp", "-aT", state.toString(), directory.toString());
-      own(directory, owners);
+      directory.clear();
+      SystemTool.runLong(state, List.of("cp", "-aT", ".", directory.path().toString()));
+      own(directory.path(), owners);
     };
   }
 
   private static void own(Path directory, List<DiskImage.FileOwner> owners) throws IOException {
     for (DiskImage.FileOwner owner : owners) {
-      Path file = directory.resolve(owner.path()).normalize();
+      Path file = owner.in(directory).normalize();
       if (!file.startsWith(directory)
           || !(file.equals(directory)
               || file.getParent().toRealPath().startsWith(directory.toRealPath()))) {

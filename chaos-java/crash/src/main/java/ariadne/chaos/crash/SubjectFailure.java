@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.crash.CrashSubject.Scrutiny;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import java.util.Optional;
@@ -10,6 +11,7 @@ final class SubjectFailure extends Exception {
   private static final int LONGEST_QUOTE = 300;
 
   private final transient CrashSymptom symptom;
+  private boolean followsSecondKill;
 
   SubjectFailure(CrashSymptom symptom) {
     super(null, null, false, false);
@@ -31,5 +33,18 @@ final class SubjectFailure extends Exception {
 
   CrashSymptom symptom() {
     return symptom;
+  }
+
+  /**
+   * Marks a failure that came after the recovery had succeeded and the program was killed again.
+   */
+  SubjectFailure afterSecondKill() {
+    followsSecondKill = true;
+    return this;
+  }
+
+  /** Makes a control go through the same checks as the state that failed. */
+  Scrutiny scrutinyOfControl() {
+    return followsSecondKill ? Scrutiny.CONFIRM : Scrutiny.CONFIRM_WITHOUT_KILL;
   }
 }

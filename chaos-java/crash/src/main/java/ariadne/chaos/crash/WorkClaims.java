@@ -11,13 +11,12 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Gives each named piece of work to the first worker of this machine that asks for it. Workers
- * discover the same recoveries independently, and would each try all of them.
+ * Gives each named piece of work to the first worker of this machine that asks for it. All workers
+ * plan the same jobs, so a worker can join at any time.
  */
 final class WorkClaims {
   private final Path directory;
   private final Set<String> asked = new HashSet<>();
-  private final Set<String> own = new HashSet<>();
 
   /**
    * @param directory the same for all workers; it gets an empty file for each claim
@@ -33,16 +32,12 @@ final class WorkClaims {
     }
     try {
       Files.createFile(file(name));
-      return own.add(name);
+      return true;
     } catch (FileAlreadyExistsException e) {
       return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  boolean isOwn(String name) {
-    return own.contains(name);
   }
 
   /** Whether any worker has claimed it. */

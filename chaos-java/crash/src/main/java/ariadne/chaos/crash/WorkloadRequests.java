@@ -3,7 +3,9 @@ package ariadne.chaos.crash;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.verdict.CrashText;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.DeleteTrial;
 import ariadne.chaos.workload.StoredValues;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
@@ -19,21 +21,64 @@ import java.util.TreeMap;
 
 /** Sends the reads and writes of the workload to a node. */
 record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
-  /** Finds out what a node that accepts writes can do. */
+  private static final int CALIBRATED_WRITES = 40;
+  private static final long CALIBRATION_RETRY_MILLIS = 5000;
+  private static final int DELETE_TRIALS = 3;
+
+  /**
+   * Finds out what a node that accepts writes can do.
+   *
+   * @throws BadInput if it rejects reads of the workload's keys
+   */
   static CrashWorkload calibrate(DatabaseNode node) throws InterruptedException {
-    return new CrashWorkload(takesLargeValues(node), hasTransactions(node));
+    CrashWorkload workload =
+        new CrashWorkload(takesLargeValues(node), hasTransactions(node), hasDeletes(node));
+    try {
+      new WorkloadRequests(workload, node)
+          .read(
+              workload.keys(WriteLedger.EMPTY.sentUpTo(CALIBRATED_WRITES)),
+              CALIBRATION_RETRY_MILLIS);
+    } catch (SubjectFailure e) {
+      throw refusal(e);
+    }
+    return workload;
+  }
+
+  private static boolean hasDeletes(DatabaseNode node) throws InterruptedException {
+    for (int i = 0; i < DELETE_TRIALS; i++) {
+      Database.ReplyStatus status = node.ask(DeleteTrial.OPERATION::ask).status();
+      if (status == Database.ReplyStatus.OK || status == Database.ReplyStatus.UNSUPPORTED) {
+        return status == Database.ReplyStatus.OK;
+      }
+    }
+    return false;
+  }
+
+  /** Connects both clients. Returns false if the node serves only one connection at a time. */
+  boolean servesTwoClients() throws InterruptedException {
+    for (Database client : List.of(node.client(), node.secondClient())) {
+      if (client.get(CrashWorkload.PROBE_KEY).status() != Database.ReplyStatus.OK) {
+        node.disconnect();
+        return false;
+      }
+    }
+    return true;
   }
 
   /** For a database that fails before any fault. */
   static BadInput refusal(SubjectFailure failure) {
+    return refusal(CrashText.symptom(failure.symptom()));
+  }
+
+  static BadInput refusal(String problem) {
     return new BadInput(
         "crash-test needs a database that reads and writes keys; without any fault, "
-            + CrashText.symptom(failure.symptom())
+            + FindingText.plain(problem)
             + ". ./ariadne try shows what it answers");
   }
 
   private static boolean takesLargeValues(DatabaseNode node) throws InterruptedException {
-    String value = new CrashWorkload(true, false).value(CrashWorkload.PROBE);
+    String value = new CrashWorkload(true, false, false).value(CrashWorkload.PROBE);
     node.ask(it -> it.put(CrashWorkload.PROBE_KEY, value));
     String read = node.ask(it -> it.get(CrashWorkload.PROBE_KEY)).value();
     return read != null && value.equals(StoredValues.small(read));
@@ -113,15 +158,16 @@ record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
 
   /** Sends the write after those of the ledger, and returns whether it was acknowledged. */
   boolean write(WriteLedger ledger) throws InterruptedException {
-    int write = ledger.sent() + 1;
+    return node.ask(it -> send(it, ledger.sent() + 1)).status() == Database.ReplyStatus.OK;
+  }
+
+  Database.Reply send(Database client, int write) throws InterruptedException {
     List<String> keys = workload.keys(write);
-    Database.Reply reply =
-        node.ask(
-            it ->
-                workload.isTransaction(write)
-                    ? it.transaction(
-                        keys.stream().map(key -> step("w", key, (long) write)).toList())
-                    : it.put(keys.getFirst(), workload.value(write)));
-    return reply.status() == Database.ReplyStatus.OK;
+    if (workload.isTransaction(write)) {
+      return client.transaction(keys.stream().map(key -> step("w", key, (long) write)).toList());
+    }
+    return workload.isDelete(write)
+        ? client.delete(keys.getFirst())
+        : client.put(keys.getFirst(), workload.value(write));
   }
 }

@@ -1,8 +1,8 @@
 package ariadne.chaos.crash;
 
 import ariadne.chaos.lab.SystemTool;
-import ariadne.command.FileTrees;
-import ariadne.disk.TracedCall;
+import ariadne.disk.FileRoles;
+import ariadne.disk.ImageDirectory;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -10,16 +10,16 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The directories of one worker, in its own mount namespace. {@code LAB_DATA} is the same path in
- * every worker and in every replay, since programs write it into their files. States are in memory.
+ * every worker and in every replay, since programs write it into their files.
  */
 final class Workspace implements AutoCloseable {
 
@@ -34,7 +34,15 @@ final class Workspace implements AutoCloseable {
   /** For the server of the recording disks. */
   final Path disks = ROOT.resolve("disks");
 
-  private final Path states = ROOT.resolve("states");
+  private final Path memory = ROOT.resolve("states");
+
+  /** Has the same path in all workers, unlike {@link #lab}. */
+  final Path scratch;
+
+  /** Gets the state of every new process. */
+  private ImageDirectory current;
+
+  private FileRoles roles = FileRoles.BY_FORM;
 
   /** Each {@code LAB_DATA}, and its place within a state. */
   private final Map<Path, String> mounts = new LinkedHashMap<>();
@@ -46,34 +54,51 @@ final class Workspace implements AutoCloseable {
 
   /**
    * @param scratch an ordinary directory, for what may be too large for memory
-   * @param clusterNodes as {@link CrashPlan#clusterNodes}
    */
-  Workspace(Path scratch, List<String> clusterNodes) throws IOException {
-    clusterNodes.forEach(node -> mounts.put(data(node), node));
+  Workspace(Path scratch, CrashPlan plan) throws IOException {
+    this.scratch = scratch;
+    plan.clusterNodes().forEach(node -> mounts.put(data(node), node));
     mounts.putIfAbsent(data, "");
     Files.createDirectories(scratch);
-    for (Path directory : List.of(lab, disks, states)) {
+    for (Path directory : List.of(lab, memory)) {
       Files.createDirectories(directory);
+    }
+    if (!plan.isOfDatabase()) { // The files of --setup may be too large for memory.
+      Files.createSymbolicLink(disks, Files.createDirectory(scratch.resolve("disks")));
     }
     SystemTool.run("mount", "--bind", scratch.toString(), lab.toString());
     for (Path mount : mounts.keySet()) {
       Files.createDirectories(mount);
     }
-    SystemTool.run("mount", "-t", "tmpfs", "states", states.toString());
+    SystemTool.run("mount", "-t", "tmpfs", "states", memory.toString());
+    keepStatesIn(lab.resolve("states"));
+    current.reuseFiles();
   }
 
   private Path data(String node) {
     return lab.resolve(node).resolve("data");
   }
 
-  /** Keeps states on the ordinary disk from now on: tmpfs has O_DIRECT only since Linux 6.6. */
-  void allowDirectWrites() throws IOException {
-    detach();
-    SystemTool.run(
-        "mount",
-        "--bind",
-        Files.createDirectories(lab.resolve("states")).toString(),
-        states.toString());
+  private void keepStatesIn(Path directory) throws IOException {
+    Path top = directory.resolve("current");
+    Set<Path> parts = new HashSet<>();
+    for (String part : mounts.values()) {
+      parts.add(Files.createDirectories(top.resolve(part)));
+    }
+    current = new ImageDirectory(top, parts);
+  }
+
+  /** Keeps states on tmpfs from now on, which is faster than a disk but lacks some calls. */
+  void useMemory() throws IOException {
+    keepStatesIn(memory);
+  }
+
+  FileRoles roles() {
+    return roles;
+  }
+
+  void setRoles(FileRoles learned) {
+    roles = learned;
   }
 
   /** Makes a directory appear as {@code LAB_DATA}. No process may be using the one before. */
@@ -97,22 +122,14 @@ final class Workspace implements AutoCloseable {
 
   /** Puts a state into the directory that every new process gets, which saves a mount. */
   Path refill(StateSource state) throws IOException {
-    Path directory = states.resolve("current");
-    for (String part : mounts.values()) {
-      try (Stream<Path> entries = Files.list(Files.createDirectories(directory.resolve(part)))) {
-        for (Path entry : entries.toList()) {
-          FileTrees.delete(entry);
-        }
-      }
-    }
-    state.writeTo(directory);
-    return directory;
+    state.writeTo(current);
+    return current.path();
   }
 
   /** Puts a state into a directory with a new name. The caller deletes it. */
   Path fresh(StateSource state) throws IOException {
-    Path directory = Files.createDirectory(states.resolve("s" + ++count));
-    state.writeTo(directory);
+    Path directory = Files.createDirectory(current.path().resolveSibling("s" + ++count));
+    state.writeTo(new ImageDirectory(directory, Set.of()));
     return directory;
   }
 
@@ -138,20 +155,20 @@ final class Workspace implements AutoCloseable {
     }
 
     /** Equal for recoveries that did the same to files of the same roles; empty if nothing. */
-    String changes() throws IOException {
+    String changes(FileRoles roles) throws IOException {
       Map<String, BasicFileAttributes> now = new HashMap<>(of(directory).files);
       Set<String> changes = new TreeSet<>();
       files.forEach(
           (path, before) -> {
             BasicFileAttributes after = now.remove(path);
             if (after == null) {
-              changes.add("-" + TracedCall.roleOf(path) + Long.signum(before.size()));
+              changes.add("-" + roles.of(path) + Long.signum(before.size()));
             } else if (after.size() != before.size()
                 || !after.lastModifiedTime().equals(before.lastModifiedTime())) {
-              changes.add(TracedCall.roleOf(path) + Long.signum(after.size() - before.size()));
+              changes.add(roles.of(path) + Long.signum(after.size() - before.size()));
             }
           });
-      now.keySet().forEach(path -> changes.add("+" + TracedCall.roleOf(path)));
+      now.keySet().forEach(path -> changes.add("+" + roles.of(path)));
       return String.join(" ", changes);
     }
   }

@@ -42,8 +42,9 @@ final class CrashSummaryTest {
             new CrashPlan.WorkShare(0, parts),
             minCoverage);
     CrashOutcome outcome =
-        new CrashOutcome(Optional.empty(), coverage, List.of(), List.of(), List.of());
-    return new CrashSummary(plan, outcome, directory, "", 60);
+        new CrashOutcome(Optional.empty(), coverage, List.of(), List.of(), List.of(), "");
+    return new CrashSummary(
+        CrashScope.of(plan, "", List.of()), minCoverage, outcome, directory, 60);
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CrashWorkloadTest {
-  private static final CrashWorkload WORKLOAD = new CrashWorkload(true, true);
+  private static final CrashWorkload WORKLOAD = new CrashWorkload(true, true, false);
 
   /** What a correct database has after these writes. */
   private static Map<String, String> after(int writes) {
@@ -50,6 +50,34 @@ class CrashWorkloadTest {
   }
 
   @Test
+  void aKeyIsAbsentExactlyIfItsLastWriteMayBeADelete() {
+    CrashWorkload deleting =
+        KeptState.parse(
+                """
+        {:format 2 :workload {:large-values false :transactions true :deletes true}
+         :ledger {:sent 3 :uncertain [] :output nil} :owners [] :nodes nil}
+        """)
+            .workload();
+    Map<String, String> values = new TreeMap<>();
+    for (int write = 1; write <= 200; write++) {
+      Map<String, String> before = Map.copyOf(values);
+      String value = deleting.isDelete(write) ? null : deleting.value(write);
+      deleting.keys(write).forEach(key -> values.compute(key, (it, old) -> value));
+      WriteLedger earlier = new WriteLedger(write - 1, List.of());
+      assertThat(deleting.violation(values, earlier.plus(true))).isEmpty();
+      assertThat(deleting.violation(values, earlier.plus(false))).isEmpty();
+      assertThat(deleting.violation(before, earlier.plus(false))).isEmpty();
+      assertThat(deleting.violation(before, earlier.plus(true)).isEmpty())
+          .isEqualTo(before.equals(values));
+      assertThat(deleting.violation(values, earlier).isEmpty()).isEqualTo(before.equals(values));
+    }
+    // Which writes are deletes, and of which keys, is part of the format.
+    assertThat(IntStream.of(3, 7, 119, 131).filter(deleting::isDelete).mapToObj(deleting::keys))
+        .containsExactly(
+            WORKLOAD.keys(2), WORKLOAD.keys(2), WORKLOAD.keys(114), WORKLOAD.keys(130));
+  }
+
+  @Test
   void everyByteOfAValueIsChecked() {
     Map<String, String> values = after(3);
     String value = WORKLOAD.value(3);
@@ -71,21 +99,11 @@ class CrashWorkloadTest {
   }
 
   @Test
-  void eachItemBelongsToOneWorkerOfOnePart() {
+  void eachItemBelongsToOnePart() {
     for (int item = 0; item < 200; item++) {
       String name = "group " + item;
       long owners =
-          IntStream.range(0, 3)
-              .mapToLong(
-                  part ->
-                      IntStream.range(0, 2 + part)
-                          .filter(
-                              worker ->
-                                  new CrashPlan.WorkShare(part, 3)
-                                      .divided(worker, 2 + part)
-                                      .has(name))
-                          .count())
-              .sum();
+          IntStream.range(0, 3).filter(part -> new CrashPlan.WorkShare(part, 3).has(name)).count();
       assertThat(owners).isEqualTo(1);
     }
   }
@@ -129,7 +147,7 @@ class CrashWorkloadTest {
       }
     }
     assertThat(refused).isGreaterThan(1000);
-    assertThatThrownBy(() -> KeptState.parse(text.replace(":format 1", ":format 2")))
+    assertThatThrownBy(() -> KeptState.parse(text.replace(":format 1", ":format 3")))
         .hasMessageContaining(":format 1");
   }
 }

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class JobLanesTest {
   @Test
   void failedCallsWaitForElectionsButOtherCrashesDoNot() throws Exception {
     List<JobLane> steps = new ArrayList<>();
-    JobLanes lanes = new JobLanes(steps::size);
+    JobLanes lanes = new JobLanes(steps::size, true);
     for (JobLane lane : List.of(JobLane.FAILED_CALLS, JobLane.CRASHES, JobLane.ELECTIONS)) {
       lanes.add(lane, 0, true, () -> steps.add(lane) && Collections.frequency(steps, lane) < 20);
     }
@@ -28,7 +30,7 @@ final class JobLanesTest {
   @Test
   void aLongTestCompletesItsCoverageBeforeItGoesOnSampling() throws Exception {
     List<String> steps = new ArrayList<>();
-    JobLanes lanes = new JobLanes(() -> steps.size() * JobLanes.SAMPLING_NANOS / 10);
+    JobLanes lanes = new JobLanes(() -> steps.size() * JobLanes.SAMPLING_NANOS / 10, false);
     lanes.add(JobLane.CRASHES, 0, false, () -> steps.add("sample"));
     lanes.add(
         JobLane.NOTES,
@@ -41,5 +43,25 @@ final class JobLanesTest {
     assertThat(steps.subList(0, 10)).contains("sample", "cover");
     assertThat(steps.subList(11, steps.lastIndexOf("cover"))).containsOnly("cover");
     assertThat(steps).endsWith("sample");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void everyGroupGetsItsFirstStateBeforeAnyGetsASecond(boolean isCluster) throws Exception {
+    List<JobLane> steps = new ArrayList<>();
+    JobLanes lanes = new JobLanes(steps::size, isCluster);
+    for (JobLane lane : List.of(JobLane.CRASHES, JobLane.FAILED_CALLS, JobLane.FIRST_STATES)) {
+      lanes.add(
+          lane,
+          lane == JobLane.FIRST_STATES ? JobLanes.SURVEY : 0,
+          true,
+          () -> steps.add(lane) && Collections.frequency(steps, lane) < 20);
+    }
+    for (int i = 0; i < 60; i++) {
+      assertThat(lanes.step()).isTrue();
+    }
+    List<JobLane> survey = steps.subList(0, steps.lastIndexOf(JobLane.FIRST_STATES));
+    assertThat(survey).doesNotContain(JobLane.CRASHES);
+    assertThat(survey.contains(JobLane.FAILED_CALLS)).isEqualTo(!isCluster);
   }
 }

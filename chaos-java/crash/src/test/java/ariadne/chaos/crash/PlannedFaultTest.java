@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.crash.RunRecorder.RunOrigin;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.disk.DiskImage;
+import ariadne.disk.FileRoles;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +15,8 @@ final class PlannedFaultTest {
   @ParameterizedTest
   @CsvSource({"FIRST_START, WRITING", "RESTART, RESTART", "RECOVERY, RECOVERY"})
   void aFailedReadIsNeverPartOfTheFirstStart(RunStage start, RunStage expected) {
-    RunOrigin origin = new RunOrigin(DiskImage.EMPTY, WriteLedger.EMPTY, start, false);
+    RunOrigin origin =
+        new RunOrigin(DiskImage.EMPTY, WriteLedger.EMPTY, start, false, FileRoles.BY_FORM);
     assertThat(PlannedFault.reads(origin, List.of(), "n1", "snapshot", List.of(0L, 4096L)))
         .extracting(PlannedFault::stage)
         .containsExactly(expected, expected);

@@ -19,7 +19,5 @@ final class WorkClaimsTest {
     assertThat(first.claim(name)).isFalse();
     assertThat(second.claim(name)).isFalse();
     assertThat(second.claim("other")).isTrue();
-    assertThat(first.isOwn(name)).isTrue();
-    assertThat(second.isOwn(name)).isFalse();
   }
 }

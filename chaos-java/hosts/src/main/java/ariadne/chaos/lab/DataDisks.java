@@ -10,7 +10,9 @@ public enum DataDisks {
   /** Disks that can fail. The kernel gathers writes for them, which is much faster. */
   FAILING,
   /** Disks that can fail in a single write, so each one comes to them when a process makes it. */
-  FAILING_IN_A_WRITE;
+  FAILING_IN_A_WRITE,
+  /** Ordinary directories, on which a crash test mounts its recording disks. */
+  RECORDED;
 
   /**
    * What a test needs.

@@ -16,6 +16,7 @@ import ariadne.disk.DiskControl;
 import ariadne.disk.DiskEffect;
 import ariadne.disk.DiskPlace;
 import ariadne.disk.DiskProcess;
+import ariadne.disk.SyncForwarder;
 import ariadne.disk.UnforcedFile;
 import ariadne.faults.CorruptionKind;
 import ariadne.faults.DiskTrouble;
@@ -82,7 +83,7 @@ final class NodeDisks implements AutoCloseable {
    * @param test a name that no other lab has
    */
   static NodeDisks open(LabSettings settings, String test) {
-    if (settings.disks() == DataDisks.ORDINARY) {
+    if (settings.disks() == DataDisks.ORDINARY || settings.disks() == DataDisks.RECORDED) {
       return new NodeDisks(settings, null, null, "this test began without disks that can fail");
     }
     if (!NetworkNamespaces.isInside()) {
@@ -125,7 +126,13 @@ final class NodeDisks implements AutoCloseable {
     String disks = "the data of the nodes is in a file system of the lab, which ";
     all.put(
         FaultKind.POWER,
-        capability("SIGKILL to the node; " + disks + "then loses unsynced data, as ext4 does"));
+        capability(
+            "SIGKILL to the node; "
+                + disks
+                + "then loses unsynced data, as ext4 does"
+                + SyncForwarder.unavailableReason()
+                    .map(it -> ", but does not see sync, syncfs or sync_file_range (" + it + ")")
+                    .orElse("")));
     all.put(FaultKind.DISK, capability(disks + "returns errors or is slow"));
     all.put(FaultKind.CORRUPTION, capability(disks + "changes it while the node is dead"));
     return all;

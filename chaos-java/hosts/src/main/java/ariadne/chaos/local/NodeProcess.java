@@ -3,6 +3,7 @@ package ariadne.chaos.local;
 import ariadne.chaos.clock.NodeWallClock;
 import ariadne.chaos.clock.ProcessClocks;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NoEffectException;
@@ -16,6 +17,7 @@ import ariadne.chaos.process.FamilyNumbers;
 import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.RunLog;
 import ariadne.chaos.process.TcpTable;
+import ariadne.disk.SyncForwarder;
 import ariadne.faults.ClockSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -131,6 +133,9 @@ final class NodeProcess {
     killFamily(); // What an earlier start has left.
     format();
     List<String> command = new ArrayList<>(nodeNetwork.launcher());
+    if (settings.disks() != DataDisks.ORDINARY) {
+      command.addAll(SyncForwarder.launcher(data));
+    }
     command.addAll(program.startCommand(context()));
     firstStart = firstStart == null ? Instant.now() : firstStart;
     Process started = runs.start(() -> family.start(builder(command)));

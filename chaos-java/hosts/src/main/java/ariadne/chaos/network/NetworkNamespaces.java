@@ -101,6 +101,13 @@ public final class NetworkNamespaces {
       }
       failure = String.join(" ", unshare) + ": " + result.output().strip().replace('\n', ' ');
     }
+    if (System.getProperty("os.name").equals("Linux")
+        && SystemTool.attempt(List.of("/bin/sh", "-c", "command -v unshare && ! command -v ip"))
+                .exitCode()
+            == 0) {
+      return new NamespaceProbe(
+          List.of(), Optional.of("the program ip is missing; install the package iproute2"));
+    }
     String advice = NamespaceSettings.HERE.advice();
     return new NamespaceProbe(
         List.of(), Optional.of(advice.isEmpty() ? failure : advice + "; " + failure));

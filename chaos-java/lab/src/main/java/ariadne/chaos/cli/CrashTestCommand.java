@@ -5,11 +5,14 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.crash.CrashPlan;
+import ariadne.chaos.crash.CrashScope;
+import ariadne.chaos.crash.CrashTestFolder;
 import ariadne.chaos.crash.CrashTestRun;
 import ariadne.chaos.crash.CrashWorker;
 import ariadne.chaos.crash.KeptState;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.network.NetworkNamespaces;
@@ -20,7 +23,6 @@ import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
-import ariadne.chaos.process.FreeMemory;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.targets.TargetOptions;
@@ -28,9 +30,9 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
-import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -53,14 +56,14 @@ import picocli.CommandLine.Spec;
         "Test crash consistency: record a program's file system calls, then let it recover from"
             + " each state that a kill, a power loss or a failed call may leave.")
 public final class CrashTestCommand implements Subcommand {
-  /** A worker's JVM, with the disks in its heap, and the database that it starts. */
-  private static final long WORKER_BYTES = 3L << 29;
+  private static final Set<String> FOR_MERGE =
+      Set.of("--merge", "--store", "--junit-xml", "--min-coverage");
 
   /** They say how much is tried and where results go, not what the program is. */
   private static final Set<String> NOT_FOR_REPLAY =
       Set.of(
           ("--time-limit --store --junit-xml --part --workers --writes --worker --replay"
-                  + " --min-coverage")
+                  + " --min-coverage --resume --merge")
               .split(" "));
 
   /** A recovery may hold up the first request, and all cores are busy. */
@@ -89,15 +92,17 @@ public final class CrashTestCommand implements Subcommand {
       paramLabel = "COMMAND",
       description =
           "With --run: runs in a copy of each crash state, and exits with 0 if the data is intact."
-              + " $LAB_ACKNOWLEDGED is the number of the last --run that had exited with 0, or 0.")
+              + " $LAB_ACKNOWLEDGED is the number of the last --run that had exited with 0, or 0."
+              + " The file $LAB_OUTPUT has what --run had printed before the crash.")
   private String check;
 
   @Option(
       names = "--writes",
       paramLabel = "N",
       description =
-          "How many writes are recorded, or how often --run runs (default: until a database's files"
-              + " roll over; --run once).")
+          "How many writes are recorded before the first stop or failover, and at most after each;"
+              + " or how often --run runs (default: until a database's files roll over; --run"
+              + " once).")
   private Integer writes;
 
   @Option(
@@ -154,8 +159,7 @@ public final class CrashTestCommand implements Subcommand {
       names = "--workers",
       paramLabel = "N",
       description =
-          "How many copies of the program run at a time (default: one for each core, fewer for a"
-              + " cluster).")
+          "How many copies of the program run at a time (default: as many as keep the cores busy).")
   private Integer workers;
 
   @Option(
@@ -165,6 +169,21 @@ public final class CrashTestCommand implements Subcommand {
       description =
           "The I-th of N machines that share the test: each tries other moments and calls.")
   private String part;
+
+  @Option(
+      names = "--resume",
+      paramLabel = "FOLDER",
+      description =
+          "Continue the test in this folder, which had the same options: keep its findings, and"
+              + " begin with the groups and calls that it has not tried.")
+  private Path resume;
+
+  @Option(
+      names = "--merge",
+      paramLabel = "FOLDER",
+      arity = "1..*",
+      description = "Merge the parts in these folders into one report, without running a test.")
+  private List<Path> merge;
 
   @Option(
       names = "--replay",
@@ -186,8 +205,8 @@ public final class CrashTestCommand implements Subcommand {
       description = "Also writes the result in JUnit's XML format.")
   private Path junitXml;
 
-  /** In a worker's process: the arguments of {@link CrashWorker}, with the number of workers. */
-  @Option(names = "--worker", arity = "4", hidden = true)
+  /** In a worker's process: the arguments of {@link CrashWorker}. */
+  @Option(names = "--worker", arity = "3", hidden = true)
   private List<String> worker;
 
   /** Null with {@code --run}, which tests no database. */
@@ -196,6 +215,9 @@ public final class CrashTestCommand implements Subcommand {
   @Override
   public Integer call() throws Exception {
     checkOptions();
+    if (merge != null) {
+      return reported("merged", output -> CrashTestFolder.merge(merge, store, minCoverage, output));
+    }
     target =
         run == null
             ? targetOptions.resolve(mutant, null, false, it -> declarations.over(it, null))
@@ -209,9 +231,13 @@ public final class CrashTestCommand implements Subcommand {
         "--repair belongs to --start, --target or --image, with one node");
     targetOptions.warnAboutFaultSeconds();
     Optional<String> obstacle = NetworkNamespaces.unavailableReason();
-    require(
-        obstacle.isEmpty(),
-        "crash-test needs Linux with user namespaces, or root: " + obstacle.orElse(""));
+    if (obstacle.isPresent()) {
+      return reported(
+          "unavailable",
+          output -> {
+            throw new BadInput("crash-test needs Linux namespaces: " + obstacle.get());
+          });
+    }
     if (target != null) {
       LabLauncher.fetch(target, false);
     }
@@ -222,7 +248,7 @@ public final class CrashTestCommand implements Subcommand {
               plan,
               Path.of(worker.get(0)),
               Integer.parseInt(worker.get(1)),
-              Long.parseLong(worker.get(3)))
+              Long.parseLong(worker.get(2)))
           .run();
       return Main.DONE;
     }
@@ -231,6 +257,12 @@ public final class CrashTestCommand implements Subcommand {
   }
 
   private void checkOptions() {
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+      require(
+          merge == null || FOR_MERGE.contains(option.longestName()),
+          "--merge runs no test; remove " + option.longestName());
+    }
+    require(resume == null || replay == null, "--resume and --replay exclude each other");
     require((run == null) == (check == null), "--run and --check need each other");
     require(setup == null || run != null, "--setup belongs to --run COMMAND --check COMMAND");
     require(run == null || !run.isBlank() && !check.isBlank(), "--run and --check need a command");
@@ -258,24 +290,26 @@ public final class CrashTestCommand implements Subcommand {
       DefaultDatabase own = DefaultDatabase.find();
       return new CrashPlan.DatabaseProgram(
           TestedProgram.DEFAULT,
-          labs.factory(own.programForCopies(mutant)),
+          labs.factory(own.programForCopies(mutant), DataDisks.RECORDED),
           own::connectToCopies,
           nodes,
           /* reopens= */ true,
           /* allowsFastClock= */ true,
-          "");
+          "",
+          List.of());
     }
     TestedProgram program = target.program();
     TestedProgram patient =
         program.withAnswerMillis(Math.max(program.answerMillis(), LEAST_ANSWER_MILLIS));
     return new CrashPlan.DatabaseProgram(
         patient,
-        labs.factory(new TargetNodes(target).program()),
+        labs.factory(new TargetNodes(target).program(), DataDisks.RECORDED),
         lab -> new AnyCluster(lab, patient, 0, event -> {}),
         nodes,
         target.folder().reopens(),
         /* allowsFastClock= */ false,
-        repair == null ? target.folder().program("repair") : repair);
+        repair == null ? target.folder().program("repair") : repair,
+        List.of());
   }
 
   private CrashPlan plan() throws IOException, InterruptedException {
@@ -298,27 +332,31 @@ public final class CrashTestCommand implements Subcommand {
         seconds,
         writes == null ? OptionalInt.empty() : OptionalInt.of(writes),
         timeoutSeconds,
-        worker == null
-            ? share
-            : share.divided(Integer.parseInt(worker.get(1)), Integer.parseInt(worker.get(2))),
+        share,
         minCoverage);
   }
 
   private int test(CrashPlan plan) throws IOException, InterruptedException {
-    JunitReport report = new JunitReport(junitXml, "crash-test-" + plan.name());
-    // The nodes of a cluster spend much of a recovery waiting for each other.
-    int wanted = Math.max(1, Runtime.getRuntime().availableProcessors() / ((nodes + 1) / 2));
-    int count = workers == null ? FreeMemory.now().fitting(wanted, WORKER_BYTES) : workers;
+    CrashScope scope =
+        CrashScope.of(
+            plan, Launcher.named("./ariadne crash-test"), OptionWords.of(spec, NOT_FOR_REPLAY));
+    return reported(
+        plan.name(),
+        output ->
+            new CrashTestRun(plan, scope, this::workerCommand, output)
+                .run(store, Optional.ofNullable(workers), Optional.ofNullable(resume)));
+  }
+
+  private interface CrashTestWork {
+    RunResult run(TestOutput output) throws IOException, InterruptedException;
+  }
+
+  /** Returns the exit code of the work, and writes its result or failure for a CI server. */
+  private int reported(String name, CrashTestWork work) throws IOException, InterruptedException {
+    JunitReport report = new JunitReport(junitXml, "crash-test-" + name);
     long began = System.nanoTime();
     try (TestOutput output = TestOutput.ofSystem()) {
-      RunResult result =
-          new CrashTestRun(plan, output)
-              .run(
-                  store,
-                  count,
-                  (directory, number, end) -> workerCommand(directory, number, count, end),
-                  Launcher.named("./ariadne crash-test")
-                      + ShellQuotes.words(OptionWords.of(spec, NOT_FOR_REPLAY)));
+      RunResult result = work.run(output);
       int exitCode = result.validity().exitCode();
       report.add(
           new JunitReport.JunitCase(
@@ -329,18 +367,18 @@ public final class CrashTestCommand implements Subcommand {
               result.directory().resolve("index.html").toString()));
       TestProcess.tell(result.directory());
       return exitCode;
-    } catch (LabException e) {
-      report.add(new JunitReport.JunitCase("part " + part, Main.FAILED, e.getMessage(), 0, ""));
+    } catch (LabException | BadInput e) {
+      int exitCode = e instanceof BadInput ? Main.BAD_INPUT : Main.FAILED;
+      report.add(new JunitReport.JunitCase("part " + part, exitCode, e.getMessage(), 0, ""));
       throw e;
     } finally {
       report.write();
     }
   }
 
-  private ProcessBuilder workerCommand(Path directory, int number, int count, long endMillis) {
+  private ProcessBuilder workerCommand(Path directory, int number, long endMillis) {
     List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
-    arguments.addAll(
-        1, List.of("--worker", directory.toString(), "" + number, "" + count, "" + endMillis));
+    arguments.addAll(1, List.of("--worker", directory.toString(), "" + number, "" + endMillis));
     return LabLauncher.childInNamespaces(target, arguments)
         .redirectInput(Path.of("/dev/null").toFile());
   }

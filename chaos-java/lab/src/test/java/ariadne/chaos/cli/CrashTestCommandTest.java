@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole crash tests of small programs: each bug is found as itself, and its fix passes. */
 @Tag("slow")
@@ -113,7 +114,11 @@ final class CrashTestCommandTest {
     CommandOutput found = commands("echo old >f", "echo new >f", OLD_OR_NEW, "--junit-xml=" + xml);
     assertThat(found.exitCode()).as(text(found)).isEqualTo(Main.NOT_DONE);
     assertThat(text(found))
-        .contains("After a kill right after the truncation of f", "1 cause proved");
+        .contains(
+            "After a kill right after the truncation of f",
+            "1 cause proved",
+            "f has 0 bytes instead of 4")
+        .doesNotContain("ruled out");
     assertThat(xml).content().contains("failures=\"1\"", "truncation of f");
     assertThat(store.resolve("latest/index.html")).content().contains("<rect class=\"failed\"");
     Path finding = store.resolve("latest/finding-1");
@@ -128,7 +133,11 @@ final class CrashTestCommandTest {
   void aRenameNeedsAnFsyncOfItsDirectoryToBeDurable() {
     CommandOutput lost = commands("echo 0 >f", REPLACE, DURABLE);
     assertThat(text(lost))
-        .contains("a power loss that drops the unsynced changes to f", "1 cause proved");
+        .contains(
+            "a power loss that drops the unsynced changes to f",
+            "1 cause proved",
+            "--run had exited with 0.",
+            "an fsync of the directory . after the rename of t");
     CommandOutput kept = commands("echo 0 >f", REPLACE + " && sync .", DURABLE, "--writes=3");
     assertThat(kept.exitCode()).as(text(kept)).isEqualTo(Main.DONE);
     assertThat(text(kept)).doesNotContain("allowed", "suspected", "for lack of time");
@@ -138,7 +147,7 @@ final class CrashTestCommandTest {
 
   @Test
   void whatOnlyStrictPosixAllowsDoesNotFailTheTest() {
-    CommandOutput output = commands("echo old >f", "echo new >t && mv t f", OLD_OR_NEW);
+    CommandOutput output = commands("echo 0 >f", REPLACE + " && sync f", DURABLE);
     assertThat(output.exitCode()).as(text(output)).isEqualTo(Main.DONE);
     assertThat(text(output)).contains("allowed On a file system that keeps only what POSIX");
   }
@@ -152,6 +161,96 @@ final class CrashTestCommandTest {
   void anIgnoredErrorIsFound(String run, String finding) {
     CommandOutput output = commands("echo 0 >f", run, DURABLE);
     assertThat(text(output)).contains("proved After " + finding, "1 cause proved");
+  }
+
+  /** Each row has --setup, --run, --check, and the expected output. */
+  static Stream<List<String>> fileSystemCalls() {
+    String steps = "for i in 1 2; do echo $i >t && sync t && mv t f && %s || exit; done; sync .";
+    String printed = "n=$(tail -n 1 $LAB_OUTPUT); test $(cat f) -ge ${n:-0}";
+    return Stream.of(
+        List.of(
+            "echo old >f",
+            "echo new >t && mv t f && sync .",
+            OLD_OR_NEW,
+            "f has only zeros. This state is ruled out by an fsync of t after the append to t"),
+        List.of(
+            "echo 0 >f; mkfifo p; seq 9999 >big; touch -d 2020-01-01 big",
+            "echo 1 >t && sync && mv t f && sync -f .",
+            DURABLE + " -a -p p -a big -ot p && seq 9999 | cmp big",
+            "Valid."),
+        List.of(
+            "touch f",
+            "chmod +x f; chmod -x f; sync f",
+            "test ! -x f",
+            "proved After a kill right after the attribute change of f"),
+        List.of(
+            "head -c 20000 /dev/zero >f",
+            "t=$(mktemp -p . XXXXXXXXXXX) && perl -e 'syswrite STDOUT, 1 x 20000 or die' >$t"
+                + " && sync $t && mv $t f",
+            "test $(wc -c <f) = 20000",
+            "proved After a short append"),
+        List.of("echo 0 >f", steps.formatted("echo $i"), printed, "Its last output was"),
+        List.of("echo 0 >f", steps.formatted("sync . && echo $i"), printed, "Valid."),
+        List.of(
+            "echo 0 >f; echo 0 >$NOTE",
+            steps.formatted("sync . && echo $i >$NOTE"),
+            "test $(cat f) -ge $(cat $NOTE)",
+            "Unknown. States failed, but so did their controls"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("fileSystemCalls")
+  void statesFollowWhatTheProgramDid(List<String> row) {
+    CommandOutput output =
+        commands(
+            row.get(0),
+            row.get(1),
+            row.get(2),
+            "--workers=1",
+            "--env=NOTE=" + store.resolve("note"));
+    assertThat(text(output)).contains(row.get(3)).doesNotContain("hit no call");
+    if (row.get(2).contains("LAB_OUTPUT") && output.exitCode() == Main.NOT_DONE) {
+      assertThat(
+              commands("", "true", row.get(2), "--replay=" + store.resolve("latest/finding-1"))
+                  .exitCode())
+          .isEqualTo(Main.NOT_DONE);
+    }
+  }
+
+  @Test
+  void partsAreResumedAndMerged() throws IOException {
+    List<String> merge = new ArrayList<>(List.of("--merge"));
+    for (String part : List.of("--part=1/2", "--part=2/2")) {
+      commands("echo 0 >f", REPLACE, DURABLE, part, "--workers=1");
+      merge.add(store.resolve("latest").toRealPath().toString());
+    }
+    String resume = "--resume=" + merge.removeLast();
+    assertThat(text(commands("echo 0 >f", REPLACE, "true", resume))).contains("another test");
+    commands("echo 0 >f", REPLACE, DURABLE, "--part=2/2", "--workers=1", resume);
+    merge.add(store.resolve("latest").toRealPath().toString());
+    assertThat(text(crashTest(merge.toArray(String[]::new))))
+        .contains("1 cause proved", "Full coverage: 6 of 6 groups of crash points, 5 of 5");
+    assertThat(store.resolve("latest/finding-1/state/f")).hasContent("0");
+    assertThat(text(crashTest("--merge", merge.get(1), merge.get(1)))).contains("repeats a part");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "delete-not-synced, 1, That key had been deleted",
+    "skips-running-sync, 1, acknowledged writes are lost",
+    "moves-reads, 254, MOVED",
+    "moves-writes, 254, MOVED"
+  })
+  void theRecordedRunDeletesOverlapsAndNeedsAnswers(String bug, int exitCode, String words)
+      throws Exception {
+    CommandOutput output =
+        crashTestUntil(
+            100,
+            "--start=exec src/test/resources/ariadne/chaos/cli/log_store.py " + bug,
+            "--writes=10",
+            "--workers=1");
+    assertThat(text(output)).contains(words);
+    assertThat(output.exitCode()).as(text(output)).isEqualTo(exitCode);
   }
 
   @Test
@@ -177,7 +276,7 @@ final class CrashTestCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"echo new >f, :confirmed, true", "echo new >t && mv t f, :states, false"})
+  @CsvSource({"echo new >f, :confirmed, true", "echo new >t && sync t && mv t f, :states, false"})
   void aWorkerThatDiesHidesNoProvedBugAndLetsNothingPass(String run, String reported, boolean isBug)
       throws Exception {
     List<ProcessHandle> others = ProcessHandle.current().children().toList();

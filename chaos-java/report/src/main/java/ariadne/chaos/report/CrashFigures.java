@@ -28,10 +28,6 @@ public record CrashFigures(List<String> files, List<CallTimeline> timelines)
             + (files.size() > MAX_FILES ? "; more in crash-test.edn" : "");
     return """
     <h2>Recorded calls</h2>
-    <p class="soft legend">Calls from left to right, one row for each kind of file:
-    <i class="write"></i>write <i class="fsync"></i>fsync
-    <i class="name_change"></i>create, rename, truncate or delete
-    <i class="passed"></i>recovered from a crash here <i class="failed"></i>failed</p>
     %s<dl class="mechanisms">%s</dl>
     """
         .formatted(
@@ -71,6 +67,10 @@ public record CrashFigures(List<String> files, List<CallTimeline> timelines)
     return """
     <figure class="calls wide"><figcaption>%1$s, %2$s calls</figcaption>
     <svg viewBox="0 0 %3$s %4$s" role="img" aria-label="%1$s">%5$s</svg></figure>
+    <p class="soft legend">Calls from left to right, one row for each kind of file:
+    <i class="write"></i>write <i class="fsync"></i>sync
+    <i class="name_change"></i>other call
+    <i class="passed"></i>recovered from a crash here <i class="failed"></i>failed</p>
     """
         .formatted(
             html(timeline.title()), timeline.calls(), x(CallTimeline.COLUMNS + 1), height, svg);

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param lastCalls before the crash, oldest first
  * @param folder has the state; relative to the directory of the test
  * @param states how many states failed in this way
+ * @param explanation present once the state is kept
  */
 public record CrashEvidence(
     RunStage stage,
@@ -26,7 +27,32 @@ public record CrashEvidence(
     Confirmation confirmation,
     List<TracedCall> lastCalls,
     String folder,
-    int states) {
+    int states,
+    Optional<CrashExplanation> explanation) {
+  public CrashEvidence(
+      RunStage stage,
+      CrashKind crash,
+      List<String> nodes,
+      Optional<FailedCall> fault,
+      List<String> files,
+      CrashSymptom symptom,
+      Confirmation confirmation,
+      List<TracedCall> lastCalls,
+      String folder,
+      int states) {
+    this(
+        stage,
+        crash,
+        nodes,
+        fault,
+        files,
+        symptom,
+        confirmation,
+        lastCalls,
+        folder,
+        states,
+        Optional.empty());
+  }
 
   /**
    * A call that was made to fail.
@@ -44,6 +70,8 @@ public record CrashEvidence(
     /** It failed again, and the control passed. */
     CONFIRMED,
     NOT_REPEATED,
+    /** A process that had opened other states before exited, and a new one did not. */
+    ONLY_IN_REUSED_PROCESS,
     /** A state without that crash or fault failed, too. */
     CONTROL_FAILED,
     /** The program failed while a run was recorded, so no state is known to repeat it. */
@@ -53,11 +81,40 @@ public record CrashEvidence(
   /** The same state after another look at it. */
   public CrashEvidence judgedAgain(CrashSymptom seen, Confirmation result, String keptIn) {
     return new CrashEvidence(
-        stage, crash, nodes, fault, files, seen, result, lastCalls, keptIn, states);
+        stage, crash, nodes, fault, files, seen, result, lastCalls, keptIn, states, explanation);
   }
 
   public CrashEvidence withStates(int count) {
     return new CrashEvidence(
-        stage, crash, nodes, fault, files, symptom, confirmation, lastCalls, folder, count);
+        stage,
+        crash,
+        nodes,
+        fault,
+        files,
+        symptom,
+        confirmation,
+        lastCalls,
+        folder,
+        count,
+        explanation);
+  }
+
+  public CrashEvidence inFolder(String keptIn) {
+    return judgedAgain(symptom, confirmation, keptIn);
+  }
+
+  public CrashEvidence explainedBy(CrashExplanation facts) {
+    return new CrashEvidence(
+        stage,
+        crash,
+        nodes,
+        fault,
+        files,
+        symptom,
+        confirmation,
+        lastCalls,
+        folder,
+        states,
+        Optional.of(facts));
   }
 }

@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.RunStage;
 import ariadne.chaos.verdict.Contract.ContractKey;
+import ariadne.disk.CallKind;
 import ariadne.disk.CrashKind;
 import ariadne.disk.TracedCall;
 import java.util.EnumSet;
@@ -83,6 +84,8 @@ public final class CrashText {
           case NOT_REPEATED -> "The same state passed when it was tried again.";
           case CONTROL_FAILED ->
               "The control (" + control + ") failed too, so the cause may be another.";
+          case ONLY_IN_REUSED_PROCESS ->
+              "That process had opened other states before; a new one recovered.";
           case NOT_TRIED -> "It was not tried again.";
           case SEEN_IN_RECORDING ->
               "The state has the files after the failure, and a replay of it may pass.";
@@ -96,7 +99,8 @@ public final class CrashText {
             .limit(MOST_FILES)
             .collect(Collectors.joining("; "));
     return FindingText.plain(
-        confirmation
+        example.explanation().map(ExplanationText::of).orElse("")
+            + confirmation
             + (finding.states() > 1
                 ? " At least " + finding.states() + " states failed in this way."
                 : "")
@@ -119,10 +123,8 @@ public final class CrashText {
   }
 
   private static String failure(CrashEvidence.FailedCall fault) {
-    return "a failed "
-        + name(fault.call())
-        + " "
-        + fault.call().path()
+    return (fault.call().written() > 0 ? "a short " : "a failed ")
+        + call(fault.call())
         + (fault.diskFull() ? " (ENOSPC)" : " (EIO)");
   }
 
@@ -158,14 +160,11 @@ public final class CrashText {
       case KILL, ALL_WRITTEN ->
           evidence.lastCalls().isEmpty()
               ? ""
-              : " right after the "
-                  + name(evidence.lastCalls().getLast())
-                  + " "
-                  + evidence.lastCalls().getLast().path();
+              : " right after the " + call(evidence.lastCalls().getLast());
       case UNSYNCED_LOST, POSIX_UNSYNCED_LOST -> " that drops the unsynced changes to " + files;
       case JOURNAL_ONLY, ONE_FILE_BEHIND, POSIX_NAMES_ONLY ->
           " that drops the unsynced data of " + files;
-      case SIZE_WITHOUT_DATA -> " that leaves zeros in the new blocks of " + files;
+      case SIZE_WITHOUT_DATA, DATA_IN_FLIGHT -> " that leaves zeros in the new blocks of " + files;
       case PARTIAL_WRITEBACK -> " that keeps only the first unsynced pages of " + files;
       case SOME_OVERWRITES -> " that keeps only some overwritten pages of " + files;
       case OVERWRITES_ONLY -> " that keeps overwrites, but not the other changes to " + files;
@@ -203,6 +202,12 @@ public final class CrashText {
     };
   }
 
+  /** A call as a noun phrase, without an article. */
+  static String call(TracedCall call) {
+    return name(call)
+        + (call.kind() == CallKind.SYNC || call.kind() == CallKind.OUTPUT ? "" : " " + call.path());
+  }
+
   private static String name(TracedCall call) {
     return switch (call.kind()) {
       case CREATE -> "creation of";
@@ -216,6 +221,10 @@ public final class CrashText {
       case FSYNC -> "fsync of";
       case FSYNC_DIRECTORY -> "fsync of the directory";
       case READ -> "read of";
+      case SYNC -> "sync of the file system";
+      case SYNC_RANGE -> "sync_file_range of";
+      case ATTRIBUTES -> "attribute change of";
+      case OUTPUT -> "output of --run";
       case OTHER -> "call on";
     };
   }
@@ -237,8 +246,13 @@ public final class CrashText {
           case FSYNC -> "fsync " + call.path();
           case FSYNC_DIRECTORY -> "fsync " + call.path() + "/";
           case READ -> "read " + range;
+          case SYNC -> "sync";
+          case SYNC_RANGE -> "sync_file_range " + call.path();
+          case ATTRIBUTES -> "set attributes of " + call.path();
+          case OUTPUT -> "print " + call.length() + " bytes";
           case OTHER -> "other call";
         };
-    return FindingText.plain(text + (call.failed() ? " FAILED" : ""));
+    String failure = call.written() > 0 ? " WROTE ONLY " + call.written() : " FAILED";
+    return FindingText.plain(text + (call.failed() ? failure : ""));
   }
 }

@@ -285,7 +285,7 @@ public record FindingText(Evidence evidence, Contract contract) {
   /** Without colours and control codes: terminals, scripts and XML would obey them. */
   public static String plain(String text) {
     return text.replaceAll("\\x1b\\[[\\d;]*m", "")
-        .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ")
+        .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]", " ")
         .strip();
   }
 

@@ -1,0 +1,79 @@
+package ariadne.chaos.crash;
+
+import ariadne.chaos.lab.SystemTool;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoreDirectory;
+import ariadne.chaos.terminal.TestOutput;
+import ariadne.command.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The folder of a crash test in the store, from its creation to its report. */
+public final class CrashTestFolder {
+  private final CrashScope scope;
+  private final StoreDirectory stored;
+
+  /** For the workers, and for the states of possible findings. It is deleted at the end. */
+  final Path shared;
+
+  CrashTestFolder(Path store, CrashScope scope) throws IOException {
+    this.scope = scope;
+    stored =
+        StoreDirectory.create(
+            store, "crash-test-" + scope.name(), LocalDateTime.now(ZoneId.systemDefault()));
+    shared = Files.createDirectory(stored.path().resolve("workers")).toAbsolutePath();
+  }
+
+  /**
+   * Joins the results of parts into a new folder, without running anything.
+   *
+   * @throws BadInput unless they are different parts of one test
+   */
+  public static RunResult merge(
+      List<Path> folders, Path store, double minCoveragePercent, TestOutput output)
+      throws IOException {
+    List<CrashProgress> parts = folders.stream().map(CrashProgress::read).toList();
+    CrashScope scope = parts.getFirst().scope();
+    for (int i = 1; i < parts.size(); i++) {
+      scope = scope.plus(parts.get(i).scope(), folders.get(i));
+    }
+    CrashTestFolder merged = new CrashTestFolder(store, scope);
+    List<CrashResults> results = new ArrayList<>();
+    for (int i = 0; i < parts.size(); i++) {
+      results.add(parts.get(i).copyFindings(folders.get(i), merged.shared));
+    }
+    return merged.finish(
+        CrashOutcome.of(results, scope.contract()),
+        minCoveragePercent,
+        parts.stream().mapToLong(CrashProgress::millis).sum() / 1e3,
+        output);
+  }
+
+  /** Keeps the states of the findings, and writes and prints the report. */
+  RunResult finish(
+      CrashOutcome outcome, double minCoveragePercent, double seconds, TestOutput output)
+      throws IOException {
+    for (int i = 0; i < outcome.findings().size(); i++) {
+      Files.move(
+          shared.resolve(outcome.findings().get(i).example().folder()),
+          stored.path().resolve(CrashSummary.folder(i)));
+    }
+    SystemTool.attempt(List.of("chmod", "-R", "u+rwX", shared.toString()));
+    FileTrees.delete(shared);
+    CrashSummary summary =
+        new CrashSummary(scope, minCoveragePercent, outcome, stored.path(), seconds);
+    summary.writeResults();
+    RunReport report = summary.report();
+    report.write(stored.path());
+    stored.publish();
+    output.print(report, stored.path());
+    output.print(report.verdict());
+    return RunResult.read(stored.path());
+  }
+}
