@@ -51,6 +51,24 @@ class SqlStore implements Store {
     }
   }
 
+  @Override
+  public void delete(String key) throws SQLException {
+    try (PreparedStatement delete = connection.prepareStatement("DELETE FROM PAIRS WHERE K = ?")) {
+      delete.setString(1, key);
+      delete.executeUpdate();
+    }
+  }
+
+  /** Executes a statement that is not allowed in a transaction. */
+  final void executeAlone(String sql) throws SQLException {
+    connection.setAutoCommit(true);
+    try {
+      execute(sql);
+    } finally {
+      connection.setAutoCommit(false);
+    }
+  }
+
   private static int change(PreparedStatement change, String key, String value)
       throws SQLException {
     change.setString(1, value);

@@ -21,6 +21,13 @@ interface Store {
 
   void put(String key, String value) throws Exception;
 
+  void delete(String key) throws Exception;
+
+  /** Compacts the files, outside of any transaction. */
+  default void compact() throws Exception {
+    throw new IllegalArgumentException("ERR the adapter of this database has no compaction");
+  }
+
   /** Returns when the transaction outlasts a loss of power, as the manual of the database says. */
   void commit() throws Exception;
 

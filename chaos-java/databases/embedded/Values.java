@@ -52,6 +52,13 @@ final class Values {
         return get(key);
       case "SET":
         return put(key, words.get(2));
+      case "DEL":
+        isWrite = true;
+        store.delete(key);
+        return "OK";
+      case "LAB.COMPACT":
+        store.compact();
+        return "OK";
       case "INCRBY":
         return put(key, number(key) + Long.parseLong(words.get(2)) + "");
       case "SADD", "RPUSH":

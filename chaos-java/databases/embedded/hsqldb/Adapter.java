@@ -18,4 +18,9 @@ final class Adapter extends SqlStore {
     execute("SHUTDOWN");
     super.close();
   }
+
+  @Override
+  public void compact() throws SQLException {
+    executeAlone("CHECKPOINT DEFRAG");
+  }
 }

@@ -40,8 +40,20 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) {
+    batch.put(key, null);
+  }
+
+  @Override
   public void commit() {
-    batch.forEach(pairs::put);
+    batch.forEach(
+        (key, value) -> {
+          if (value == null) {
+            pairs.remove(key);
+          } else {
+            pairs.put(key, value);
+          }
+        });
     batch.clear();
   }
 

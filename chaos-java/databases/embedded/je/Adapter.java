@@ -46,6 +46,11 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) {
+    pairs.delete(transaction, entry(key));
+  }
+
+  @Override
   public void commit() {
     transaction.commit();
     transaction = environment.beginTransaction(null, null);

@@ -38,10 +38,22 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) {
+    batch.put(key, null);
+  }
+
+  @Override
   public void commit() throws IOException {
     if (!batch.isEmpty()) {
       try (WriteBatch writes = db.createWriteBatch()) {
-        batch.forEach((key, value) -> writes.put(key.getBytes(UTF_8), value.getBytes(UTF_8)));
+        batch.forEach(
+            (key, value) -> {
+              if (value == null) {
+                writes.delete(key.getBytes(UTF_8));
+              } else {
+                writes.put(key.getBytes(UTF_8), value.getBytes(UTF_8));
+              }
+            });
         db.write(writes, writing);
       }
       batch.clear();

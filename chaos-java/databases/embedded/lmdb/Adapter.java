@@ -42,6 +42,11 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) {
+    pairs.delete(transaction(), key.getBytes(UTF_8));
+  }
+
+  @Override
   public void commit() {
     transaction().commit();
     rollback();

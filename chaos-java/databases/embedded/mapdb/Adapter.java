@@ -26,6 +26,11 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) {
+    pairs.remove(key);
+  }
+
+  @Override
   public void commit() {
     db.commit();
   }

@@ -36,6 +36,16 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) throws RocksDBException {
+    batch.delete(key.getBytes(UTF_8));
+  }
+
+  @Override
+  public void compact() throws RocksDBException {
+    db.compactRange();
+  }
+
+  @Override
   public void commit() throws RocksDBException {
     if (batch.count() > 0) {
       db.write(writing, batch);

@@ -10,4 +10,9 @@ final class Adapter extends SqlStore {
         "PRAGMA journal_mode = " + System.getenv().getOrDefault("JOURNAL", "delete"),
         "PRAGMA synchronous = " + (DEFAULTS ? "FULL" : "EXTRA"));
   }
+
+  @Override
+  public void compact() throws SQLException {
+    executeAlone("VACUUM");
+  }
 }

@@ -35,6 +35,11 @@ final class Adapter implements Store {
   }
 
   @Override
+  public void delete(String key) {
+    pairs.delete(transaction, StringBinding.stringToEntry(key));
+  }
+
+  @Override
   public void commit() {
     if (!transaction.commit()) {
       throw new IllegalStateException("a conflict, though there is one transaction at a time");
