@@ -33,6 +33,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
+import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -309,7 +310,9 @@ public final class CrashTestCommand implements Subcommand {
         target.folder().reopens(),
         /* allowsFastClock= */ false,
         repair == null ? target.folder().program("repair") : repair,
-        List.of());
+        target.folder().maintenance().stream()
+            .map(task -> target.folder().program("maintain") + " " + ShellQuotes.quote(task))
+            .toList());
   }
 
   private CrashPlan plan() throws IOException, InterruptedException {
