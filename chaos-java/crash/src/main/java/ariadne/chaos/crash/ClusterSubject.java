@@ -38,13 +38,14 @@ final class ClusterSubject implements CrashSubject {
   /** Written while one node is late. No recorded run writes it. */
   private static final String MAJORITY_KEY = "majority";
 
-  /** Maximum replica lag once the cluster accepts writes. A write that takes longer is lost. */
+  /** Maximum replica lag once the cluster accepts writes, unless {@code may-lag} allows more. */
   private static final long MAX_LAG_MILLIS = 10_000;
 
   private final DatabaseLab lab;
   private final List<DatabaseNode> nodes;
   private final Workspace workspace;
   private final long startMillis;
+  private final long maxLagMillis;
   private final boolean reopens;
   private final Optional<Integer> declaredQuorum;
   private CrashWorkload workload;
@@ -71,6 +72,7 @@ final class ClusterSubject implements CrashSubject {
       CrashPlan.DatabaseProgram database, Workspace workspace, long startMillis, Contract contract)
       throws IOException {
     declaredQuorum = contract.quorum(database.nodes());
+    maxLagMillis = Math.max(MAX_LAG_MILLIS, TimeUnit.SECONDS.toMillis(contract.mayLagSeconds()));
     lab = new DatabaseLab(database, workspace);
     nodes = lab.nodes();
     writer = nodes.getFirst();
@@ -274,7 +276,7 @@ final class ClusterSubject implements CrashSubject {
       throws SubjectFailure, InterruptedException {
     WorkloadRequests requests = new WorkloadRequests(workload, node);
 
-    for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_LAG_MILLIS); ; ) {
+    for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(maxLagMillis); ; ) {
       try {
         Map<String, String> values = requests.verified(ledger, patience(scrutiny));
         requests.requirePresent(newKeys, patience(scrutiny));

@@ -139,7 +139,7 @@ final class DatabaseNode {
     boolean succeeded = true;
     Path output = log().resolveSibling("maintain.log");
     for (String command : database.maintenance()) {
-      if (((AnyCluster) cluster).run(command, name, output, MAINTENANCE_SECONDS) != 0) {
+      if (cluster.run(command, name, output, MAINTENANCE_SECONDS) != 0) {
         lastFailure =
             "maintain failed: " + LogReason.of(new NodeLog(output).since(0), pid -> false);
         succeeded = false;
