@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -137,6 +138,10 @@ final class ZoneExplanation {
               + " began.",
           List.of(late, earlier));
     }
+    if (readsNil(earlier)
+        && lastWrite(history, earlier).filter(last -> last.start() > late.end()).isPresent()) {
+      return lostKey(history, earlier, late);
+    }
     if (earlier.action().isReadOnly()) {
       Object staleValue = earlier.valueBefore();
       // Not always `late`: the cas may have returned after an operation that saw its value.
@@ -232,6 +237,9 @@ final class ZoneExplanation {
           ? nilFromNowhere(history, oneInvoked, two)
           : nilFromNowhere(history, twoInvoked, one);
     }
+    if (one.isInitial() && readsNil(oneInvoked)) {
+      return lostKey(history, oneInvoked, twoReturned);
+    }
     Set<Call> operations =
         new LinkedHashSet<>(Arrays.asList(oneReturned, twoInvoked, twoReturned, oneInvoked));
     operations.remove(null);
@@ -242,21 +250,7 @@ final class ZoneExplanation {
       return staleRead(history, twoInvoked, oneReturned, twoReturned, oneInvoked, operations);
     }
     if (oneReturned == null) {
-      return of(
-          history,
-          AnomalyKind.ORDER,
-          null,
-          CallFormatter.call(oneInvoked)
-              + " needs that the key "
-              + (one.calls().getFirst().isStartValue()
-                  ? "held " + CallFormatter.value(one.calls().getFirst().valueAfter())
-                  : "was absent")
-              + " until then; but "
-              + CallFormatter.call(twoReturned)
-              + " returned "
-              + CallFormatter.span(twoReturned, oneInvoked)
-              + "before it began.",
-          operations);
+      return needsStartValue(history, one, twoReturned, operations);
     }
     return of(
         history,
@@ -326,6 +320,44 @@ final class ZoneExplanation {
           .append(" began)");
     }
     return of(history, AnomalyKind.STALE_READ, read, text.append(".").toString(), operations);
+  }
+
+  private static Counterexample needsStartValue(
+      KeyHistory history, Zones.ZoneChain initial, Call earlier, Collection<Call> operations) {
+    Call first = initial.calls().getFirst();
+    Call late = lastInvoked(initial);
+    return of(
+        history,
+        AnomalyKind.ORDER,
+        null,
+        CallFormatter.call(late)
+            + " needs that the key "
+            + (first.isStartValue()
+                ? "held " + CallFormatter.value(first.valueAfter())
+                : "was absent")
+            + " until then; but "
+            + CallFormatter.call(earlier)
+            + " returned "
+            + CallFormatter.span(earlier, late)
+            + "before it began.",
+        operations);
+  }
+
+  private static boolean readsNil(Call call) {
+    return call.action().isReadOnly() && call.valueBefore() == null;
+  }
+
+  /** Any earlier write refutes a read of nil. The last one is the nearest to the cause. */
+  private static Counterexample lostKey(KeyHistory history, Call read, Call otherProof) {
+    Call proof = lastWrite(history, read).orElse(otherProof);
+    return staleRead(history, read, proof, null, proof, List.of(proof, read));
+  }
+
+  private static Optional<Call> lastWrite(KeyHistory history, Call read) {
+    return history.calls().stream()
+        .filter(call -> call.certain() && !call.action().isReadOnly() && !call.isStartValue())
+        .filter(call -> call.end() < read.start())
+        .max(Comparator.comparingInt(Call::end));
   }
 
   /** Says why a proof may be about another value: no other can have come between the two. */

@@ -1,9 +1,12 @@
 package ariadne.checker.history;
 
 import ariadne.checker.edn.Keyword;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Finds out by the first form of a file what each of them is: an entry as Jepsen writes it, one
@@ -13,6 +16,8 @@ final class EntryForms {
   /** Attributes that an entry has under its own name, or under another. */
   private static final List<Keyword> NAMED =
       List.of(OpForm.F, OpForm.PROCESS, OpForm.VALUE, OpForm.TIME, OpForm.KEY);
+
+  private static final int MAX_TEXTS = 5;
 
   private enum Kind {
     ENTRIES,
@@ -28,6 +33,9 @@ final class EntryForms {
 
   /** Whether each duration so far is large enough to be the end of its request. */
   private boolean durationsMayBeEnds = true;
+
+  /** A result such as "ok" of a read that also has a value; null if there is none. */
+  private Object statusAsResult;
 
   EntryForms(Entries entries, OpForm forms, LogMapping mapping) {
     this.entries = entries;
@@ -66,9 +74,59 @@ final class EntryForms {
       if (!Requests.isOne(record)) {
         throw Requests.twoEntries("this is no record of a request, as those above are");
       }
+      noteResult(record);
       durationsMayBeEnds &= Requests.durationMayBeEnd(record);
-      Requests.entries(record, mapping, this::advice)
+      Requests.entries(record, mapping, names.columns::advice)
           .forEach(entry -> entries.add(forms.op(entry), line));
+    }
+  }
+
+  private void noteResult(Map<Keyword, Object> record) {
+    Object result = record.get(EntryNames.RESULT);
+    if (FamiliarForms.isRead(Requests.function(record))
+        && record.get(OpForm.VALUE) != null
+        && result != null
+        && RequestOutcome.of(result) == RequestOutcome.OK) {
+      statusAsResult = result;
+    }
+  }
+
+  /** Refuses a result column that looks like a status, unless the user has declared it. */
+  private void requireRealResults() {
+    String column = names.columns.with(EntryNames.RESULT).orElse("");
+    if (statusAsResult != null
+        && mapping.role(column) == null
+        && entries.ops().stream()
+            .noneMatch(
+                op ->
+                    op.type() == OpType.INVOKE
+                        && (statusAsResult.equals(op.value())
+                            || (op.value() instanceof List<?> pair
+                                && pair.contains(statusAsResult))))) {
+      throw new BadHistoryException(
+          ("%s: a read has a value, and %s in the column %s. Say what that is: its outcome"
+                  + " (--columns %s=status), or what it returned (--columns %s=result)")
+              .formatted(entries.source, statusAsResult, column, column, column));
+    }
+  }
+
+  /** Names the most frequent errors and statuses that have made requests indeterminate. */
+  private void remarkOnUnclearTexts() {
+    Map<Object, Integer> counts = new LinkedHashMap<>();
+    entries.ops().stream()
+        .map(op -> op.extra().get(RequestOutcome.UNCLEAR_TEXT))
+        .filter(text -> text != null)
+        .forEach(text -> counts.merge(text, 1, Integer::sum));
+    if (!counts.isEmpty()) {
+      entries.remarks.add(
+          "Indeterminate because of: "
+              + counts.keySet().stream()
+                  .sorted(Comparator.comparing(text -> -counts.get(text)))
+                  .limit(MAX_TEXTS)
+                  .map(text -> OpForm.shortened(text) + " (" + counts.get(text) + ")")
+                  .collect(Collectors.joining(", "))
+              + (counts.size() > MAX_TEXTS ? ", and others" : "")
+              + ". --statuses 'TEXT=fail', =absent or =ok changes that; * matches any text.");
     }
   }
 
@@ -76,7 +134,12 @@ final class EntryForms {
   private Map<Keyword, Object> typed(Map<Keyword, Object> entry) {
     OpType type = type(entry.get(OpForm.TYPE));
     entry.remove(EntryNames.START_HAS_UNIT);
-    if (type == OpType.OK) {
+    Object error = entry.get(OpForm.ERROR);
+    boolean isMapped =
+        RequestOutcome.isError(error)
+            && mapping.outcome(RequestOutcome.text(error)) == RequestOutcome.ABSENT
+            && FamiliarForms.isRead(Requests.function(entry));
+    if (type == OpType.OK || (isMapped && type != OpType.INVOKE)) {
       RequestOutcome.apply(entry, mapping);
     } else if (type != null) {
       entry.put(OpForm.TYPE, type.keyword());
@@ -96,20 +159,12 @@ final class EntryForms {
                 || NAMED.stream()
                     .anyMatch(name -> plain.containsKey(name) != map.containsKey(name)));
     if (type(plain.get(OpForm.TYPE)) == null
-        && !names.columns.unexplained().isEmpty()
+        && (!names.columns.unexplained().isEmpty() || plain.containsKey(EntryNames.DURATION))
         && !map.containsKey(OpForm.TYPE)
         && !map.containsKey(OpForm.VALID)) {
-      throw Requests.twoEntries("this has no type, and no start" + advice());
+      throw Requests.twoEntries("this has no type, and no start" + names.columns.advice());
     }
     return hasOtherNames ? Kind.OTHER_NAMES : Kind.ENTRIES;
-  }
-
-  /** What to add to a complaint about a missing column. */
-  String advice() {
-    List<String> ignored = names.columns.unexplained();
-    return ignored.isEmpty()
-        ? ""
-        : " (--columns NAME=ROLE gives a role to one of " + String.join(", ", ignored) + ")";
   }
 
   /**
@@ -128,7 +183,9 @@ final class EntryForms {
               .formatted(column, column, column));
     }
     if (kind == Kind.REQUESTS || kind == Kind.OTHER_NAMES) {
+      requireRealResults();
       entries.remarks.add(names.columns.description());
+      remarkOnUnclearTexts();
       entries.ignored = names.columns.unexplained();
     }
     forms.times.finish(entries);

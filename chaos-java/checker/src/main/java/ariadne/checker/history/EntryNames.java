@@ -22,7 +22,10 @@ final class EntryNames {
   /** The nanoseconds of the unit of {@link #DURATION}, if its name has one. */
   static final Keyword UNIT = Keyword.of("ariadne/unit");
 
-  /** Present if the name of {@link #START} has a unit, so that it is now in nanoseconds. */
+  /**
+   * Present if the name of {@link #START} or {@link #END} has a unit, so that it is now in
+   * nanoseconds.
+   */
   static final Keyword START_HAS_UNIT = Keyword.of("ariadne/start-has-unit");
 
   static final Keyword STATUS = Keyword.of("status");
@@ -38,7 +41,9 @@ final class EntryNames {
 
   static {
     name(OpForm.TYPE, "type event phase");
-    name(OpForm.PROCESS, "process proc client clientid thread threadid worker workerid session");
+    name(
+        OpForm.PROCESS,
+        "process proc client clientid thread threadid threadname worker workerid session");
     name(OpForm.F, "f op operation function func method command cmd action");
     name(OpForm.KEY, "key k register");
     name(OpForm.VALUE, "value val v arg argument");
@@ -195,7 +200,7 @@ final class EntryNames {
     } else {
       Object nanos = TIMES.contains(role) ? inNanos(attribute.unit, cell.value) : null;
       plain.put(role, nanos == null ? cell.value : nanos);
-      if (nanos != null && role.equals(START)) {
+      if (nanos != null && (role.equals(START) || role.equals(END))) {
         plain.put(START_HAS_UNIT, true);
       }
     }

@@ -56,11 +56,41 @@ public final class FamiliarForms {
       }
     }
     requireKeys(history);
+    requireValues(history);
     History versioned = EtcdVersions.read(history);
     History named = withNames(versioned == null ? history : versioned);
     boolean isRegister =
         named.ops().stream().allMatch(op -> !op.byClient() || KNOWN.contains(op.f()));
     return (isRegister ? named.with(AbsentValues::understood) : named).with(Answers::understood);
+  }
+
+  /** Without values every write would count as a delete, and every read as one of nil. */
+  private static void requireValues(History history) {
+    Entries file = history.file();
+    boolean hasWrites = false;
+    boolean hasResults = false;
+    for (Op op : history.ops()) {
+      if (op.byClient()) {
+        String f = REGISTER.get(letters(op.f()));
+        if (f == null || (op.value() != null && !f.equals("read"))) {
+          return;
+        }
+        hasWrites |= f.equals("write");
+        hasResults |= op.value() != null;
+      }
+    }
+    // In Jepsen's format, a write of nil is how a delete is recorded.
+    if (file != null
+        && (file.ignored == null ? hasWrites && !hasResults : hasWrites || !hasResults)) {
+      throw new BadHistoryException(
+          file.source
+              + ": no write has a value, so there is nothing to check."
+              + " Log what each request wrote or read"
+              + (file.ignored == null || file.ignored.isEmpty()
+                  ? ""
+                  : ", or add --columns NAME=value (and NAME=result, NAME=key) for "
+                      + String.join(", ", file.ignored)));
+    }
   }
 
   /** Whether an operation reads a register, by whichever name. */

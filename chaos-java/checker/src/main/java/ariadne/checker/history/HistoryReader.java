@@ -98,7 +98,7 @@ public final class HistoryReader {
       } else if (LogLines.isLog(head)) {
         LogLines.read(new BufferedReader(in, 1 << 16), entries, forms);
       } else if (TableReader.lacksHeader(head)) {
-        throw TableReader.withoutHeader(entries.source);
+        throw TableReader.withoutOperation(head, entries.source, entryForms.names);
       } else {
         edn.enter();
         for (Object form = edn.next(); form != EdnReader.END; form = edn.next()) {

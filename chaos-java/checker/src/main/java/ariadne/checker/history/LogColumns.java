@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How the columns of a log were read. */
 final class LogColumns {
@@ -19,6 +21,40 @@ final class LogColumns {
     if (roles.get(column) == null && roles.size() < MAX_COLUMNS) {
       roles.put(column, role);
     }
+  }
+
+  /** The first column with this role. */
+  Optional<String> with(Keyword role) {
+    return roles.keySet().stream().filter(column -> role.equals(roles.get(column))).findFirst();
+  }
+
+  /** Every role that a log of requests needs and this one lacks, as an addition to a refusal. */
+  String advice() {
+    List<String> needs = new ArrayList<>();
+    for (Keyword role : List.of(OpForm.F, OpForm.KEY, OpForm.VALUE)) {
+      if (with(role).isEmpty()) {
+        needs.add("NAME=" + role.name() + (role.equals(OpForm.KEY) ? " if it has keys" : ""));
+      }
+    }
+    List<Keyword> times =
+        Stream.of(EntryNames.START, EntryNames.END, EntryNames.DURATION)
+            .filter(role -> with(role).isEmpty())
+            .toList();
+    if (times.size() > 1 && with(OpForm.TYPE).isEmpty()) {
+      String column = with(OpForm.TIME).orElse("NAME");
+      needs.add(
+          times.size() == 2
+              ? "%s=%s or %s=%s".formatted(column, times.get(0).name(), column, times.get(1).name())
+              : "two of NAME=start, NAME=end and NAME=duration");
+    }
+    return needs.isEmpty()
+        ? ""
+        : " (it needs --columns with "
+            + String.join("; ", needs)
+            + (unexplained().isEmpty()
+                ? ""
+                : ". Without a role are " + String.join(", ", unexplained()))
+            + ")";
   }
 
   /** Those that neither the reader nor the user has given a role. */

@@ -49,11 +49,22 @@ public final class LogMapping {
 
   private static Map<String, String> pairs(String option, String text, List<String> meanings) {
     Map<String, String> pairs = new LinkedHashMap<>();
-    for (String pair : text == null || text.isBlank() ? new String[0] : text.split(",", -1)) {
+    String pending = ""; // An error text may contain commas.
+    List<String> parts = text == null || text.isBlank() ? List.of() : List.of(text.split(",", -1));
+    for (int i = 0; i < parts.size(); i++) {
+      String pair = pending + parts.get(i);
       int sign = pair.lastIndexOf('=');
       String name = pair.substring(0, Math.max(0, sign)).strip();
       String meaning = pair.substring(sign + 1).strip();
-      if (name.isEmpty() || !meanings.contains(meaning)) {
+      pending =
+          option.equals("--statuses")
+                  && !pair.matches("(?s).*=\\s*\\w+\\s*")
+                  && i + 1 < parts.size()
+              ? pair + ","
+              : "";
+      if (!pending.isEmpty()) {
+        continue;
+      } else if (name.isEmpty() || !meanings.contains(meaning)) {
         throw new BadHistoryException(
             "%s: \"%s\" is not NAME=MEANING; the meanings are: %s"
                 .formatted(option, pair, String.join(", ", meanings)));
@@ -78,11 +89,27 @@ public final class LogMapping {
     return columns.containsKey(column) ? Keyword.of(columns.get(column)) : null;
   }
 
-  /** Null if the user has not named the status. */
+  /**
+   * Null if the user has not named the status. An exact name goes before those with a {@code *}.
+   */
   RequestOutcome outcome(String status) {
-    return statuses.containsKey(status)
-        ? RequestOutcome.valueOf(statuses.get(status).toUpperCase(Locale.ROOT))
-        : null;
+    String meaning = statuses.get(status);
+    for (Map.Entry<String, String> named : statuses.entrySet()) {
+      if (meaning == null && named.getKey().contains("*") && matches(named.getKey(), status)) {
+        meaning = named.getValue();
+      }
+    }
+    return meaning == null ? null : RequestOutcome.valueOf(meaning.toUpperCase(Locale.ROOT));
+  }
+
+  private static boolean matches(String wildcards, String text) {
+    String[] parts = wildcards.split("\\*", -1);
+    int at = text.startsWith(parts[0]) ? parts[0].length() : -1;
+    for (int i = 1; at >= 0 && i < parts.length - 1; i++) {
+      int found = text.indexOf(parts[i], at);
+      at = found < 0 ? -1 : found + parts[i].length();
+    }
+    return at >= 0 && text.substring(at).endsWith(parts[parts.length - 1]);
   }
 
   /** Whether the user has named the statuses that mean success. */

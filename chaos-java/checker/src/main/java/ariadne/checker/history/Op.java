@@ -45,6 +45,7 @@ public record Op(
 
   private static final Keyword INITIAL = Keyword.of("initial");
   private static final Keyword RAW = Keyword.of("raw");
+  private static final Keyword DOUBT = Keyword.of("doubt");
   private static final Keyword FINAL = Keyword.of("final?");
   private static final Keyword LACKS_NIL_READS = Keyword.of("lacks-nil-reads");
   private static final Keyword IS_EXECUTED = Keyword.of("executed");
@@ -206,6 +207,18 @@ public record Op(
   /** The answer as the database sent it, if the recorder kept it. */
   public Optional<String> rawAnswer() {
     return extra.get(RAW) instanceof String answer ? Optional.of(answer) : Optional.empty();
+  }
+
+  /** A copy of a completion whose recorder relied on an assumption that it had seen broken. */
+  public Op withDoubt(String assumption) {
+    return withExtra(DOUBT, assumption);
+  }
+
+  /** The assumption of {@link #withDoubt}. */
+  public Optional<String> doubt() {
+    return extra.get(DOUBT) instanceof String assumption
+        ? Optional.of(assumption)
+        : Optional.empty();
   }
 
   /** Whether a read is one of those that have to be right, if others need not. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,16 @@ public final class OtherReadings {
 
   /** The attributes of docs/check.md that the reader keeps among the others. */
   private static final Set<String> DOCUMENTED = Set.of("initial", "executed", "final?");
+
+  /** The names of measurements. As numbers, they are neither keys nor outcomes. */
+  private static final Pattern MEASURE =
+      Pattern.compile(
+          "(?i).*(bytes|size|length|latency|duration|elapsed|threads).*|len|connect|idletime");
+
+  private static final Pattern NOT_FOUND =
+      Pattern.compile(
+          "(?i)not.?found|no.?such.?(key|row|object|entry|file)|not.?exist|no.?(key|node|rows)\\b"
+              + "|(missing|unknown).key|keyerror|enoent|: nil$|cache.miss");
 
   private final History history;
   private final Function<History, Verdict> checker;
@@ -54,7 +65,9 @@ public final class OtherReadings {
     if (verdict instanceof Verdict.Invalid) {
       readings.tryColumns();
     } else {
-      readings.tryStatuses();
+      List<String> questions =
+          Stream.concat(readings.tryStatuses().stream(), readings.tryAbsence().stream()).toList();
+      readings.refuse(questions);
     }
   }
 
@@ -77,8 +90,9 @@ public final class OtherReadings {
                 .filter(op -> op.key() == null)
                 .flatMap(op -> op.extra().keySet().stream())
                 .toList();
+    List<String> questions = new ArrayList<>();
     for (Keyword column : columns) {
-      if (DOCUMENTED.contains(column.name())) {
+      if (DOCUMENTED.contains(column.name()) || isMeasure(column)) {
         continue;
       }
       List<String> readings = new ArrayList<>();
@@ -92,16 +106,54 @@ public final class OtherReadings {
         readings.add(hasKey && looksLikeOutcome(column) ? readings.size() : 0, key);
       }
       if (!readings.isEmpty()) {
-        throw new BadHistoryException(
-            ("%s: the verdict depends on the ignored column %s. Say what it is: %s, or"
-                    + " irrelevant (--columns %s=ignore)")
-                .formatted(
-                    history.file().source,
-                    column.name(),
-                    String.join(", ", readings),
-                    column.name()));
+        questions.add(
+            "the ignored column %s. Say what it is: %s, or irrelevant (--columns %s=ignore)"
+                .formatted(column.name(), String.join(", ", readings), column.name()));
       }
     }
+    refuse(questions);
+  }
+
+  /** Asks all questions at once. */
+  private void refuse(List<String> questions) {
+    if (!questions.isEmpty()) {
+      throw new BadHistoryException(
+          history.file().source
+              + ": the verdict depends on "
+              + String.join(". It also depends on ", questions));
+    }
+  }
+
+  private boolean isMeasure(Keyword column) {
+    return MEASURE.matcher(column.name()).matches()
+        && entries(OpType.OK)
+            .map(op -> op.extra().get(column))
+            .allMatch(value -> value instanceof Number || !RequestOutcome.isError(value));
+  }
+
+  /** Tries errors of reads that sound like an absent key as one. */
+  private Optional<String> tryAbsence() {
+    Predicate<Op> mayBeAbsent =
+        op ->
+            op.f().equals("read")
+                && op.extra().get(RequestOutcome.UNCLEAR_TEXT) instanceof String text
+                && NOT_FOUND.matcher(text).find();
+    List<String> options =
+        entries(OpType.INFO)
+            .filter(mayBeAbsent)
+            .map(op -> "--statuses '" + op.extra().get(RequestOutcome.UNCLEAR_TEXT) + "=absent'")
+            .distinct()
+            .limit(MAX_OUTCOMES)
+            .toList();
+    BinaryOperator<Op> absent =
+        (invocation, op) ->
+            mayBeAbsent.test(op) ? op.withType(OpType.OK).withKey(op.key(), null) : op;
+    return !options.isEmpty() && check(absent) instanceof Verdict.Invalid
+        ? Optional.of(
+            "reads that may have found no key. Add "
+                + String.join(" ", options)
+                + ", or =unknown; * matches any text")
+        : Optional.empty();
   }
 
   private boolean looksLikeOutcome(Keyword column) {
@@ -178,7 +230,7 @@ public final class OtherReadings {
         : "=status --statuses " + RequestOutcome.text(success) + "=ok";
   }
 
-  private void tryStatuses() {
+  private Optional<String> tryStatuses() {
     List<Object> unread =
         entries(OpType.INFO)
             .map(op -> op.extra().get(RequestOutcome.UNREAD_STATUS))
@@ -187,20 +239,20 @@ public final class OtherReadings {
             .limit(MAX_OUTCOMES)
             .toList();
     if (unread.isEmpty()) {
-      return;
+      return Optional.empty();
     }
     BinaryOperator<Op> believed =
         (invocation, op) ->
             op.extra().containsKey(RequestOutcome.UNREAD_STATUS) ? op.withType(OpType.OK) : op;
     if (entries(OpType.OK).findAny().isEmpty() || check(believed) instanceof Verdict.Invalid) {
-      throw new BadHistoryException(
-          ("%s: the verdict depends on the status %s, whose meaning is not known. Add --statuses"
+      return Optional.of(
+          ("the status %s, whose meaning is not known. Add --statuses"
                   + " %s=ok, or =fail, =unknown or =absent")
               .formatted(
-                  history.file().source,
                   unread.stream().map(Edn::print).collect(Collectors.joining(" or ")),
                   unread.getFirst()));
     }
+    return Optional.empty();
   }
 
   /**

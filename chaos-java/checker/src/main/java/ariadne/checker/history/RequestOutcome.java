@@ -26,6 +26,15 @@ enum RequestOutcome {
   /** Codes of HTTP that promise no more than that the request was accepted, or done in part. */
   private static final Set<String> PARTIAL = words("202 206 207 208");
 
+  /** How loggers print the absence of an error. */
+  private static final Set<Object> NO_ERROR =
+      Set.of("", false, 0L, "<nil>", "nil", "null", "None", "undefined", "-");
+
+  /**
+   * Keeps the error or status that has made a completion indeterminate, unless the user said so.
+   */
+  static final Keyword UNCLEAR_TEXT = Keyword.of("unclear-text");
+
   private final OpType type;
 
   RequestOutcome(OpType type) {
@@ -62,7 +71,7 @@ enum RequestOutcome {
 
   /** Whether the value of an error column reports one. */
   static boolean isError(Object error) {
-    return error != null && !error.equals("") && !error.equals(false) && !error.equals(0L);
+    return error != null && !NO_ERROR.contains(error);
   }
 
   /** Gives a completion its type, by its status and its error. */
@@ -88,6 +97,8 @@ enum RequestOutcome {
     }
     if (outcome == OK) {
       completion.remove(OpForm.ERROR);
+    } else if (outcome != FAIL && !isDeclared && mapping.outcome(text(error)) == null) {
+      completion.put(UNCLEAR_TEXT, text(isError(error) ? error : status));
     }
     completion.put(OpForm.TYPE, (outcome == null ? OpType.INFO : outcome.type).keyword());
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Reads records that each tell of a whole request, with its start and its end, as people log them
@@ -26,6 +27,8 @@ final class Requests {
 
   private static final List<Keyword> NO_PART_OF_AN_ENTRY =
       List.of(EntryNames.UNIT, EntryNames.START_HAS_UNIT, EntryNames.RESULT, OpForm.INDEX);
+
+  private static final Pattern WHOLE_SECONDS = Pattern.compile(":\\d\\d:\\d\\d(?![.,:\\d])");
 
   private Requests() {}
 
@@ -72,7 +75,9 @@ final class Requests {
     Object end = rest.remove(EntryNames.END);
     Object duration = rest.remove(EntryNames.DURATION);
     rest.keySet().removeAll(NO_PART_OF_AN_ENTRY);
-    if (start == null || end == null && !record.containsKey(EntryNames.END) && duration == null) {
+    boolean countsBack = start == null && !isMissing(end) && !isMissing(duration);
+    if (start == null && !countsBack
+        || end == null && !record.containsKey(EntryNames.END) && duration == null) {
       throw twoEntries("this request has no " + (start == null ? "start" : "end") + advice.get());
     }
     Map<Keyword, Object> invocation = new LinkedHashMap<>(rest);
@@ -80,6 +85,9 @@ final class Requests {
     invocation.remove(EntryNames.STATUS);
     invocation.put(OpForm.TYPE, OpType.INVOKE.keyword());
     invocation.put(OpForm.TIME, start);
+    if (countsBack) {
+      addDuration(invocation, record, end, -1);
+    }
     if (IndependentKeys.asks(function(record))) {
       invocation.put(OpForm.VALUE, null);
     }
@@ -89,9 +97,12 @@ final class Requests {
     addResult(rest, record);
     RequestOutcome.apply(rest, mapping);
     if (isMissing(end)) {
-      addDuration(rest, record);
+      addDuration(rest, record, start, 1);
     } else {
       rest.put(OpForm.TIME, end);
+    }
+    if (countsBack && end instanceof String date && WHOLE_SECONDS.matcher(date).find()) {
+      rest.put(EntryNames.DURATION, 999_999_999L); // It ended at some time within that second.
     }
     return List.of(invocation, rest);
   }
@@ -118,8 +129,9 @@ final class Requests {
     }
   }
 
-  private static void addDuration(Map<Keyword, Object> completion, Map<Keyword, Object> record) {
-    Object start = record.get(EntryNames.START);
+  /** Dates an entry one duration after a time, or with the sign -1 before it. */
+  private static void addDuration(
+      Map<Keyword, Object> entry, Map<Keyword, Object> record, Object time, int sign) {
     Object duration = record.get(EntryNames.DURATION);
     Object unit = record.get(EntryNames.UNIT);
     boolean hasUnit = record.containsKey(EntryNames.START_HAS_UNIT);
@@ -127,20 +139,21 @@ final class Requests {
     if (duration instanceof Number number && unit instanceof Long each) {
       nanos = decimal(number).multiply(BigDecimal.valueOf(each)).longValue();
     }
-    completion.put(OpForm.TIME, start);
-    if (nanos < 0
-        && !hasUnit
-        && duration instanceof Number length
-        && start instanceof Number from) {
-      BigDecimal end = decimal(from).add(decimal(length)); // Both in the same unit.
-      completion.put(OpForm.TIME, from instanceof Long ? (Object) end.longValue() : end);
-    } else if (nanos < 0 || !hasUnit && start instanceof Long from && from < LONG_AGO) {
+    entry.put(OpForm.TIME, time);
+    if (nanos < 0 && !hasUnit && duration instanceof Number length && time instanceof Number from) {
+      // Both are in the same unit.
+      BigDecimal sum =
+          decimal(from)
+              .add(decimal(length).multiply(BigDecimal.valueOf(sign)))
+              .max(BigDecimal.ZERO);
+      entry.put(OpForm.TIME, from instanceof Long ? (Object) sum.longValue() : sum);
+    } else if (nanos < 0 || !hasUnit && time instanceof Long from && from < LONG_AGO) {
       throw twoEntries(
           "the unit of this "
-              + (nanos < 0 ? "duration" : "start")
+              + (nanos < 0 ? "duration" : sign > 0 ? "start" : "end")
               + " is not known (a name such as latency_ms or start_ns has one)");
     } else {
-      completion.put(EntryNames.DURATION, nanos);
+      entry.put(EntryNames.DURATION, sign * nanos);
     }
   }
 
@@ -161,6 +174,10 @@ final class Requests {
     for (int place = 0; place < ops.size(); place++) {
       boolean ends = place + 1 < ops.size() && ops.get(place + 1).type() != OpType.INVOKE;
       long began = ops.get(place).timeNanos();
+      if (began >= 0 && ops.get(place).extra().get(EntryNames.DURATION) instanceof Long nanos) {
+        began = Math.max(0, began + nanos);
+        ops.set(place, ops.get(place).withTime(began));
+      }
       long ended = Long.MAX_VALUE;
       if (ends) {
         Op completion = ops.get(place + 1);

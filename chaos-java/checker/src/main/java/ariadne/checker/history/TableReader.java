@@ -82,7 +82,18 @@ final class TableReader {
         && SEPARATORS.chars().anyMatch(s -> first.chars().filter(c -> c == s).count() > 1);
   }
 
-  static BadHistoryException withoutHeader(String source) {
+  /** The refusal of a table in which no column is known to name the operation. */
+  static BadHistoryException withoutOperation(String head, String source, EntryNames known) {
+    String[] cells =
+        LINES.split(head.strip(), 2)[0].replace("\"", "").split("[" + SEPARATORS + "]", -1);
+    Stream.of(cells).forEach(cell -> known.columns.note(cell.strip(), known.of(cell)));
+    return Stream.of(cells).map(known::of).anyMatch(EntryNames::isTime)
+        ? new BadHistoryException(
+            source, 1, "no column of this table names the operation" + known.columns.advice())
+        : withoutHeader(source);
+  }
+
+  private static BadHistoryException withoutHeader(String source) {
     return new BadHistoryException(
         source,
         1,

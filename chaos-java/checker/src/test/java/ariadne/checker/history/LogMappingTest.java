@@ -226,4 +226,63 @@ class LogMappingTest {
           .matches(thrown -> thrown == null || thrown instanceof BadHistoryException);
     }
   }
+
+  /** The last write began before the read only if it took long. */
+  @ParameterizedTest
+  @CsvSource({
+    "duration_ms, 10:00:00.010, 10:00:00.050, 10:00:00.100, 80",
+    "took, 10, 50, 100, 80",
+    "duration_ms, 10:00:00, 10:00:02, 10:00:04, 1500"
+  })
+  void anAccessLogHasEndsAndDurations(
+      String name, String first, String second, String third, int longer) {
+    String text =
+        "op,value,time,%s\nput,1,%s,5\nget,2,%s,5\nput,2,%s,".formatted(name, first, second, third);
+    assertThatThrownBy(() -> isValid(text + 5)).hasMessageContaining("time=start or time=end");
+    assertThat(isValid(text + longer, "time=end", null)).isTrue();
+    assertThat(isValid(text + 5, "time=end", null)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"op,start,end\nput,1,2\nget,3,4", "op,result,start,end\nput,,1,2\nget,7,3,4"})
+  void aLogWithoutValuesGetsNoVerdict(String text) {
+    assertThatThrownBy(() -> isValid(text)).hasMessageContaining("no write has a value");
+  }
+
+  @Test
+  void aSizeIsNoOutcome() {
+    assertThat(isValid(TIMED_OUT.formatted("\"bytes\":0", "\"bytes\":1"))).isFalse();
+    assertThat(isValidAsAdvised(TIMED_OUT.formatted("\"bad_size\":false", "\"bad_size\":true")))
+        .isTrue();
+  }
+
+  @Test
+  void errorTextsAreNamedAndCanBeMapped() {
+    String text = "op,value,start,end,error\nput,1,1,2,<nil>\nget,1,3,4,<nil>\nget,,5,6,";
+    String lost = text + "\"sorry, no such key\"";
+    assertThatThrownBy(() -> isValid(lost)).hasMessageContaining("'sorry, no such key=absent'");
+    assertThat(isValid(lost, null, "sorry, no such key=absent")).isFalse();
+    assertThat(isValid(lost, null, "*such*=absent")).isFalse();
+    assertThat(isValid(lost, null, "*lock=absent,sorry*=unknown")).isTrue();
+    assertThat(isValid(text + "busy")).isTrue();
+    assertThat(read(text + "busy", new CheckSettings(null, null, false, null)).remarks())
+        .anyMatch(remark -> remark.startsWith("Indeterminate because of: \"busy\" (1)."));
+  }
+
+  @Test
+  void aResultBesideAValueMayBeTheStatus() {
+    String text = "op,value,result,start,end\nput,1,ok,1,2\nput,2,ok,3,4\nget,%d,ok,5,6";
+    assertThat(isValidAsAdvised(text.formatted(2))).isTrue();
+    assertThat(isValidAsAdvised(text.formatted(1))).isFalse();
+  }
+
+  @Test
+  void oneRefusalListsAllThatIsNeeded() {
+    assertThatThrownBy(() -> isValid("timeStamp,elapsed,label,URL,body\n10,2,put,/a,1"))
+        .hasMessageContainingAll(
+            "NAME=f", "NAME=key", "NAME=value", "timeStamp=start", "label, URL");
+    assertThatThrownBy(() -> isValid(TIMED_OUT.formatted("\"a\":0,\"b\":0", "\"a\":1,\"b\":1")))
+        .hasMessageContainingAll("a=ignore", "b=ignore");
+  }
 }
