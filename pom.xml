@@ -52,6 +52,7 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-pages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId><version>${project.version}</version></dependency>

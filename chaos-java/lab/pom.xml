@@ -16,7 +16,7 @@
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-engine</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-crash</artifactId></dependency>
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

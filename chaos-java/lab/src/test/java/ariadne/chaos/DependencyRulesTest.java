@@ -69,7 +69,9 @@ final class DependencyRulesTest {
           entry("api", uses("cli plan tested")),
           entry("workload", uses("tested", CHECKER, JSON)),
           entry("clients", uses("tested workload")),
-          entry("http", uses("clients json workload", "picocli..")),
+          entry(
+              "http",
+              uses("clients json workload", "picocli..", "javax.net..", "org.apache.hc.core5..")),
           entry("jdbc", uses("clients workload", CHECKER, "picocli..")),
           entry("plan", uses("clients lab verdict workload", CHECKER, FAULTS)),
           entry(

@@ -41,7 +41,9 @@ public interface ClientFactory {
   static ClientFactory ofRedis() {
     return of(
         RedisDatabase.ANSWER_MILLIS,
-        site -> new RedisDatabase(site.node(), site.address(), site.answerMillis()));
+        site ->
+            new RedisDatabase(
+                site.node(), site.address(), site.answerMillis(), site.nodeAddresses()));
   }
 
   static ClientFactory ofJava(TestedStore store) {

@@ -29,13 +29,15 @@ public interface ClientKind {
    * @param startsNodes whether the lab starts the database
    * @param cache for downloads
    * @param environment of the database's programs
+   * @param files resolves a path that may be relative to the target's directory
    */
   record ClientContext(
       UnaryOperator<String> properties,
       String level,
       boolean startsNodes,
       Path cache,
-      Map<String, String> environment) {
+      Map<String, String> environment,
+      UnaryOperator<Path> files) {
     /** The option if it was given, else the property, else the default. */
     public String setting(String option, String property, String otherwise) {
       String value = option != null ? option : properties.apply(property);

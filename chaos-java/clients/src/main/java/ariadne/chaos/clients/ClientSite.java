@@ -1,9 +1,12 @@
 package ariadne.chaos.clients;
 
+import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Where a client works.
@@ -24,4 +27,20 @@ public record ClientSite(
     long answerMillis,
     Map<String, String> nodeAddresses,
     LongSupplier breaks,
-    Consumer<String> remarks) {}
+    Consumer<String> remarks) {
+  /** A variable of the lab in a URL or a path. */
+  public static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(LAB_\\w+)}|(LAB_\\w+))");
+
+  /** The text with the values of the lab's variables. */
+  public static String expanded(String text, Map<String, String> variables) {
+    return VARIABLE
+        .matcher(text)
+        .replaceAll(
+            found -> {
+              String name = found.group(1) == null ? found.group(2) : found.group(1);
+              BadInput.require(
+                  variables.containsKey(name), "the lab has no variable $" + name + " here");
+              return Matcher.quoteReplacement(variables.get(name));
+            });
+  }
+}

@@ -76,14 +76,15 @@ final class AnswerShape {
     return features;
   }
 
+  /** Whether a workload may have written this text. */
+  static boolean isValue(String text) {
+    return DIGITS.matcher(text).matches() || VALUE.matcher(text).matches();
+  }
+
   private static String decodedIfData(String base64, String key) {
     String text = ValuePlace.JsonField.decoded(base64);
     boolean isData =
-        text != null
-            && base64.length() % 4 == 0
-            && (text.endsWith(key)
-                || DIGITS.matcher(text).matches()
-                || VALUE.matcher(text).matches());
+        text != null && base64.length() % 4 == 0 && (text.endsWith(key) || isValue(text));
     return isData ? text : base64;
   }
 

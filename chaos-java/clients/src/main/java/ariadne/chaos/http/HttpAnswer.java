@@ -7,15 +7,25 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A complete answer, and the values of the request that it answers. */
-record HttpAnswer(int status, String body, RequestValues request) {
+record HttpAnswer(int status, String body, RequestValues request, Map<String, String> headers) {
   private static final int SHOWN_CHARS = 200;
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
 
   boolean isSuccess() {
     return HttpStatus.isSuccess(status);
+  }
+
+  /** The header with this name, or the scalar at this JSON pointer. */
+  Optional<String> field(String place) {
+    return Optional.ofNullable(
+            place.startsWith("/")
+                ? leaves(body).get(place.replace("{key}", request.key()))
+                : headers.get(place))
+        .map(Object::toString);
   }
 
   /** On one line, for people. */

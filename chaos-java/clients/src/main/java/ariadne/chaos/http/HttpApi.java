@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  * @param headers of every request, as names and values
  * @param valuePointer where the answer to a read has the value; null to find that out
  * @param success what the answer to a successful update contains; null to find that out
+ * @param failure what an error contains, whatever its status; may be null
+ * @param versionAt the header or JSON pointer of a read's version; null if a cas compares values
  */
 record HttpApi(
     RequestTemplate read,
@@ -20,4 +22,10 @@ record HttpApi(
     RequestTemplate delete,
     List<Map.Entry<String, String>> headers,
     String valuePointer,
-    Pattern success) {}
+    Pattern success,
+    Pattern failure,
+    String versionAt) {
+  boolean isError(HttpAnswer answer) {
+    return failure != null && failure.matcher(answer.body()).find();
+  }
+}

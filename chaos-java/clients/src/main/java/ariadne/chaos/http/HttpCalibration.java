@@ -4,6 +4,7 @@ import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,18 +35,16 @@ final class HttpCalibration {
 
   /**
    * @param absent the answer for a key that nobody wrote; null if the status says that
+   * @param doubt why a body may be no value in spite of its status; null if nothing suggests that
    */
-  record KeyAnswers(AnswerShape written, ValuePlace place, AnswerShape absent) {
-    boolean isAbsent(HttpAnswer read) {
-      return saysAbsent(read) || (absent != null && absent.fits(read));
-    }
-  }
+  record KeyAnswers(AnswerShape written, ValuePlace place, AnswerShape absent, String doubt) {}
 
   /**
    * @param mismatch null if the status says that
    * @param createsKeys whether an empty old value matches an absent key
+   * @param doubt why the request may be no compare-and-set; null if it behaved like one
    */
-  record CasAnswers(AnswerShape swapped, AnswerShape mismatch, boolean createsKeys) {}
+  record CasAnswers(AnswerShape swapped, AnswerShape mismatch, boolean createsKeys, String doubt) {}
 
   /** The answers to a delete of a key that exists, and of one that does not. */
   record DeleteAnswers(AnswerShape removed, AnswerShape absent) {
@@ -73,9 +72,16 @@ final class HttpCalibration {
   private final List<HttpAnswer> mismatches = new ArrayList<>();
   private final List<HttpAnswer> removals = new ArrayList<>();
   private final List<HttpAnswer> absentDeletes = new ArrayList<>();
+  private final Set<String> deletedVersions = new HashSet<>();
   private int swapsOfValues;
   private boolean createsKeys;
   private ValuePlace place;
+
+  /**
+   * A read with a successful status whose body was a text, but no value; null if there was none.
+   */
+  private HttpAnswer message;
+
   private int puzzles;
   private volatile KeyAnswers keys;
   private volatile CasAnswers cas;
@@ -138,17 +144,19 @@ final class HttpCalibration {
       throws NoHttpAnswer, InterruptedException {
     String key = keyPrefix + "-deleted";
     while (removals.size() < SAMPLES) {
-      HttpAnswer written = requireSuccess(node.write(key, newValue()));
-      if (!holds(node, key, written.request().value())) {
-        throw notYet(written);
+      overwrite(node, key);
+      if (api.versionAt() != null && !deletedVersions.add(version(node, key))) {
+        node.delete(key);
+        throw new NoHttpAnswer(
+            "versions repeat after a delete, which would fool a compare-and-set", false);
       }
       HttpAnswer removal = requireSuccess(node.delete(key));
-      if (!awaitRead(node, key, keys::isAbsent)) {
+      if (!awaitRead(node, key, this::isAbsent)) {
         throw new NoHttpAnswer("a key is not absent after its delete: " + removal.shown(), false);
       }
       removals.add(removal);
       HttpAnswer again = node.delete(key);
-      if (HttpStatus.of(again.status(), true) == ReplyStatus.OK || keys.isAbsent(again)) {
+      if (HttpStatus.of(again.status(), true) == ReplyStatus.OK || isAbsent(again)) {
         absentDeletes.add(again);
       }
     }
@@ -170,11 +178,11 @@ final class HttpCalibration {
       absentReads.add(answer);
     }
     HttpAnswer present = node.read(writes.getLast().request().key());
-    if (!present.isSuccess()) {
+    if (!present.isSuccess() || api.isError(present)) {
       absentReads.clear(); // They may be errors, too.
       throw notYet(present);
     }
-    boolean isByStatus = absentReads.stream().allMatch(HttpCalibration::saysAbsent);
+    boolean isByStatus = absentReads.stream().allMatch(this::saysAbsent);
     AnswerShape absent = isByStatus ? null : new AnswerShape(absentReads);
     if (absent != null && absent.fits(present)) {
       absentReads.clear();
@@ -185,15 +193,35 @@ final class HttpCalibration {
               + "); the lab can't tell them apart, so it needs --client COMMAND");
     }
     puzzles = 0;
-    KeyAnswers learned = new KeyAnswers(new AnswerShape(writes), place, absent);
+    noteMessage(absentReads.getLast());
+    String doubt =
+        place instanceof ValuePlace.WholeBody && message != null && api.failure() == null
+            ? "the body of a read is a value, but one before the test gave "
+                + message.shown()
+                + "; mark errors by --failure REGEX"
+            : null;
+    KeyAnswers learned = new KeyAnswers(new AnswerShape(writes), place, absent, doubt);
     remarks.accept(
         "calibrated: a write succeeds with %s; a value is %s; an absent key gives %s"
             .formatted(learned.written.shown(), place.shown(), absentReads.getLast().shown()));
     return learned;
   }
 
-  private static boolean saysAbsent(HttpAnswer answer) {
-    return HttpStatus.of(answer.status(), true) == ReplyStatus.OK
+  private void noteMessage(HttpAnswer read) {
+    String body = read.body().strip();
+    if (read.isSuccess() && !body.matches("|null") && !AnswerShape.isValue(body)) {
+      message = read;
+    }
+  }
+
+  /** Whether a read found no key. Needs {@link #keys}. */
+  boolean isAbsent(HttpAnswer read) {
+    return saysAbsent(read) || (keys.absent != null && keys.absent.fits(read));
+  }
+
+  private boolean saysAbsent(HttpAnswer answer) {
+    return !api.isError(answer)
+        && HttpStatus.of(answer.status(), true) == ReplyStatus.OK
         && !HttpStatus.hasValue(answer.status());
   }
 
@@ -211,6 +239,7 @@ final class HttpCalibration {
     HttpAnswer read = null;
     for (int i = 0; i < READ_BACK_TRIES; i++, Thread.sleep(READ_BACK_MILLIS)) {
       read = node.read(key);
+      noteMessage(read);
       for (String written : read.isSuccess() ? unconfirmed.keySet() : Set.<String>of()) {
         Optional<ValuePlace> found = ValuePlace.of(written, read, api.valuePointer());
         if (found.isPresent()) {
@@ -223,6 +252,7 @@ final class HttpCalibration {
     }
     if (place == null
         && read.isSuccess()
+        && !api.isError(read)
         && !new AnswerShape(List.of(node.read(keyPrefix + "-absent"))).fits(read)) {
       throw puzzle(
           read,
@@ -242,7 +272,7 @@ final class HttpCalibration {
       throws NoHttpAnswer, InterruptedException {
     String key = keyPrefix + "-cas" + newValue().substring(2);
     String value = newValue();
-    HttpAnswer created = node.cas(key, "", value);
+    HttpAnswer created = node.cas(key, "", "", value);
     if (created.isSuccess() && holds(node, key, value)) {
       createsKeys = true;
       swaps.add(created);
@@ -250,21 +280,33 @@ final class HttpCalibration {
       requireSuccess(node.write(key, value));
       var unused = holds(node, key, value);
     }
+    String outdated = version(node, key);
+    if (api.versionAt() != null) {
+      // Some stores know If-Match and ignore If-None-Match.
+      String second = node.cas(key, "", "", newValue()).request().value();
+      createsKeys &= !keys.place.in(node.read(key)).equals(Optional.of(second));
+      value = overwrite(node, key);
+    }
     while (mismatches.size() < SAMPLES) {
-      HttpAnswer mismatch = node.cas(key, newValue(), newValue());
+      HttpAnswer mismatch = node.cas(key, newValue(), outdated, newValue());
       String unexpected = mismatch.request().value();
       HttpAnswer after = node.read(key);
       if (keys.place.in(after).equals(Optional.of(unexpected))) {
         remarks.accept(
             "a compare-and-set with a wrong old value has written its new one; is --cas right?");
-        return new CasAnswers(new AnswerShape(List.of(mismatch)), null, true);
-      } else if (keys.place.in(after).isEmpty()) {
+        return new CasAnswers(
+            new AnswerShape(List.of(mismatch)),
+            null,
+            true,
+            "the compare-and-set request is conditional, but it ignored its condition before the"
+                + " test; check --cas and --version-at");
+      } else if (keys.place.in(after).isEmpty() || api.isError(after)) {
         throw notYet(after); // Its answer to the update may have been an error, too.
       }
       mismatches.add(mismatch);
     }
     for (; swapsOfValues < SAMPLES; swapsOfValues++) {
-      HttpAnswer swap = requireSuccess(node.cas(key, value, newValue()));
+      HttpAnswer swap = requireSuccess(node.cas(key, value, version(node, key), newValue()));
       value = swap.request().value();
       if (!holds(node, key, value)) {
         throw puzzle(
@@ -276,6 +318,34 @@ final class HttpCalibration {
       swaps.add(swap);
     }
     return casAnswers(remarks);
+  }
+
+  /** Writes a new value, reads it back, and returns it. */
+  private String overwrite(HttpTransport node, String key)
+      throws NoHttpAnswer, InterruptedException {
+    HttpAnswer written = requireSuccess(node.write(key, newValue()));
+    if (!holds(node, key, written.request().value())) {
+      throw notYet(written);
+    }
+    return written.request().value();
+  }
+
+  /** Reads the version of a key that exists. Empty if a compare-and-set needs none. */
+  private String version(HttpTransport node, String key) throws NoHttpAnswer, InterruptedException {
+    if (api.versionAt() == null) {
+      return "";
+    }
+    HttpAnswer read = requireSuccess(node.read(key));
+    return read.field(api.versionAt())
+        .orElseThrow(
+            () ->
+                puzzle(
+                    read,
+                    "--version-at %s is not in the answer to a read (%s; headers: %s)"
+                        .formatted(
+                            api.versionAt(),
+                            read.shown(),
+                            String.join(", ", read.headers().keySet()))));
   }
 
   private CasAnswers casAnswers(Consumer<String> remarks) {
@@ -290,14 +360,16 @@ final class HttpCalibration {
     remarks.accept(
         "calibrated: a compare-and-set succeeds with %s, and fails with %s"
             .formatted(swapped.shown(), mismatches.getLast().shown()));
-    return new CasAnswers(swapped, byBody.isEmpty() ? null : new AnswerShape(byBody), createsKeys);
+    return new CasAnswers(
+        swapped, byBody.isEmpty() ? null : new AnswerShape(byBody), createsKeys, null);
   }
 
   /** Whether an answer with a successful status says that the update was done. */
   boolean isSuccess(HttpAnswer answer, AnswerShape successes) {
-    return api.success() != null
-        ? api.success().matcher(answer.body()).find()
-        : successes.fits(answer);
+    return !api.isError(answer)
+        && (api.success() != null
+            ? api.success().matcher(answer.body()).find()
+            : successes.fits(answer));
   }
 
   private boolean holds(HttpTransport node, String key, String value)
@@ -319,8 +391,8 @@ final class HttpCalibration {
     return Integer.toString(++lastValue);
   }
 
-  private static HttpAnswer requireSuccess(HttpAnswer answer) throws NoHttpAnswer {
-    if (!answer.isSuccess()) {
+  private HttpAnswer requireSuccess(HttpAnswer answer) throws NoHttpAnswer {
+    if (!answer.isSuccess() || api.isError(answer)) {
       throw notYet(answer);
     }
     return answer;

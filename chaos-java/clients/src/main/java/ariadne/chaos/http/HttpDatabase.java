@@ -20,17 +20,19 @@ final class HttpDatabase implements Database {
   private final ClientSite site;
   private final HttpTransport transport;
   private String rawAnswer;
+  private String doubt;
+  private HttpAnswer lastRead;
 
   /** Sends a request, and interprets its answer. */
   private interface HttpOperation {
     Reply run() throws NoHttpAnswer, InterruptedException;
   }
 
-  HttpDatabase(HttpApi api, HttpCalibration calibration, ClientSite site) {
+  HttpDatabase(HttpApi api, HttpCalibration calibration, HttpPool pool, ClientSite site) {
     this.api = api;
     this.calibration = calibration;
     this.site = site;
-    this.transport = new HttpTransport(api, site);
+    this.transport = new HttpTransport(api, pool, site);
   }
 
   @Override
@@ -40,11 +42,16 @@ final class HttpDatabase implements Database {
         () -> {
           KeyAnswers known = calibration.keys(transport, site.remarks());
           HttpAnswer answer = noted(transport.read(key));
-          if (known.isAbsent(answer)) {
+          lastRead = answer;
+          if (calibration.isAbsent(answer)) {
             return new Reply(ReplyStatus.OK, null, "");
-          } else if (!answer.isSuccess()) {
+          } else if (!answer.isSuccess() || api.isError(answer)) {
             return new Reply(ReplyStatus.FAILED, null, rawAnswer);
           }
+          doubt =
+              known.doubt() == null || AnswerShape.isValue(answer.body().strip())
+                  ? null
+                  : known.doubt();
           return known
               .place()
               .in(answer)
@@ -95,18 +102,42 @@ final class HttpDatabase implements Database {
         ReplyStatus.FAILED,
         () -> {
           CasAnswers known = calibration.cas(transport, site.remarks());
-          return attempt(
-              ReplyStatus.INDETERMINATE,
-              () -> {
-                HttpAnswer answer = transport.cas(key, old, StoredValues.small(value));
-                Reply reply = update(answer, known.swapped(), known.mismatch());
-                boolean provesNothing =
-                    expected == null
-                        && !known.createsKeys()
-                        && reply.status() == ReplyStatus.MISMATCH_VALUE_LOST;
-                return provesNothing ? new Reply(ReplyStatus.FAILED, null, rawAnswer) : reply;
-              });
+          return api.versionAt() == null
+              ? swap(known, key, old, "", value)
+              : swapByVersion(known, key, old, value);
         });
+  }
+
+  private Reply swapByVersion(CasAnswers known, String key, String old, String value)
+      throws InterruptedException {
+    Reply read = get(key);
+    if (read.status() != ReplyStatus.OK) {
+      return read;
+    } else if (!old.equals(read.value() == null ? "" : StoredValues.small(read.value()))) {
+      return new Reply(ReplyStatus.MISMATCH, read.value(), "");
+    }
+    String version = old.isEmpty() ? "" : lastRead.field(api.versionAt()).orElse("");
+    return version.isEmpty() && !(old.isEmpty() && known.createsKeys())
+        ? new Reply(ReplyStatus.FAILED, null, "the key has no version to compare")
+        : swap(known, key, old, version, value);
+  }
+
+  private Reply swap(CasAnswers known, String key, String old, String version, String value)
+      throws InterruptedException {
+    Reply reply =
+        attempt(
+            ReplyStatus.INDETERMINATE,
+            () ->
+                update(
+                    transport.cas(key, old, version, StoredValues.small(value)),
+                    known.swapped(),
+                    known.mismatch()));
+    doubt = known.doubt();
+    // A version may change while the value stays.
+    boolean provesNothing = api.versionAt() != null || (old.isEmpty() && !known.createsKeys());
+    return provesNothing && reply.status() == ReplyStatus.MISMATCH_VALUE_LOST
+        ? new Reply(ReplyStatus.FAILED, null, "the condition did not hold")
+        : reply;
   }
 
   private Reply update(HttpAnswer answer, AnswerShape success, AnswerShape mismatch) {
@@ -120,7 +151,9 @@ final class HttpDatabase implements Database {
     }
     return mismatch != null && mismatch.fits(answer)
         ? new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "")
-        : unlike("update", ReplyStatus.INDETERMINATE);
+        : api.isError(answer)
+            ? new Reply(ReplyStatus.INDETERMINATE, null, rawAnswer)
+            : unlike("update", ReplyStatus.INDETERMINATE);
   }
 
   private Reply unlike(String operation, ReplyStatus status) {
@@ -143,6 +176,7 @@ final class HttpDatabase implements Database {
   private Reply attempt(ReplyStatus unanswered, HttpOperation operation)
       throws InterruptedException {
     rawAnswer = null;
+    doubt = null;
     try {
       return operation.run();
     } catch (NoHttpAnswer e) {
@@ -158,6 +192,11 @@ final class HttpDatabase implements Database {
   @Override
   public String rawAnswer() {
     return rawAnswer;
+  }
+
+  @Override
+  public String doubt() {
+    return doubt;
   }
 
   @Override

@@ -3,12 +3,15 @@ package ariadne.chaos.http;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientKind.ClientContext;
+import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
 import ariadne.command.BadInput;
 import java.net.http.HttpRequest;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -74,6 +77,39 @@ public final class HttpOptions implements ClientKind {
               + " resemble the successes seen before the test).")
   private String success;
 
+  @Option(
+      names = "--failure",
+      paramLabel = "REGEX",
+      description = "With --client http: what the body of an error contains, even with status 200.")
+  private String failure;
+
+  @Option(
+      names = "--version-at",
+      paramLabel = "PLACE",
+      description =
+          "With --client http: compare-and-set by the version that a read has in this header or at"
+              + " this JSON pointer, such as ETag. It is sent as {version} of --cas, or else as"
+              + " If-Match.")
+  private String versionAt;
+
+  @Option(
+      names = "--tls-ca",
+      paramLabel = "FILE",
+      description = "With --client http: use HTTPS, and trust the CA in this PEM file.")
+  private Path tlsCa;
+
+  @Option(
+      names = "--tls-cert",
+      paramLabel = "FILE",
+      description = "With --client http: the client certificate for HTTPS.")
+  private Path tlsCert;
+
+  @Option(
+      names = "--tls-key",
+      paramLabel = "FILE",
+      description = "With --client http: its private key (default: in the file of --tls-cert).")
+  private Path tlsKey;
+
   /** Replaces the value of a header by a reference to it. */
   static final class HiddenHeader implements ITypeConverter<String> {
     @Override
@@ -98,14 +134,22 @@ public final class HttpOptions implements ClientKind {
 
   @Override
   public ClientFactory factory(String client, ClientContext context) {
-    String casRequest = context.setting(cas, "cas", "");
+    String version = context.setting(versionAt, "version-at", null);
+    BadInput.require(
+        version == null || version.matches("/.*|[\\w-]+"),
+        "--version-at takes a header such as ETag, or a JSON pointer such as /0/ModifyIndex");
+    String writeText = context.setting(write, "write", "PUT /{key} {value}");
+    String casText = context.setting(cas, "cas", version == null ? "" : writeText);
+    RequestTemplate casRequest = casText.isEmpty() ? null : RequestTemplate.parse(casText);
+    BadInput.require(
+        version != null || casRequest == null || !casRequest.hasVersion(),
+        "--cas has {version}; say by --version-at where a read has it");
     String pointer = context.setting(valueAt, "value-at", null);
     BadInput.require(
         pointer == null || pointer.isEmpty() || pointer.startsWith("/"),
         "--value-at " + pointer + ": a JSON pointer begins with a slash, as in /data/value");
     List<String> given = headers.isEmpty() ? hidden(context.setting(null, "header", "")) : headers;
-    RequestTemplate writeRequest =
-        RequestTemplate.parse(context.setting(write, "write", "PUT /{key} {value}"));
+    RequestTemplate writeRequest = RequestTemplate.parse(writeText);
     // On any other path, DELETE might remove more than one key.
     boolean namesKey = writeRequest.path().matches("[^?#{]*\\{key}");
     String deleteRequest =
@@ -117,11 +161,28 @@ public final class HttpOptions implements ClientKind {
         new HttpApi(
             RequestTemplate.parse(context.setting(read, "read", "GET /{key}")),
             writeRequest,
-            casRequest.isEmpty() ? null : RequestTemplate.parse(casRequest),
+            casRequest,
             deleteRequest.equals("none") ? null : RequestTemplate.parse(deleteRequest),
             given.stream().map(HttpOptions::header).toList(),
             pointer,
-            pattern(context.setting(success, "success", null))));
+            pattern("--success", context.setting(success, "success", null)),
+            pattern("--failure", context.setting(failure, "failure", null)),
+            version),
+        new HttpPool(tls(context)));
+  }
+
+  /** Null for plain HTTP. */
+  private TlsFiles tls(ClientContext context) {
+    String ca = context.setting(Objects.toString(tlsCa, null), "tls-ca", null);
+    String certificate = context.setting(Objects.toString(tlsCert, null), "tls-cert", null);
+    String key = context.setting(Objects.toString(tlsKey, null), "tls-key", certificate);
+    BadInput.require(key == null || certificate != null, "--tls-key needs --tls-cert");
+    BadInput.require(certificate == null || ca != null, "--tls-cert needs --tls-ca");
+    TlsFiles files = ca == null ? null : new TlsFiles(ca, certificate, key, context.files());
+    if (files != null && !ClientSite.VARIABLE.matcher(ca + certificate + key).find()) {
+      var unused = files.load(Map.of()); // Reports a bad file before any node starts.
+    }
+    return files;
   }
 
   /** The headers of a property, one on each line, with references in place of their values. */
@@ -143,11 +204,11 @@ public final class HttpOptions implements ClientKind {
     return header;
   }
 
-  private static Pattern pattern(String regex) {
+  private static Pattern pattern(String option, String regex) {
     try {
       return regex == null ? null : Pattern.compile(regex);
     } catch (PatternSyntaxException e) {
-      throw new BadInput("--success " + regex + ": " + e.getDescription());
+      throw new BadInput(option + " " + regex + ": " + e.getDescription());
     }
   }
 }

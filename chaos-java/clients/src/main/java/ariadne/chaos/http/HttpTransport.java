@@ -2,20 +2,16 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
+import ariadne.chaos.http.HttpLink.WireResponse;
 import ariadne.chaos.http.RequestTemplate.RequestValues;
 import ariadne.chaos.workload.Database.Exchange;
-import java.net.ConnectException;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /** Sends the requests of one client, and follows redirects between the nodes of the test. */
 final class HttpTransport {
@@ -24,18 +20,13 @@ final class HttpTransport {
 
   private static final int MAX_REDIRECTS = 5;
 
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .connectTimeout(Duration.ofMillis(500))
-          .build();
-
   private final HttpApi api;
+  private final HttpPool pool;
   private final ClientSite site;
   private Exchange lastExchange;
 
-  HttpTransport(HttpApi api, ClientSite site) {
+  HttpTransport(HttpApi api, HttpPool pool, ClientSite site) {
+    this.pool = pool;
     this.api = api;
     this.site = site;
   }
@@ -45,38 +36,52 @@ final class HttpTransport {
   }
 
   HttpAnswer read(String key) throws NoHttpAnswer, InterruptedException {
-    return send(api.read(), new RequestValues(key, "", ""), true);
+    return send(api.read(), new RequestValues(key, "", ""), Map.of(), true);
   }
 
   HttpAnswer write(String key, String value) throws NoHttpAnswer, InterruptedException {
-    return send(api.write(), new RequestValues(key, "", value), false);
+    return send(api.write(), new RequestValues(key, "", value), Map.of(), false);
   }
 
   HttpAnswer delete(String key) throws NoHttpAnswer, InterruptedException {
-    return send(api.delete(), new RequestValues(key, "", ""), false);
+    return send(api.delete(), new RequestValues(key, "", ""), Map.of(), false);
   }
 
-  HttpAnswer cas(String key, String old, String value) throws NoHttpAnswer, InterruptedException {
-    return send(api.cas(), new RequestValues(key, old, value), false);
+  /** The old value and its version are empty for an absent key. */
+  HttpAnswer cas(String key, String old, String version, String value)
+      throws NoHttpAnswer, InterruptedException {
+    Map<String, String> condition =
+        api.versionAt() == null || api.cas().hasVersion()
+            ? Map.of()
+            : version.isEmpty() ? Map.of("If-None-Match", "*") : Map.of("If-Match", version);
+    return send(api.cas(), new RequestValues(key, old, value, version), condition, false);
   }
 
-  private HttpAnswer send(RequestTemplate template, RequestValues values, boolean isRead)
+  private HttpAnswer send(
+      RequestTemplate template, RequestValues values, Map<String, String> condition, boolean isRead)
       throws NoHttpAnswer, InterruptedException {
     long deadlineNanos = System.nanoTime() + site.answerMillis() * 1_000_000;
-    URI uri = URI.create("http://" + site.address() + template.path(values));
+    URI uri = URI.create(pool.scheme() + "://" + site.address() + template.path(values));
     try {
       for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
         long breaks = site.breaks().getAsLong();
-        HttpResponse<String> response = await(request(uri, template, values), deadlineNanos);
-        Optional<String> location = response.headers().firstValue("Location");
-        if (location.isPresent() && HttpStatus.redirects(response.statusCode(), isRead)) {
-          uri = redirected(uri, location.get());
+        ClassicHttpRequest request = request(uri, template, values);
+        condition.forEach(request::setHeader);
+        WireResponse response = exchange(uri, request, isRead, deadlineNanos);
+        String location = response.headers().get("Location");
+        if (location != null && HttpStatus.redirects(response.status(), isRead)) {
+          uri = redirected(uri, location);
           continue;
         }
         if (mayBeCutOff(response, isRead, site.breaks().getAsLong() != breaks)) {
           throw new NoHttpAnswer("the connection was closed before the end of the answer", true);
         }
-        HttpAnswer answer = new HttpAnswer(response.statusCode(), response.body(), values);
+        HttpAnswer answer =
+            new HttpAnswer(
+                response.status(),
+                new String(response.body(), StandardCharsets.UTF_8),
+                values,
+                response.headers());
         lastExchange = new Exchange(template.text(values), answer.shown());
         return answer;
       }
@@ -88,12 +93,11 @@ final class HttpTransport {
   }
 
   /** An old server ends its answer by closing the connection. So does a kill, or a fault. */
-  private static boolean mayBeCutOff(
-      HttpResponse<String> response, boolean isRead, boolean wasBroken) {
-    return HttpStatus.hasValue(response.statusCode())
-        && (wasBroken || (isRead && response.body().isEmpty()))
-        && response.headers().firstValue("Content-Length").isEmpty()
-        && response.headers().firstValue("Transfer-Encoding").isEmpty();
+  private static boolean mayBeCutOff(WireResponse response, boolean isRead, boolean wasBroken) {
+    return HttpStatus.hasValue(response.status())
+        && (wasBroken || (isRead && response.body().length == 0))
+        && !response.headers().containsKey("Content-Length")
+        && !response.headers().containsKey("Transfer-Encoding");
   }
 
   private URI redirected(URI from, String location) throws NoHttpAnswer {
@@ -103,12 +107,15 @@ final class HttpTransport {
     } catch (IllegalArgumentException e) {
       throw new NoHttpAnswer("a redirect has a malformed Location", false);
     }
-    String target = to.getHost() + ":" + (to.getPort() < 0 ? 80 : to.getPort());
+    String target =
+        to.getHost()
+            + ":"
+            + (to.getPort() >= 0 ? to.getPort() : pool.scheme().equals("http") ? 80 : 443);
     String address =
         to.getRawAuthority() != null && to.getRawAuthority().equals(from.getRawAuthority())
             ? from.getRawAuthority()
             : site.nodeAddresses().get(target);
-    if (address == null || !"http".equalsIgnoreCase(to.getScheme())) {
+    if (address == null || !pool.scheme().equalsIgnoreCase(to.getScheme())) {
       String reason =
           "a redirect to "
               + to.getScheme()
@@ -119,46 +126,51 @@ final class HttpTransport {
       throw new NoHttpAnswer(reason, false);
     }
     return URI.create(
-        "http://"
+        pool.scheme()
+            + "://"
             + address
             + to.getRawPath()
             + (to.getRawQuery() == null ? "" : "?" + to.getRawQuery()));
   }
 
-  private HttpRequest request(URI uri, RequestTemplate template, RequestValues values) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(uri)
-            .method(template.method(), HttpRequest.BodyPublishers.ofString(template.body(values)));
-    api.headers().forEach(header -> request.header(header.getKey(), header.getValue()));
-    if (api.headers().stream().noneMatch(it -> it.getKey().equalsIgnoreCase("Content-Type"))) {
-      template.contentType().ifPresent(type -> request.header("Content-Type", type));
-    }
-    return request.build();
+  private ClassicHttpRequest request(URI uri, RequestTemplate template, RequestValues values) {
+    ClassicHttpRequest request = new BasicClassicHttpRequest(template.method(), uri);
+    byte[] body = template.body(values).getBytes(StandardCharsets.UTF_8);
+    request.setEntity(new ByteArrayEntity(body, null));
+    request.addHeader("Host", uri.getRawAuthority());
+    request.addHeader("Content-Length", body.length);
+    request.addHeader("User-Agent", "ariadne");
+    template.contentType().ifPresent(type -> request.addHeader("Content-Type", type));
+    api.headers().forEach(header -> request.removeHeaders(header.getKey()));
+    api.headers().forEach(header -> request.addHeader(header.getKey(), header.getValue()));
+    return request;
   }
 
-  private HttpResponse<String> await(HttpRequest request, long deadlineNanos)
+  /** Sends an update once. Repeats a read if an idle connection turns out to be dead. */
+  private WireResponse exchange(
+      URI uri, ClassicHttpRequest request, boolean isRead, long deadlineNanos)
       throws NoHttpAnswer, InterruptedException {
-    // The timeout of a request ends with the headers of its answer, and half an answer may stay.
-    LimitedBody body = new LimitedBody(MAX_ANSWER_MB << 20);
-    CompletableFuture<HttpResponse<String>> pending = HTTP.sendAsync(request, head -> body);
-    try {
-      return pending.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
-      throw new NoHttpAnswer("no answer within " + site.answerMillis() + " ms", true);
-    } catch (ExecutionException e) {
-      Throwable cause = e.getCause();
-      if (body.isTooLong()) {
-        String reason = "an answer is longer than the limit of " + MAX_ANSWER_MB + " MB";
-        site.remarks().accept(reason + "; its outcome is unknown");
-        throw new NoHttpAnswer(reason, true);
-      } else if (cause instanceof ConnectException
-          || cause instanceof HttpConnectTimeoutException) {
-        throw new NoHttpAnswer("no connection to " + request.uri().getRawAuthority(), false);
+    for (HttpLink idle = pool.take(uri); ; idle = null) {
+      try {
+        HttpLink link = idle != null ? idle : pool.open(uri, site.environment(), deadlineNanos);
+        WireResponse response = link.exchange(request, (MAX_ANSWER_MB << 20) + 1, deadlineNanos);
+        if (response.body().length > MAX_ANSWER_MB << 20) {
+          String reason = "an answer is longer than the limit of " + MAX_ANSWER_MB + " MB";
+          site.remarks().accept(reason + "; its outcome is unknown");
+          throw new NoHttpAnswer(reason, true);
+        }
+        pool.release(uri, link);
+        return response;
+      } catch (IOException e) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        } else if (System.nanoTime() - deadlineNanos >= 0) {
+          throw new NoHttpAnswer("no answer within " + site.answerMillis() + " ms", true);
+        } else if (!isRead || idle == null) {
+          throw new NoHttpAnswer(
+              Secrets.mask(e.getMessage() == null ? "" + e : e.getMessage()), true);
+        }
       }
-      throw new NoHttpAnswer(
-          Secrets.mask(cause.getMessage() == null ? "" + cause : cause.getMessage()), true);
-    } finally {
-      pending.cancel(true); // Closes the connection, unless the answer has come.
     }
   }
 }

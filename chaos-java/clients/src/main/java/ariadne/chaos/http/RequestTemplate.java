@@ -5,19 +5,41 @@ import ariadne.command.BadInput;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * One kind of request: method, path and body, in which {@code {key}}, {@code {old}} and {@code
- * {value}} stand for what the workload chose.
+ * {value}} stand for what the workload chose. {@code {version}} is that of the old value. The
+ * suffix {@code :base64} encodes any of them.
  */
 record RequestTemplate(String method, String path, String body) {
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(key|old|value)}");
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\{(key|old|value|version)(:base64)?}");
 
   /** What fills a template. Those that a request does not have are empty. */
-  record RequestValues(String key, String old, String value) {}
+  record RequestValues(String key, String old, String value, String version) {
+    RequestValues(String key, String old, String value) {
+      this(key, old, value, "");
+    }
+
+    private String of(MatchResult placeholder) {
+      String text =
+          switch (placeholder.group(1)) {
+            case "key" -> key;
+            case "old" -> old;
+            case "value" -> value;
+            default -> version.isEmpty() ? "0" : version;
+          };
+      return placeholder.group(2) == null
+          ? text
+          : Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+  }
 
   /**
    * Reads {@code METHOD /PATH [BODY]}.
@@ -52,6 +74,10 @@ record RequestTemplate(String method, String path, String body) {
             : isForm() ? "application/x-www-form-urlencoded" : "text/plain");
   }
 
+  boolean hasVersion() {
+    return (path + body).contains("{version");
+  }
+
   private boolean isForm() {
     return body.matches("[\\w.-]+=[^\\s]*");
   }
@@ -70,9 +96,9 @@ record RequestTemplate(String method, String path, String body) {
   }
 
   private static String filled(String text, RequestValues values, UnaryOperator<String> encoding) {
-    return text.replace("{key}", encoding.apply(values.key))
-        .replace("{old}", encoding.apply(values.old))
-        .replace("{value}", encoding.apply(values.value));
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(encoding.apply(values.of(found))));
   }
 
   private static String encoded(String text) {

@@ -17,8 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The JDBC clients of a test. They share a driver and a table. */
 final class JdbcClients implements ClientFactory {
@@ -29,9 +27,8 @@ final class JdbcClients implements ClientFactory {
   private static final long SETUP_SECONDS = 30;
 
   private static final long CLOSE_MILLIS = 1_000;
-  private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(LAB_\\w+)}|(LAB_\\w+))");
 
-  private final String url;
+  private final JdbcUrl url;
   private final JdbcDriver driver;
   private final SqlSetup setup;
   private final Set<SqlSession> sessions = ConcurrentHashMap.newKeySet();
@@ -45,24 +42,13 @@ final class JdbcClients implements ClientFactory {
   /**
    * @param url with variables of the nodes, and references to secrets
    */
-  JdbcClients(String url, JdbcDriver driver, SqlSetup setup) {
+  JdbcClients(JdbcUrl url, JdbcDriver driver, SqlSetup setup) {
     this.url = url;
     this.driver = driver;
     this.setup = setup;
-    var unused = Secrets.reveal(url); // A missing one is reported before anything starts.
-  }
-
-  /** The text with the values of the lab's variables. */
-  static String expanded(String text, Map<String, String> variables) {
-    return VARIABLE
-        .matcher(text)
-        .replaceAll(
-            found -> {
-              String name = found.group(1) == null ? found.group(2) : found.group(1);
-              BadInput.require(
-                  variables.containsKey(name), "the lab has no variable $" + name + " here");
-              return Matcher.quoteReplacement(variables.get(name));
-            });
+    var unused =
+        Secrets.reveal(
+            url.text() + url.password()); // A missing one is reported before anything starts.
   }
 
   @Override
@@ -72,7 +58,7 @@ final class JdbcClients implements ClientFactory {
 
   @Override
   public void fetch() throws IOException, InterruptedException {
-    driver.fetch(Secrets.reveal(VARIABLE.matcher(url).replaceAll("localhost")));
+    driver.fetch(Secrets.reveal(ClientSite.VARIABLE.matcher(url.text()).replaceAll("localhost")));
   }
 
   @Override
@@ -86,7 +72,12 @@ final class JdbcClients implements ClientFactory {
   }
 
   private Connection open(Map<String, String> variables) throws SQLException {
-    return driver.connect(Secrets.reveal(expanded(url, variables)));
+    return driver.connect(
+        Secrets.reveal(ClientSite.expanded(url.text(), variables)), url.credentials());
+  }
+
+  SqlSetup setup() {
+    return setup;
   }
 
   SqlSession session(ClientSite site) {
@@ -105,7 +96,7 @@ final class JdbcClients implements ClientFactory {
                 throw e;
               }
             },
-            setup::begin);
+            setup);
     sessions.removeIf(SqlSession::isClosed);
     sessions.add(session);
     return session;

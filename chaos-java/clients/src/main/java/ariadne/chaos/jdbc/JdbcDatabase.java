@@ -118,6 +118,21 @@ final class JdbcDatabase implements Database {
 
   @Override
   public Reply transaction(List<?> steps) throws InterruptedException {
+    for (Object step : steps) {
+      String key = ((List<?>) step).get(1).toString();
+      if (clients.setup().needsRow(key)) {
+        Reply reserved =
+            execute(
+                (table, sql) -> {
+                  table.reserve(sql, key);
+                  return DONE;
+                });
+        if (reserved.status() != ReplyStatus.OK) {
+          return new Reply(ReplyStatus.FAILED, null, reserved.reason());
+        }
+        clients.setup().rowExists(key);
+      }
+    }
     return execute(
         (table, sql) -> {
           List<Object> reads = new ArrayList<>();
@@ -139,7 +154,9 @@ final class JdbcDatabase implements Database {
   /** A number or a list. Anything else stays a text, which the checker reports. */
   private static Object parsed(String text) {
     try {
-      return text == null ? null : Edn.parse(text.startsWith(",") ? "[" + text + "]" : text);
+      return text == null || text.isEmpty()
+          ? null
+          : Edn.parse(text.startsWith(",") ? "[" + text + "]" : text);
     } catch (EdnException e) {
       return text;
     }

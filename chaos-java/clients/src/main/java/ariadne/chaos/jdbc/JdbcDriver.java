@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.TreeSet;
 import java.util.logging.Level;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +38,8 @@ final class JdbcDriver {
           "postgresql", "org.postgresql:postgresql:42.7.15",
           "sqlite", "org.xerial:sqlite-jdbc:3.55.0.0");
 
+  private static final String DERBY_CLIENT = "org.apache.derby:derbyclient:10.17.1.0";
+
   /** PostgreSQL's driver and its forks, also behind a wrapping driver. */
   private static final Pattern POSTGRESQL_URL =
       Pattern.compile("jdbc:([\\w-]+:)?(postgresql|yugabytedb|edb|redshift):");
@@ -53,6 +56,10 @@ final class JdbcDriver {
       """;
 
   private final String subprotocol;
+
+  /** Null if the lab knows no driver for the URL. */
+  private final String artifact;
+
   private final List<Path> given;
   private final Path cache;
   private List<Driver> drivers;
@@ -60,21 +67,22 @@ final class JdbcDriver {
   /**
    * @param given the jars that the user named; may be empty
    */
-  JdbcDriver(String subprotocol, List<Path> given, Path cache) {
-    this.subprotocol = subprotocol;
+  JdbcDriver(String url, List<Path> given, Path cache) {
+    this.subprotocol = JdbcOptions.subprotocol(url);
+    this.artifact = url.startsWith("jdbc:derby://") ? DERBY_CLIENT : ARTIFACTS.get(subprotocol);
     this.given = given;
     this.cache = cache;
   }
 
   /** Where Maven's jars are kept; empty if the user brings the driver. */
   private Optional<Path> downloaded() {
-    return Optional.ofNullable(given.isEmpty() ? ARTIFACTS.get(subprotocol) : null)
-        .map(artifact -> cache.resolve(artifact.replace(':', '-')));
+    return Optional.ofNullable(given.isEmpty() ? artifact : null)
+        .map(name -> cache.resolve(name.replace(':', '-')));
   }
 
   /** Downloads the driver, unless it is there. */
   void fetch(String url) throws IOException, InterruptedException {
-    silenceLogs();
+    configureDrivers();
     Path directory = downloaded().orElse(null);
     if (directory != null && !Files.exists(directory) && find(load(List.of()), url).isEmpty()) {
       download(directory);
@@ -83,7 +91,7 @@ final class JdbcDriver {
   }
 
   private void download(Path directory) throws IOException, InterruptedException {
-    String artifact = ARTIFACTS.get(subprotocol);
+
     System.err.println("fetching " + artifact + " into " + directory + " ...");
     Path draft = Files.createTempDirectory(Files.createDirectories(cache), "fetch");
     try {
@@ -119,9 +127,9 @@ final class JdbcDriver {
     }
   }
 
-  Connection connect(String url) throws SQLException {
+  Connection connect(String url, Properties defaults) throws SQLException {
     Driver driver = driver(url);
-    Properties defaults = new Properties();
+
     if (POSTGRESQL_URL.matcher(url).lookingAt()) {
       // A pool may share the session. Named statements would stay there and collide with those of
       // other clients, and without a known version the driver sends SET after it connects.
@@ -133,16 +141,18 @@ final class JdbcDriver {
 
   private synchronized Driver driver(String url) {
     if (drivers == null) {
-      silenceLogs();
+      configureDrivers();
       drivers = load(jars());
     }
     return find(drivers, url)
         .orElseThrow(
             () ->
                 new BadInput(
-                    drivers.isEmpty() && given.isEmpty()
+                    artifact == null && given.isEmpty()
                         ? "no driver is known for jdbc:"
                             + subprotocol
+                            + ", only for "
+                            + String.join(", ", new TreeSet<>(ARTIFACTS.keySet()))
                             + "; name its jar with --driver JAR"
                         : "no driver accepts this jdbc:"
                             + subprotocol
@@ -151,11 +161,13 @@ final class JdbcDriver {
 
   /**
    * Drivers log to the terminal or the working directory, and some log the URL with its password.
+   * An embedded Derby would look for deadlocks only long after our timeout.
    */
-  private static void silenceLogs() {
+  private static void configureDrivers() {
     java.util.logging.Logger.getLogger("").setLevel(Level.OFF);
     System.setProperty("mariadb.logging.disable", "true");
     System.setProperty("derby.stream.error.method", "java.io.OutputStream.nullOutputStream");
+    System.getProperties().putIfAbsent("derby.locks.deadlockTimeout", "0");
   }
 
   private List<Path> jars() {

@@ -3,6 +3,7 @@ package ariadne.chaos.jdbc;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientKind.ClientContext;
+import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public final class JdbcOptions implements ClientKind {
 
   /** The name of the database in its URL, such as {@code postgresql}. */
   public static String subprotocol(String url) {
-    String name = url.substring(SCHEME.length()).split(":", 2)[0];
+    String name = JdbcUrl.of(url).text().substring(SCHEME.length()).split(":", 2)[0];
     BadInput.require(
         name.matches("[\\w.+-]+"),
         "--client: a JDBC URL looks like jdbc:postgresql://HOST/DATABASE");
@@ -50,11 +51,12 @@ public final class JdbcOptions implements ClientKind {
 
   @Override
   public boolean isNamedBy(String client) {
-    return client.startsWith(SCHEME);
+    return client.startsWith(SCHEME) || JdbcUrl.WITHOUT_JDBC.matcher(client).matches();
   }
 
   @Override
   public ClientFactory factory(String url, ClientContext context) {
+    JdbcUrl parsed = JdbcUrl.of(url);
     BadInput.require(
         context.startsNodes() == NODE_ADDRESS.matcher(url).find(),
         context.startsNodes()
@@ -70,12 +72,12 @@ public final class JdbcOptions implements ClientKind {
             ? context
                 .setting(null, "driver", "")
                 .lines()
-                .map(it -> Path.of(JdbcClients.expanded(it, context.environment())))
+                .map(it -> Path.of(ClientSite.expanded(it, context.environment())))
                 .toList()
             : jars;
     return new JdbcClients(
-        url,
-        new JdbcDriver(subprotocol(url), driver, context.cache().resolve("jdbc")),
+        parsed,
+        new JdbcDriver(parsed.text(), driver, context.cache().resolve("jdbc")),
         new SqlSetup(
             level == null
                 ? SqlIsolation.forChecking(context.level())

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The isolation level of a connection, from the weakest to the strongest. */
 enum SqlIsolation {
@@ -22,11 +21,21 @@ enum SqlIsolation {
   SERIALIZABLE(Connection.TRANSACTION_SERIALIZABLE);
 
   /**
-   * Behind a pool such as PgBouncer, each transaction of these products may run in another session,
-   * which other applications share. JDBC's own call would set the level of that session.
+   * How a level is set. Behind a pool such as PgBouncer, each transaction may run in another
+   * session, which other applications share. JDBC's own call would set the level of that session.
    */
-  private static final Pattern POOLED_SESSIONS =
-      Pattern.compile("(?i)postgres|enterprisedb|redshift");
+  enum LevelScope {
+    SESSION,
+    CURRENT_TRANSACTION,
+    NEXT_TRANSACTION;
+
+    static LevelScope of(Connection connection) throws SQLException {
+      String product = connection.getMetaData().getDatabaseProductName();
+      return product.matches("(?is).*(postgres|enterprisedb|redshift).*")
+          ? CURRENT_TRANSACTION
+          : product.matches("(?i)mysql|mariadb") ? NEXT_TRANSACTION : SESSION;
+    }
+  }
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of
   private final List<Integer> numbers;
@@ -75,20 +84,23 @@ enum SqlIsolation {
   }
 
   /**
-   * Sets this level if the database has it. Some drivers ignore the request.
+   * Tries this level, and leaves the connection as it was. Some drivers ignore the request.
    *
    * @return how to set it on other connections
    */
-  Optional<LevelSetting> set(Connection connection) throws SQLException {
-    boolean isPerTransaction =
-        POOLED_SESSIONS.matcher(connection.getMetaData().getDatabaseProductName()).find();
+  Optional<LevelSetting> probe(Connection connection) throws SQLException {
+    LevelScope scope = LevelScope.of(connection);
+    boolean isPerTransaction = scope != LevelScope.SESSION;
+    int original = connection.getTransactionIsolation();
     for (int number : numbers) {
-      LevelSetting setting = new LevelSetting(this, number, isPerTransaction);
+      LevelSetting setting = new LevelSetting(this, number, scope, original);
       connection.setAutoCommit(!isPerTransaction);
       try {
         setting.configure(connection);
         setting.begin(connection);
-        if (connection.getTransactionIsolation() == number) {
+        // MySQL reports only the level of the session.
+        if (scope == LevelScope.NEXT_TRANSACTION
+            || connection.getTransactionIsolation() == number) {
           return Optional.of(setting);
         }
       } catch (SQLException | IllegalArgumentException e) {
@@ -101,25 +113,36 @@ enum SqlIsolation {
       } finally {
         if (isPerTransaction) {
           connection.rollback();
-          connection.setAutoCommit(true);
         }
+        setting.restore(connection);
       }
     }
     return Optional.empty();
   }
 
   /** Applies a level either to a session or to each of its transactions. */
-  record LevelSetting(SqlIsolation level, int number, boolean isPerTransaction) {
+  record LevelSetting(SqlIsolation level, int number, LevelScope scope, int original) {
     void configure(Connection connection) throws SQLException {
-      if (!isPerTransaction) {
+      if (scope == LevelScope.SESSION) {
         connection.setTransactionIsolation(number);
       }
     }
 
+    /** Must be called between transactions. */
+    void restore(Connection connection) throws SQLException {
+      connection.setAutoCommit(true);
+      if (scope == LevelScope.SESSION && connection.getTransactionIsolation() != original) {
+        connection.setTransactionIsolation(original);
+      }
+    }
+
     void begin(Connection connection) throws SQLException {
-      if (isPerTransaction) {
+      if (scope != LevelScope.SESSION) {
         try (Statement statement = connection.createStatement()) {
           statement.execute("SET TRANSACTION ISOLATION LEVEL " + level.name().replace('_', ' '));
+          if (scope == LevelScope.NEXT_TRANSACTION) {
+            statement.execute("START TRANSACTION");
+          }
         }
       }
     }

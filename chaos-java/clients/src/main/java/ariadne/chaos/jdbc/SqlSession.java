@@ -34,9 +34,13 @@ final class SqlSession {
     Reply run(SqlTable.Statements sql) throws SQLException;
   }
 
-  /** Runs before the statements of each transaction. */
-  interface SqlPrologue {
+  /** What a connection needs around its transactions. */
+  interface SessionSettings {
+    /** Runs before the statements of each transaction. */
     void begin(Connection connection) throws SQLException;
+
+    /** Runs after the last rollback, since a pool may pass the session on. */
+    default void restore(Connection connection) throws SQLException {}
   }
 
   private enum CommitState {
@@ -47,7 +51,7 @@ final class SqlSession {
   }
 
   private final Callable<Connection> connector;
-  private final SqlPrologue prologue;
+  private final SessionSettings settings;
   private final AtomicReference<CommitState> commit = new AtomicReference<>(CommitState.NOT_SENT);
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("jdbc").factory());
@@ -57,9 +61,9 @@ final class SqlSession {
   /**
    * @param connector opens a connection without auto-commit
    */
-  SqlSession(Callable<Connection> connector, SqlPrologue prologue) {
+  SqlSession(Callable<Connection> connector, SessionSettings settings) {
     this.connector = connector;
-    this.prologue = prologue;
+    this.settings = settings;
   }
 
   boolean isClosed() {
@@ -120,7 +124,7 @@ final class SqlSession {
   }
 
   private Reply transact(SqlWork work) throws SQLException {
-    prologue.begin(connection);
+    settings.begin(connection);
     Reply reply = work.run(statements);
     if (reply.status() == ReplyStatus.OK
         && commit.compareAndSet(CommitState.NOT_SENT, CommitState.SENT)) {
@@ -145,7 +149,10 @@ final class SqlSession {
     Connection old = connection;
     if (old != null) {
       try (old) {
-        if (!rollBack()) {
+        if (rollBack()) {
+          statements.close();
+          settings.restore(old);
+        } else {
           old.abort(Runnable::run);
         }
       } catch (SQLException | RuntimeException e) {

@@ -9,10 +9,12 @@ import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates the table of a test, and probes the dialect and the isolation levels. */
-final class SqlSetup {
+final class SqlSetup implements SqlSession.SessionSettings {
   private static final String PROBE_KEY = "lab-probe";
   private static final int VALID_SECONDS = 5;
 
@@ -20,6 +22,7 @@ final class SqlSetup {
   private final boolean isLevelRequired;
   private final boolean isOwnDatabase;
   private final String name;
+  private final Set<String> rows = ConcurrentHashMap.newKeySet();
 
   /** Null until the table is there and the dialect is known. */
   private volatile SqlTable table;
@@ -57,6 +60,7 @@ final class SqlSetup {
 
   /** The database is empty again. */
   void reset() {
+    rows.clear();
     table = null;
   }
 
@@ -68,8 +72,29 @@ final class SqlSetup {
     connection.setAutoCommit(false);
   }
 
-  /** Must be called first in each transaction of a client. */
-  void begin(Connection connection) throws SQLException {
+  @Override
+  public void restore(Connection connection) throws SQLException {
+    connection.setAutoCommit(true);
+    if (level.isPresent()) {
+      level.orElseThrow().restore(connection);
+    }
+  }
+
+  /**
+   * Whether a transaction must not use this key before its row exists. A read of a missing row is a
+   * predicate read, and the weaker levels allow phantoms.
+   */
+  boolean needsRow(String key) {
+    return level.filter(it -> it.level().compareTo(SqlIsolation.REPEATABLE_READ) <= 0).isPresent()
+        && !rows.contains(key);
+  }
+
+  void rowExists(String key) {
+    rows.add(key);
+  }
+
+  @Override
+  public void begin(Connection connection) throws SQLException {
     if (level.isPresent()) {
       level.orElseThrow().begin(connection);
     }
@@ -105,7 +130,7 @@ final class SqlSetup {
   private void chooseLevel(Connection connection) throws SQLException {
     Optional<SqlIsolation.LevelSetting> found = Optional.empty();
     for (int i = 0; i < levels.size() && found.isEmpty(); i++) {
-      found = levels.get(i).set(connection);
+      found = levels.get(i).probe(connection);
     }
     level = found;
     if (level.isEmpty() && !connection.isValid(VALID_SECONDS)) {

@@ -65,6 +65,13 @@ record SqlTable(String name, String concatenation, SplittableRandom choices) {
     }
   }
 
+  /** Gives a key a row with an empty text, unless it has one. */
+  void reserve(Statements sql, String key) throws SQLException {
+    if (select(sql, "k", key) == null) {
+      insert(sql, key, "", 0);
+    }
+  }
+
   void write(Statements sql, String key, String value) throws SQLException {
     if (!update(sql, "v = ?", value, key)) {
       insert(sql, key, value, 0);

@@ -20,6 +20,15 @@ public interface TestedStore {
    */
   StoreClient connect(String address) throws Exception;
 
+  /** Says that an update did not take effect and never will, as after "not the leader". */
+  final class RequestRejectedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public RequestRejectedException(String reason) {
+      super(reason);
+    }
+  }
+
   /** One client. One thread uses it. */
   interface StoreClient extends AutoCloseable {
     /** Returns the value of a key, or null if there is none. */
@@ -28,6 +37,7 @@ public interface TestedStore {
     /**
      * Writes a value.
      *
+     * @throws RequestRejectedException if the store has definitely rejected it
      * @throws java.net.ConnectException if the node was never reached, so that nothing was written.
      *     After any other exception the lab assumes that the write may still happen
      */

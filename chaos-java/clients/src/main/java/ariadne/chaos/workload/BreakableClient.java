@@ -85,6 +85,11 @@ public final class BreakableClient implements Database {
   }
 
   @Override
+  public String doubt() {
+    return client.doubt();
+  }
+
+  @Override
   public String node() {
     return client.node();
   }

@@ -121,6 +121,13 @@ public interface Database extends AutoCloseable {
     return null;
   }
 
+  /**
+   * An assumption behind the last reply that the calibration saw broken, as a clause; else null.
+   */
+  default String doubt() {
+    return null;
+  }
+
   /** The node that answered the last operation, or the one contacted first if none did. */
   String node();
 

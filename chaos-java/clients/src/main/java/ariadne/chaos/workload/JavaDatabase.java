@@ -144,6 +144,8 @@ public final class JavaDatabase implements Database {
       return new Reply(isWritten ? ReplyStatus.OK : ReplyStatus.MISMATCH_VALUE_LOST, null, "");
     } catch (InterruptedException e) {
       throw e;
+    } catch (TestedStore.RequestRejectedException e) {
+      return new Reply(ReplyStatus.FAILED, null, String.valueOf(e.getMessage()));
     } catch (Exception e) {
       close();
       boolean reached = connected && !(e instanceof ConnectException);

@@ -2,27 +2,22 @@ package ariadne.chaos.workload;
 
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.RedisConnection.ErrorAnswer;
 import ariadne.checker.edn.Keyword;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A database that speaks the protocol of Redis: {@code GET}, {@code SET}, and a script for cas. */
 public final class RedisDatabase implements Database {
-  private static final int CONNECT_MILLIS = 500;
+  private static final int MAX_REDIRECTS = 5;
+  private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) \\d+ (\\S*:\\d+)");
 
   /** How long the lab waits for an answer unless it is told otherwise. */
   public static final long ANSWER_MILLIS = 1_500;
@@ -46,41 +41,30 @@ public final class RedisDatabase implements Database {
           + "') end"
           + " redis.call('DECRBY', KEYS[1], ARGV[1]) redis.call('INCRBY', KEYS[2], ARGV[1])";
 
-  private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("late answers of Redis").factory());
-
-  static {
-    TIMER.setRemoveOnCancelPolicy(true);
-  }
-
-  /** An answer that begins with a minus. */
-  private record ErrorAnswer(String message) {}
-
   private final String node;
   private final long answerMillis;
-  private final InetSocketAddress address;
-  private Socket socket;
-  private InputStream input;
+  private final String address;
+  private final Map<String, String> nodeAddresses;
+  private final Map<String, RedisConnection> connections = new HashMap<>();
 
   /**
    * @param node the name of the node at that address
    * @param address HOST:PORT
    */
   public RedisDatabase(String node, String address) {
-    this(node, address, ANSWER_MILLIS);
+    this(node, address, ANSWER_MILLIS, Map.of());
   }
 
   /**
    * @param answerMillis how long a whole answer may take
+   * @param nodeAddresses the targets of redirects that may be followed, and where to reach them
    */
-  public RedisDatabase(String node, String address, long answerMillis) {
+  public RedisDatabase(
+      String node, String address, long answerMillis, Map<String, String> nodeAddresses) {
     this.node = node;
     this.answerMillis = answerMillis;
-    int colon = address.lastIndexOf(':');
-    this.address =
-        new InetSocketAddress(
-            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    this.address = address;
+    this.nodeAddresses = nodeAddresses;
   }
 
   @Override
@@ -135,36 +119,51 @@ public final class RedisDatabase implements Database {
     return call(false, "EVAL", TRANSFER, "2", from + "", to + "", amount + "");
   }
 
+  /**
+   * Asks its own node first each time, so that a node with a stale view of the slots is noticed.
+   */
   private Reply call(boolean isRead, String... words) {
-    try {
-      connect();
-    } catch (IOException e) {
-      close();
-      return new Reply(ReplyStatus.FAILED, null, "no connection to " + address);
-    }
-    // A time-out of the socket would begin again with each byte, and not count while we write.
-    AtomicBoolean isLate = new AtomicBoolean();
-    Socket used = socket;
-    ScheduledFuture<?> end =
-        TIMER.schedule(
-            () -> {
-              isLate.set(true);
-              close(used);
-            },
-            answerMillis,
-            TimeUnit.MILLISECONDS);
-    try {
-      used.getOutputStream().write(request(words));
-      return reply(isRead, read(), words);
-    } catch (IOException e) {
-      close(); // The answer may still come, and would be taken for that of the next call.
-      String reason = e.getMessage() == null ? e.toString() : e.getMessage();
-      return new Reply(
-          isRead ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE,
-          null,
-          isLate.get() ? "no answer within " + answerMillis + " ms" : reason);
-    } finally {
-      end.cancel(false);
+    long deadlineNanos = System.nanoTime() + answerMillis * 1_000_000;
+    String target = address;
+    boolean isAsking = false;
+    for (int redirects = 0; ; redirects++) {
+      RedisConnection connection = connections.computeIfAbsent(target, RedisConnection::new);
+      try {
+        connection.connect();
+        if (isAsking) {
+          connection.call(deadlineNanos, "ASKING");
+        }
+      } catch (IOException e) {
+        connection.close();
+        return new Reply(ReplyStatus.FAILED, null, "no connection to " + target);
+      }
+      Object answer;
+      try {
+        answer = connection.call(deadlineNanos, words);
+      } catch (IOException e) {
+        connection
+            .close(); // The answer may still come, and would be taken for that of the next call.
+        String reason = e.getMessage() == null ? e.toString() : e.getMessage();
+        return new Reply(
+            isRead ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE,
+            null,
+            System.nanoTime() - deadlineNanos >= 0
+                ? "no answer within " + answerMillis + " ms"
+                : reason);
+      }
+      Matcher redirect =
+          REDIRECT.matcher(answer instanceof ErrorAnswer error ? error.message() : "");
+      if (!redirect.matches() || redirects == MAX_REDIRECTS) {
+        return reply(isRead, answer, words);
+      }
+      String sameHost =
+          redirect.group(2).startsWith(":") ? target.substring(0, target.lastIndexOf(':')) : "";
+      target = nodeAddresses.get(sameHost + redirect.group(2));
+      isAsking = redirect.group(1).equals("ASK");
+      if (target == null) {
+        return new Reply(
+            ReplyStatus.FAILED, null, redirect.group() + ", which is no node of this test");
+      }
     }
   }
 
@@ -201,83 +200,6 @@ public final class RedisDatabase implements Database {
         : (String) answer;
   }
 
-  private void connect() throws IOException {
-    if (socket != null && (socket.isClosed() || input.available() > 0)) {
-      close(); // What came unasked would be taken for the next answer.
-    }
-    if (socket == null) {
-      socket = new Socket();
-      socket.connect(address, CONNECT_MILLIS);
-      socket.setTcpNoDelay(true);
-      input = new BufferedInputStream(socket.getInputStream());
-    }
-  }
-
-  private static byte[] request(String... words) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.writeBytes(("*" + words.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
-    for (String word : words) {
-      byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
-      out.writeBytes(("$" + bytes.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
-      out.writeBytes(bytes);
-      out.writeBytes(new byte[] {'\r', '\n'});
-    }
-    return out.toByteArray();
-  }
-
-  /** A text, a list, an error, or null. */
-  private Object read() throws IOException {
-    String line = readLine();
-    String rest = line.substring(1);
-    return switch (line.charAt(0)) {
-      case '+', ':' -> rest;
-      case '-' -> new ErrorAnswer(rest);
-      case '$' -> rest.equals("-1") ? null : readText(length(line));
-      case '*' -> {
-        if (rest.equals("-1")) {
-          yield null;
-        }
-        List<Object> list = new ArrayList<>();
-        for (int i = length(line); i > 0; i--) {
-          list.add(read());
-        }
-        yield list;
-      }
-      default -> throw new IOException("no answer of Redis: " + line);
-    };
-  }
-
-  private static int length(String line) throws IOException {
-    if (!line.matches(".\\d{1,9}")) {
-      throw new IOException("no answer of Redis: " + line);
-    }
-    return Integer.parseInt(line.substring(1));
-  }
-
-  private String readText(int length) throws IOException {
-    byte[] bytes = input.readNBytes(length + 2);
-    if (bytes.length < length + 2) {
-      throw new EOFException("the connection was closed");
-    }
-    return new String(bytes, 0, length, StandardCharsets.UTF_8);
-  }
-
-  private String readLine() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (int c = input.read(); c != '\n'; c = input.read()) {
-      if (c < 0) {
-        throw new EOFException("the connection was closed");
-      }
-      if (c != '\r') {
-        line.write(c);
-      }
-    }
-    if (line.size() == 0) {
-      throw new IOException("an empty answer");
-    }
-    return line.toString(StandardCharsets.UTF_8);
-  }
-
   @Override
   public String node() {
     return node;
@@ -285,17 +207,6 @@ public final class RedisDatabase implements Database {
 
   @Override
   public void close() {
-    close(socket);
-    socket = null;
-  }
-
-  private static void close(Socket old) {
-    try {
-      if (old != null) {
-        old.close();
-      }
-    } catch (IOException e) {
-      // It is of no use any more.
-    }
+    connections.values().forEach(RedisConnection::close);
   }
 }

@@ -89,6 +89,11 @@ public final class RoundDatabase implements Database {
   }
 
   @Override
+  public String doubt() {
+    return client.doubt();
+  }
+
+  @Override
   public String node() {
     return client.node();
   }

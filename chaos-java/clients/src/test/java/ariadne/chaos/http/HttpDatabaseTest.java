@@ -12,7 +12,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -141,6 +143,8 @@ final class HttpDatabaseTest {
     assertThat(client.put("r1", "5").status()).isEqualTo(ReplyStatus.OK);
     store.always = "200 no leader";
     assertThat(client.put("r1", "6").status()).isEqualTo(ReplyStatus.INDETERMINATE);
+    client.get("r1");
+    assertThat(client.doubt()).contains("HTTP 200 no leader");
   }
 
   @Test
@@ -251,7 +255,15 @@ final class HttpDatabaseTest {
         "--header=x",
         "--header=Host: h0st",
         "--value-at=v",
-        "--success=("
+        "--success=(",
+        "--failure=(",
+        "--delete=DELETE /",
+        "--version-at=a b",
+        "--cas=PUT /{key}?v={version}",
+        "--tls-ca=none.pem",
+        "--tls-ca=pom.xml",
+        "--tls-cert=pom.xml",
+        "--tls-key=pom.xml"
       })
   void aMalformedOptionIsRefused(String option) {
     assertThatThrownBy(() -> MockStore.factory(option))
@@ -270,10 +282,10 @@ final class HttpDatabaseTest {
               .limit(random.nextInt(9))
               .collect(Collectors.joining());
       HttpAnswer answer =
-          new HttpAnswer(200, body, new RequestTemplate.RequestValues("k", "", "1"));
+          new HttpAnswer(200, body, new RequestTemplate.RequestValues("k", "", "1"), Map.of());
       assertThat(
               new AnswerShape(List.of(answer))
-                  .fits(new HttpAnswer(201, body + " ", answer.request())))
+                  .fits(new HttpAnswer(201, body + " ", answer.request(), Map.of())))
           .as(body)
           .isTrue();
       assertThat(answer.shown()).doesNotContain("\033");
@@ -318,5 +330,58 @@ final class HttpDatabaseTest {
     }
     assertThat(store.remarks)
         .anyMatch(remark -> remark.startsWith("calibrated: a compare-and-set"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ETag, PUT /{key} {value}", "/index, PUT /{key}?version={version} {value}"})
+  void aCompareAndSetMayUseVersions(String place, String request) throws InterruptedException {
+    store.found = "200 {\"v\":VALUE,\"index\":VERSION}";
+    Database client = calibrated("--version-at=" + place, "--cas=" + request);
+    assertThat(client.cas("first", "7", "2"))
+        .isEqualTo(new Database.Reply(ReplyStatus.MISMATCH, "1", ""));
+    assertThat(client.cas("first", "1", "2").status()).isEqualTo(ReplyStatus.OK);
+    assertThat(client.doubt()).isNull();
+    store.found = store.found.replace("VERSION", "1");
+    assertThat(client.cas("first", "2", "3").status())
+        .isEqualTo(place.equals("ETag") ? ReplyStatus.OK : ReplyStatus.FAILED);
+  }
+
+  @Test
+  void conditionsThatTheStoreIgnoresAreNotReliedOn() throws InterruptedException {
+    String[] options = {"--version-at=ETag", "--cas=PUT /{key} {value}"};
+    store.ignored = Set.of("If-none-match");
+    store.reusesVersions = true;
+    Database client = store.client(List.of(), options);
+    assertThat(client.cas("r1", null, "1").status()).isEqualTo(ReplyStatus.FAILED);
+    assertThat(store.values).doesNotContainKey("r1");
+    assertThat(client.delete("r1").reason()).contains("versions repeat");
+    store.ignored = Set.of("If-match");
+    assertThat(calibrated(options).doubt()).contains("ignored its condition");
+  }
+
+  @Test
+  void anErrorWithStatus200IsDoubtedUntilTheUserMarksIt() throws InterruptedException {
+    Database strict = calibrated();
+    store.absent = "200 Error: no rows";
+    Database guessing = store.client(List.of());
+    Database told = store.client(List.of(), "--failure=^Error");
+    assertThat(guessing.get("first").value()).isEqualTo("1");
+    assertThat(guessing.doubt()).isNull();
+    assertThat(told.get("r1")).isEqualTo(new Database.Reply(ReplyStatus.OK, null, ""));
+    store.always = "200 Error: no leader";
+    assertThat(guessing.get("first").value()).isEqualTo(strict.get("first").value());
+    assertThat(guessing.doubt()).contains("--failure");
+    assertThat(strict.doubt()).isNull();
+    assertThat(told.get("first").status()).isEqualTo(ReplyStatus.FAILED);
+    assertThat(told.put("first", "2").status()).isEqualTo(ReplyStatus.INDETERMINATE);
+  }
+
+  @Test
+  void placeholdersMayBeEncodedInBase64() {
+    RequestTemplate template =
+        RequestTemplate.parse("POST /{key:base64} {\"v\":\"{value:base64}\"}");
+    var values = new RequestTemplate.RequestValues("r1", "", "5");
+    assertThat(template.path(values) + template.body(values)).isEqualTo("/cjE%3D{\"v\":\"NQ==\"}");
+    assertThat(template.contentType()).contains("application/json");
   }
 }

@@ -12,9 +12,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +30,7 @@ public final class MockStore implements AutoCloseable {
   final List<String> remarks = new CopyOnWriteArrayList<>();
 
   /** KEY, VALUE, BASE64, OLD, OLD64, COUNT and RANDOM are replaced. */
-  volatile String written = "200 ";
+  public volatile String written = "200 ";
 
   volatile String found = "200 VALUE";
   volatile String absent = "404 ";
@@ -46,17 +48,30 @@ public final class MockStore implements AutoCloseable {
   /** Unless it is 0, every so many updates get no answer. */
   volatile int dropsEvery;
 
+  /** The headers and parameters of a condition that it ignores. */
+  volatile Set<String> ignored = Set.of();
+
+  /** Whether a delete resets the version of a key. */
+  volatile boolean reusesVersions;
+
+  public final Map<String, Integer> versions = new ConcurrentHashMap<>();
+
   private final HttpServer server;
   private int requests;
   private int count = 198;
 
-  MockStore() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  public MockStore() throws IOException {
+    this(HttpServer.create());
+  }
+
+  MockStore(HttpServer server) throws IOException {
+    this.server = server;
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::serve);
     server.start();
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
 
@@ -93,7 +108,7 @@ public final class MockStore implements AutoCloseable {
             "n1", address, Map.of(), Path.of(""), answerMillis, Map.of(), breaks, remark -> {}));
   }
 
-  static ClientFactory factory(String... options) {
+  public static ClientFactory factory(String... options) {
     return CommandLine.populateCommand(new HttpOptions(), options)
         .factory(
             "http",
@@ -102,7 +117,8 @@ public final class MockStore implements AutoCloseable {
                 null,
                 true,
                 Path.of(""),
-                Map.of()));
+                Map.of(),
+                path -> path));
   }
 
   private void serve(HttpExchange exchange) throws IOException {
@@ -150,14 +166,37 @@ public final class MockStore implements AutoCloseable {
 
   private String execute(HttpExchange exchange, String key, String value) {
     String query = exchange.getRequestURI().getQuery();
-    if (exchange.getRequestMethod().equals("GET")) {
-      return values.containsKey(key) ? found : absent;
+    String version = values.containsKey(key) ? "" + versions.get(key) : "0";
+    exchange.getResponseHeaders().set("ETag", version);
+    Map<String, String> conditions = new HashMap<>();
+    exchange.getRequestHeaders().forEach((name, all) -> conditions.put(name, all.getFirst()));
+    if (query != null) {
+      conditions.put(query.split("=", 2)[0], query.split("=", 2)[1].replace('+', ' '));
+    }
+    conditions.keySet().removeAll(ignored);
+    Map<String, String> actual =
+        Map.of(
+            "old",
+            values.getOrDefault(key, ""),
+            "version",
+            version,
+            "If-match",
+            version,
+            "If-none-match",
+            values.containsKey(key) ? "" : "*");
+    if (conditions.containsKey("set")) {
+      value = conditions.get("set");
+    } else if (exchange.getRequestMethod().equals("GET")) {
+      return values.containsKey(key) ? found.replace("VERSION", version) : absent;
     } else if (exchange.getRequestMethod().equals("DELETE")) {
+      versions.computeIfPresent(key, (same, old) -> reusesVersions ? null : old);
       return values.remove(key) == null ? absent : "204 ";
-    } else if (query != null
-        && !query.replace('+', ' ').equals("old=" + values.getOrDefault(key, ""))) {
+    } else if (actual.entrySet().stream()
+        .anyMatch(
+            it -> !conditions.getOrDefault(it.getKey(), it.getValue()).equals(it.getValue()))) {
       return mismatch;
     }
+    versions.merge(key, 1, Integer::sum);
     String previous = Objects.toString(values.put(key, value), "");
     return written
         .replace(

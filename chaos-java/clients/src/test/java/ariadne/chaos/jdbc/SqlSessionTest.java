@@ -6,6 +6,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -102,5 +103,28 @@ class SqlSessionTest {
     behaviour.put("commit", Executors.callable(abandon));
     session.execute(sql -> DONE, 20_000);
     assertThat(abandon.get().status()).isEqualTo(ReplyStatus.INDETERMINATE);
+  }
+
+  @Test
+  void aPooledSessionGetsItsSettingsBack() throws Exception {
+    try (Connection shared = DriverManager.getConnection("jdbc:h2:mem:")) {
+      Connection borrowed =
+          (Connection)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(),
+                  new Class<?>[] {Connection.class},
+                  (proxy, method, arguments) ->
+                      method.getName().equals("close") ? null : method.invoke(shared, arguments));
+      SqlSetup setup = new SqlSetup(List.of(SqlIsolation.SERIALIZABLE), true, false);
+      setup.complete(shared);
+      assertThat(SqlIsolation.of(shared)).isEqualTo("read-committed");
+      setup.configure(shared);
+      SqlSession pooled = new SqlSession(() -> borrowed, setup);
+      assertThat(pooled.execute(sql -> DONE, 20_000)).isEqualTo(DONE);
+      assertThat(SqlIsolation.of(shared)).isEqualTo("serializable");
+      pooled.close(20_000);
+      assertThat(SqlIsolation.of(shared)).isEqualTo("read-committed");
+      assertThat(shared.getAutoCommit()).isTrue();
+    }
   }
 }

@@ -77,6 +77,9 @@ final class JavaDatabaseTest {
     assertThat(client.cas("r1", null, "5").status()).isEqualTo(ReplyStatus.INDETERMINATE);
     failure = new UnsupportedOperationException();
     assertThat(client.cas("r1", null, "5").status()).isEqualTo(ReplyStatus.INDETERMINATE);
+    failure = new TestedStore.RequestRejectedException("not the leader");
+    assertThat(client.cas("r1", null, "5"))
+        .isEqualTo(new Database.Reply(ReplyStatus.FAILED, null, "not the leader"));
     failure = new ConnectException("refused");
     assertThat(client.cas("r1", null, "5").status()).isEqualTo(ReplyStatus.FAILED);
   }

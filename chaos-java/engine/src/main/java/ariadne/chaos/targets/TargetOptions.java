@@ -360,7 +360,8 @@ public final class TargetOptions {
             level,
             !isRunningAlready(),
             KnownTargets.cache(),
-            variables);
+            variables,
+            folder::file);
     return kinds.stream()
         .filter(kind -> kind.isNamedBy(named))
         .findFirst()

@@ -78,7 +78,7 @@ final class PooledDatabaseTest {
     try {
       shell(START.formatted(port, SESSIONS));
       assertThat(sessionState(url)).isEmpty();
-      CommandOutput strong = test(url, "serializable");
+      CommandOutput strong = test("postgres://postgres:s3cret@127.0.0.1:" + port, "serializable");
       assertThat(sessionState(url)).isEmpty();
       assertThat(strong.exitCode()).as(strong.toString()).isEqualTo(Main.DONE);
       CommandOutput weak = test(url, "read-committed");

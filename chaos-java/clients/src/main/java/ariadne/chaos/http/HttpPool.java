@@ -1,0 +1,94 @@
+package ariadne.chaos.http;
+
+import ariadne.chaos.workload.SocketDeadline;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.channels.SocketChannel;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+
+/** The idle connections of all HTTP clients of a test. A node gets at most one per client. */
+final class HttpPool {
+  private static final int CONNECT_MILLIS = 500;
+
+  private final Map<String, Deque<HttpLink>> idle = new ConcurrentHashMap<>();
+  private final TlsFiles files;
+  private SSLContext tls;
+
+  /** Without files, the connections have no TLS. */
+  HttpPool(TlsFiles files) {
+    this.files = files;
+  }
+
+  String scheme() {
+    return files == null ? "http" : "https";
+  }
+
+  /** Returns null if there is no idle connection to the node. */
+  HttpLink take(URI node) {
+    HttpLink link = idleTo(node).pollFirst();
+    for (; link != null && !link.isUsable(); link = idleTo(node).pollFirst()) {
+      link.discard();
+    }
+    return link;
+  }
+
+  void release(URI node, HttpLink link) {
+    idleTo(node).addFirst(link);
+  }
+
+  private Deque<HttpLink> idleTo(URI node) {
+    return idle.computeIfAbsent(node.getRawAuthority(), address -> new ConcurrentLinkedDeque<>());
+  }
+
+  /** Opens a connection. The variables are for the paths of the TLS files. */
+  HttpLink open(URI node, Map<String, String> variables, long deadlineNanos)
+      throws NoHttpAnswer, IOException {
+    SSLContext context = tls(variables);
+    SocketChannel channel = SocketChannel.open();
+    Socket socket = channel.socket();
+    SocketDeadline deadline = new SocketDeadline(socket, deadlineNanos);
+    try (deadline) {
+      socket.connect(new InetSocketAddress(node.getHost(), node.getPort()), CONNECT_MILLIS);
+      socket.setTcpNoDelay(true);
+      if (context == null) {
+        return new HttpLink(channel, socket);
+      }
+      SSLSocket secure =
+          (SSLSocket)
+              context.getSocketFactory().createSocket(socket, node.getHost(), node.getPort(), true);
+      secure.startHandshake();
+      return new HttpLink(channel, secure);
+    } catch (IOException e) {
+      SocketDeadline.discard(socket);
+      throw new NoHttpAnswer(
+          "no connection to "
+              + node.getRawAuthority()
+              + (e instanceof SSLException ? " by TLS: " + e.getMessage() : ""),
+          false);
+    }
+  }
+
+  private synchronized SSLContext tls(Map<String, String> variables) {
+    if (tls == null && files != null) {
+      tls = files.load(variables);
+    }
+    return tls;
+  }
+
+  /**
+   * Closes the idle connections, and forgets the certificates: the next cluster may create others.
+   */
+  synchronized void clear() {
+    idle.values().forEach(links -> links.forEach(HttpLink::discard));
+    idle.clear();
+    tls = null;
+  }
+}
