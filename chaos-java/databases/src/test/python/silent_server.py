@@ -5,9 +5,10 @@ usage: silent_server.py [DATABASE...]     default: each database that has a clie
 
 One real node runs in a network namespace without a route out. Each client runs in another one,
 and reaches the node through a proxy. For each kind of write, the proxy lets the node answer 0, 1,
-2 ... requests and withholds the next answer, until the write succeeds. It either stays silent or
-closes the connection. In the last trial before the success the node had the whole write, so the
-client must answer "unknown". Whenever it answers "fail", a read must show that nothing changed.
+2 ... requests and withholds the next answer, until the write succeeds. It stays silent, closes the
+connection, or closes it within the answer. In the last trial before the success the node had the
+whole write, so the client must answer "unknown". Whenever it answers "fail", a read must show that
+nothing changed. No read may show that a write was applied twice.
 """
 import ctypes
 import itertools
@@ -40,6 +41,7 @@ class Write(NamedTuple):
     operation: Json
     probe: Json | None = None
     unchanged: Any = None
+    twice: Any = None  # Its answer if the write was applied twice, where that shows.
 
 
 def op(f: str, key: int, **more: Any) -> Json:
@@ -60,9 +62,9 @@ WRITES: dict[str, Callable[[int], Write]] = {
     "cas": lambda k: Write(
         [op("write", k, value="1")], op("cas", k, old="1", value="2"), op("read", k), "1"),
     "add": lambda k: Write([op("add", k, value="1")], op("add", k, value="2"),
-                           op("members", k), ["1"]),
+                           op("members", k), ["1"], ["1", "2", "2"]),
     "increment": lambda k: Write([op("increment", k, value="1")], op("increment", k, value="2"),
-                                 op("count", k), "1"),
+                                 op("count", k), "1", "5"),
     "enqueue": lambda k: Write([], op("enqueue", k, value="2"), op("dequeue", k)),
     "dequeue": lambda k: Write(
         [op("enqueue", k, value="1")], op("dequeue", k), op("dequeue", k), "1"),
@@ -72,10 +74,11 @@ WRITES: dict[str, Callable[[int], Write]] = {
     "renew": lambda k: Write([op("acquire", k, value=str(k))], op("renew", k, value=str(k))),
     "release": lambda k: Write([op("acquire", k, value=str(k))], op("release", k, value=str(k))),
     "txn w": lambda k: Write([], txn(["w", k, 2]), txn(["r", k]), [["r", k, None]]),
-    "txn append": lambda k: Write([], txn(["append", k, 2]), txn(["r", k]), [["r", k, None]]),
+    "txn append": lambda k: Write([], txn(["append", k, 2]), txn(["r", k]), [["r", k, None]],
+                                  [["r", k, [2, 2]]]),
     "transfer": lambda k: Write(
         [txn(["w", k, 5], ["w", k + 1, 5])], {"f": "transfer", "from": k, "to": k + 1, "amount": 1},
-        txn(["r", k]), [["r", k, 5]]),
+        txn(["r", k]), [["r", k, 5]], [["r", k, 3]]),
 }
 keys = itertools.count(2, 2)
 
@@ -89,7 +92,7 @@ class Proxy:
 
     def __init__(self) -> None:
         self.answers_left: int | None = None  # None: all pass.
-        self.closes = False
+        self.ending = "silent"
         self.withheld = threading.Event()
         self.peers: dict[socket.socket, socket.socket] = {}
         self.nodes: set[socket.socket] = set()
@@ -98,10 +101,10 @@ class Proxy:
         self.listeners: list[socket.socket] = []
         self.lock = threading.Lock()
 
-    def withhold(self, after_answers: int, closes: bool) -> None:
+    def withhold(self, after_answers: int, ending: str) -> None:
         with self.lock:
             self.withheld.clear()
-            self.answers_left, self.closes = after_answers, closes
+            self.answers_left, self.ending = after_answers, ending
 
     def heal(self) -> None:
         with self.lock:
@@ -144,9 +147,11 @@ class Proxy:
                 if self.answers_left == 0:
                     self.muted.add(end)
                     self.withheld.set()
+                    if self.ending == "cut":
+                        self.peers[end].sendall(data[:len(data) // 2])
                 elif self.answers_left is not None:
                     self.answers_left -= 1
-            if not data or end in self.muted and self.closes:
+            if not data or end in self.muted and self.ending != "silent":
                 self.close(end)
             elif end not in self.muted:
                 self.peers[end].sendall(data)
@@ -198,13 +203,13 @@ class Client:
             assert answer and time.monotonic() < deadline, f"{operation} got {answer}"
             time.sleep(0.2)
 
-    def attempt(self, write: Write, answers: int, closes: bool) -> tuple[Json, bool]:
+    def attempt(self, write: Write, answers: int, ending: str) -> tuple[Json, bool]:
         """The answer to a write, and whether the proxy has withheld something."""
         for operation in write.before:
             self.succeed(operation)
         if write.probe and not write.before:
             self.succeed(write.probe)  # So that the client is connected.
-        self.proxy.withhold(answers, closes)
+        self.proxy.withhold(answers, ending)
         self.send(write.operation)
         try:
             answer = self.answer(SILENT_SECONDS)
@@ -222,12 +227,14 @@ def same(value: Any, expected: Any) -> bool:
     return json.dumps(value).replace('"', "") == json.dumps(expected).replace('"', "")
 
 
-def sweep(client: Client, name: str, closes: bool) -> None:
+def sweep(client: Client, name: str, ending: str) -> None:
     last: Json = {}
     for answers in range(MOST_REQUESTS):
         write = WRITES[name](next(keys))
-        answer, was_withheld = client.attempt(write, answers, closes)
-        trial = f"{name}, {'closed' if closes else 'silent'} after {answers} answers"
+        answer, was_withheld = client.attempt(write, answers, ending)
+        trial = f"{name}, {ending} after {answers} answers"
+        if write.probe and write.twice:
+            assert not same(client.succeed(write.probe), write.twice), f"{trial}: applied twice"
         if "ok" in answer:
             assert "unknown" in last, f"{trial}: ok, and one answer earlier {last or 'no trial'}"
             return
@@ -245,8 +252,8 @@ def test_writes(folder: Path, ports: set[int], names: list[str]) -> list[str]:
     tested = []
     for name in names:
         try:
-            sweep(client, name, closes=True)
-            sweep(client, name, closes=False)
+            for ending in ("closed", "cut", "silent"):
+                sweep(client, name, ending)
             tested.append(name)
         except Unsupported:
             pass
@@ -307,7 +314,7 @@ def main(names: list[str]) -> int:
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ariadne"
     cache.mkdir(parents=True, exist_ok=True)
     os.environ.update(LAB_CACHE=str(cache), PATH=f"{os.environ['PATH']}:/usr/sbin:{DATABASES}")
-    # The client of ariadne is that of etcd. SqlSessionTest covers those that use JDBC.
+    # The client of ariadne is that of etcd. DyingServerTest covers the built-in clients.
     names = names or sorted(
         {client.parent.name for client in DATABASES.glob("*/client")} - {"ariadne"})
     results = [passes(DATABASES / name) for name in names]
