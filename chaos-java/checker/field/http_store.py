@@ -21,6 +21,8 @@ writes = itertools.count(1)
 def read(key: str) -> tuple[int, str]:
     if QUIRK == "answers-100-mb" and not key.startswith("lab"):
         return 200, "7" * 10**8
+    if QUIRK == "errors-with-200" and (key not in values or key == "r1"):
+        return 200, "Error: no leader" if key in values else "Error: no rows"
     if key not in values:
         return 200 if QUIRK == "absent-is-empty" else 404, ""
     if QUIRK == "value-in-json":

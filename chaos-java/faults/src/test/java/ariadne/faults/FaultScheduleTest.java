@@ -304,4 +304,29 @@ class FaultScheduleTest {
     }
     assertThat(within).isGreaterThan(all / 2);
   }
+
+  @Test
+  void twoNodesGetEveryKindOfFault() {
+    List<String> two = Nodes.named(2);
+    for (String kind :
+        List.of(
+            "partition",
+            "kill",
+            "pause",
+            "clock",
+            "delay",
+            "loss",
+            "power",
+            "disk",
+            "corruption")) {
+      for (FaultPace pace : FaultPace.values()) {
+        assertThat(
+                FaultSchedule.of(1, pace, NemesisChoice.parse(kind), TIMING, two, 300_000).faults())
+            .as("%s, %s", kind, pace)
+            .isNotEmpty()
+            .allSatisfy(
+                fault -> assertThat(fault.resolve(two, List.of("n2")).nodes()).isSubsetOf(two));
+      }
+    }
+  }
 }

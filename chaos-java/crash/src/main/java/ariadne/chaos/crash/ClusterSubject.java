@@ -203,6 +203,9 @@ final class ClusterSubject implements CrashSubject {
     lab.clearLogs();
     killedNodes = 0;
     try {
+      for (DatabaseNode node : isFirst ? lab.firstNodes() : List.<DatabaseNode>of()) {
+        startAndListen(List.of(node), patience(scrutiny));
+      }
       startAndListen(nodes, patience(scrutiny));
     } catch (LabException e) {
       throw new SubjectFailure(SymptomKind.EXITS, e.getMessage(), 0);

@@ -19,6 +19,7 @@ final class DatabaseLab implements AutoCloseable {
   private static final double FAST_CLOCK_RATE = 10;
 
   private final boolean allowsFastClock;
+  private final List<String> startOrder;
   private final Lab lab;
   private final ClusterUnderTest cluster;
   private final Workspace workspace;
@@ -27,6 +28,7 @@ final class DatabaseLab implements AutoCloseable {
   DatabaseLab(CrashPlan.DatabaseProgram database, Workspace workspace) throws IOException {
     this.workspace = workspace;
     allowsFastClock = database.allowsFastClock();
+    startOrder = database.program().startOrder();
     List<String> names = LabSettings.nodeNames(database.nodes());
     lab = database.labs().opener().open(names, "crash-test", workspace.lab, SNAPSHOT_BLOCKS);
     cluster = database.connector().connect(lab);
@@ -37,10 +39,17 @@ final class DatabaseLab implements AutoCloseable {
     return nodes;
   }
 
+  /** The nodes that a new cluster starts one by one, before the others. */
+  List<DatabaseNode> firstNodes() {
+    return startOrder.stream()
+        .flatMap(name -> nodes.stream().filter(node -> node.name().equals(name)))
+        .toList();
+  }
+
   /** The first start of all: a failure is explained as in a test. */
   void startFirst(Path empty, long millis) throws IOException, InterruptedException {
     attach(empty, true);
-    lab.startAll(millis);
+    lab.startAll(millis, startOrder);
     cluster.awaitServing(millis);
   }
 

@@ -182,6 +182,9 @@ final class DatabaseNode {
   /** Sends a request once. */
   Database.Reply ask(NodeRequest request) throws InterruptedException {
     Database.Reply reply = request.send(client());
+    if (reply.value() != null && client().doubt() != null) { // Probably an error text, not data.
+      reply = new Database.Reply(Database.ReplyStatus.FAILED, null, client().rawAnswer());
+    }
     if (reply.status() != Database.ReplyStatus.OK) {
       lastFailure = reply.reason();
     }

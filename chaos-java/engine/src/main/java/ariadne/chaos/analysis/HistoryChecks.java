@@ -8,6 +8,7 @@ import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
+import ariadne.checker.KeyFailure;
 import ariadne.checker.checks.FeedCheck;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -129,8 +130,27 @@ record HistoryChecks(
         .orElse(new HistoryCheck(Validity.VALID, "", "", 0));
   }
 
+  /** Prefers an anomaly that rests on no doubtful reply. */
   private static Optional<Counterexample> anomaly(TestAnalyzer.Analysis analysis) {
-    return analysis.report().counterexample().filter(found -> !isOfChains(found));
+    Optional<Counterexample> first =
+        analysis.report().counterexample().filter(found -> !isOfChains(found));
+    if (first.flatMap(HistoryChecks::doubt).isEmpty()) {
+      return first;
+    }
+    for (KeyFailure failure : analysis.report().failures()) {
+      if (failure.verdict() instanceof Verdict.Invalid invalid
+          && doubt(invalid.counterexample()).isEmpty()) {
+        return Optional.of(invalid.counterexample());
+      }
+    }
+    return first;
+  }
+
+  private static Optional<String> doubt(Counterexample found) {
+    return found.operations().stream()
+        .filter(call -> call.completion() != null)
+        .flatMap(call -> call.completion().doubt().stream())
+        .findFirst();
   }
 
   private static boolean isOfChains(Counterexample found) {
@@ -147,6 +167,6 @@ record HistoryChecks(
 
   private static HistoryCheck invalid(Counterexample found) {
     return new HistoryCheck(
-        Validity.INVALID, found.kind().label(), found.sentence(), failedNanos(found));
+        Validity.INVALID, found.kind().label(), found.sentence(), failedNanos(found), doubt(found));
   }
 }

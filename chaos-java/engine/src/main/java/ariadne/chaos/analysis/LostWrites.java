@@ -83,7 +83,7 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
      * @param isFinal whether it is a final read, and nothing was written after it began
      */
     void read(Op read, boolean isFinal) {
-      boolean isAnswered = read.type() == OpType.OK;
+      boolean isAnswered = read.type() == OpType.OK && read.doubt().isEmpty();
       if (read.f().equals("dequeue")) {
         unansweredDequeues += read.type() == OpType.INFO ? 1 : 0;
         taken.addAll(isAnswered ? single(read.value()) : List.of());
@@ -150,7 +150,7 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
         .toList();
   }
 
-  private static Object written(Op invocation) {
+  static Object written(Op invocation) {
     return invocation.f().equals("cas")
         ? ((List<?>) invocation.value()).get(1)
         : invocation.value();

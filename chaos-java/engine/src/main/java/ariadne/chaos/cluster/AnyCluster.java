@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,9 +160,23 @@ public final class AnyCluster implements ClusterUnderTest {
             (exitCode < 0
                     ? "setup takes longer than " + seconds + " s"
                     : "setup exited with code " + exitCode)
+                + quote("it", log)
+                + lab.nodes().stream()
+                    .min(Comparator.comparing(lab::isRunning))
+                    .map(node -> quote(node, lab.logFile(node)))
+                    .orElse("")
                 + "; see "
                 + log);
       }
+    }
+  }
+
+  private static String quote(String author, Path log) {
+    try {
+      String reason = LogReason.of(new NodeLog(log).since(0), pid -> false);
+      return reason.isEmpty() ? "" : "; " + author + " logged: " + FindingText.plain(reason);
+    } catch (IOException e) {
+      throw new LabException("can't read " + log, e);
     }
   }
 

@@ -55,13 +55,17 @@ public final class DatabaseTrial {
   /**
    * Prints each operation with its answer, and then the workloads.
    *
+   * @param nodes how many to start; null for one, or for three if one alone is not available
    * @return whether one of them can be used, and no answer was wrong
    * @throws BadInput if the nodes don't serve
    */
-  public boolean run() throws InterruptedException {
-    output.out().println("starting one node");
-    String reason = askNodes(1, ALONE);
-    if (!reason.isEmpty()) {
+  public boolean run(Integer nodes) throws InterruptedException {
+    output
+        .out()
+        .println(
+            nodes == null || nodes == 1 ? "starting one node" : "starting " + nodes + " nodes");
+    String reason = nodes == null ? askNodes(1, ALONE) : askNodes(nodes, TOGETHER);
+    if (!reason.isEmpty() && nodes == null) {
       output.out().println("a single node is not available: " + reason);
       output.out().println("starting " + CLUSTER_NODES + " nodes");
       reason = askNodes(CLUSTER_NODES, TOGETHER);
@@ -82,7 +86,7 @@ public final class DatabaseTrial {
             labs.opener()
                 .open(LabSettings.nodeNames(nodes), "try", directory.resolve("of-" + nodes), 0);
         AnyCluster cluster = new AnyCluster(lab, program, 0, output.out()::println)) {
-      lab.startAll(patience.listenSeconds() * 1000L);
+      lab.startAll(patience.listenSeconds() * 1000L, program.startOrder());
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
       int node = 0;

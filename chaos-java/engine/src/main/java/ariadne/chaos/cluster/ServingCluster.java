@@ -60,7 +60,7 @@ public final class ServingCluster {
    */
   public void start(TestClock clock) throws IOException, InterruptedException {
     try {
-      lab.startAll(plan.startSeconds() * 1000L);
+      lab.startAll(plan.startSeconds() * 1000L, plan.program().startOrder());
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.startSeconds());
       cluster.awaitServing(plan.startSeconds() * 1000L);
       workloads = chooseFrom(plan.workloads());

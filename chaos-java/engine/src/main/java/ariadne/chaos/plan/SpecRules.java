@@ -36,7 +36,11 @@ public final class SpecRules {
     }
     Set<FaultKind> kinds = test.faultKinds();
     boolean isMaelstrom = test.target() instanceof MaelstromTarget;
-    requireNodes(test.nodes(), kinds, isMaelstrom);
+    if (test.nodes() == 2 && !test.isOwnDatabase() && !isMaelstrom) {
+      require(!test.sparesMajority(), "--nodes 2: no fault can spare a majority of two nodes");
+    } else {
+      requireNodes(test.nodes(), kinds, isMaelstrom);
+    }
     int rounds = test.rounds();
     require(rounds >= 1 && rounds <= 20_000, "--rounds " + rounds + ": 1 to 20000");
     require(
@@ -115,7 +119,7 @@ public final class SpecRules {
         "--nodes "
             + nodes
             + ": 3 to 9; fewer than 3 tolerate no fault. 1 is allowed with kill, pause, clock,"
-            + " power and disk");
+            + " power and disk; 2 with a database of your own");
   }
 
   public static void requireTimeLimit(int seconds) {

@@ -41,6 +41,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final List<String> PROPERTIES =
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
+                  + " failure version-at tls-ca tls-cert tls-key start-order"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"
@@ -53,7 +54,17 @@ public record TargetFolder(Path path, Map<String, String> properties) {
 
   /** Those of them that may hold a #. */
   private static final Set<String> ANY_TEXT =
-      Set.of("arguments", "client", "read", "write", "cas", "delete", "header", "success", "crash");
+      Set.of(
+          "arguments",
+          "client",
+          "read",
+          "write",
+          "cas",
+          "delete",
+          "header",
+          "success",
+          "failure",
+          "crash");
 
   private static final String EVENT = "event[.][a-z][a-z0-9-]*";
   private static final List<String> DECLARABLE = List.of("leave", "join", "recover");

@@ -5,6 +5,7 @@ import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.faults.FaultTiming;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
@@ -21,6 +22,7 @@ import java.util.OptionalInt;
  * @param setup runs once when all nodes listen; may be empty
  * @param primaries prints the names of the nodes that lead, one a line; may be empty
  * @param ready exits with 0 if a node is available; may be empty
+ * @param startOrder the nodes that a new cluster starts one by one, before the others
  * @param timing how long faults last
  */
 public record TestedProgram(
@@ -34,6 +36,7 @@ public record TestedProgram(
     String setup,
     String primaries,
     String ready,
+    List<String> startOrder,
     FaultTiming timing) {
   /** The one that a test uses if the user names no other. The lab knows only its clients. */
   public static final TestedProgram DEFAULT =
@@ -47,13 +50,35 @@ public record TestedProgram(
   public static TestedProgram of(
       String name, ClientFactory clients, long answerMillis, FaultTiming timing) {
     return new TestedProgram(
-        name, "", "", OptionalInt.empty(), Map.of(), clients, answerMillis, "", "", "", timing);
+        name,
+        "",
+        "",
+        OptionalInt.empty(),
+        Map.of(),
+        clients,
+        answerMillis,
+        "",
+        "",
+        "",
+        List.of(),
+        timing);
   }
 
   /** The same program, whose clients wait so long for an answer. */
   public TestedProgram withAnswerMillis(long millis) {
     return new TestedProgram(
-        name, folder, start, port, environment, clients, millis, setup, primaries, ready, timing);
+        name,
+        folder,
+        start,
+        port,
+        environment,
+        clients,
+        millis,
+        setup,
+        primaries,
+        ready,
+        startOrder,
+        timing);
   }
 
   /** The same program with other variables. */
@@ -69,6 +94,7 @@ public record TestedProgram(
         setup,
         primaries,
         ready,
+        startOrder,
         timing);
   }
 }

@@ -195,6 +195,7 @@ final class ReportBuilder {
   private List<String> findings() {
     List<String> findings = new ArrayList<>();
     result.analysis().report().findings().forEach(f -> findings.add(f.sentence()));
+    summary.keyEnding().forEach(line -> findings.add("Key " + line));
     findings.addAll(result.analysis().anomalies());
     findings.addAll(summary.unforced());
     findings.addAll(result.recorded().missedEvents());

@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.KeyEnding;
 import ariadne.chaos.analysis.SeparateNodes;
 import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
@@ -205,6 +206,17 @@ public final class TestSummary {
                         "not every node must accept a %s: %s accepted none before the faults (%s)",
                         it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())));
     return Stream.concat(lag, roles).toList();
+  }
+
+  /** How the key of the counterexample ended. */
+  List<String> keyEnding() {
+    return result.counterexample().map(Counterexample::key).stream()
+        .flatMap(
+            key ->
+                KeyEnding.lines(result.analysis().history().ops(), key, result.test().nodes())
+                    .stream()
+                    .map(line -> FindingText.plain(CallFormatter.value(key) + ", " + line)))
+        .toList();
   }
 
   /** What the database really sent for each operation of the counterexample. */
@@ -415,6 +427,7 @@ public final class TestSummary {
   }
 
   private void printFindings(TestOutput output) {
+    keyEnding().forEach(line -> output.print("key", line));
     rawAnswers().forEach(answer -> output.print("answer", answer));
     result.analysis().report().remarks().forEach(remark -> output.print("", clients(remark)));
     result.analysis().anomalies().stream()

@@ -172,6 +172,9 @@ final class Worker implements Runnable {
     try {
       open();
       completion = workload.execute(invocation, database, clock);
+      if (database.doubt() != null) {
+        completion = completion.withDoubt(database.doubt());
+      }
       if (database.rawAnswer() != null) {
         completion = completion.withRawAnswer(database.rawAnswer());
       }

@@ -143,6 +143,14 @@ public final class TargetOptions {
       description = "For the fault upgrade, with --image: the image of the second version.")
   private String upgradeImage;
 
+  @Option(
+      names = "--start-order",
+      paramLabel = "NODES",
+      description =
+          "With --start or --target: nodes such as n1,n2 that a new cluster starts one by one, each"
+              + " until it listens, before the others (default: all start together).")
+  private String startOrder;
+
   @Mixin private ImageOptions image = new ImageOptions();
 
   private TargetFolder folder = TargetFolder.NONE;
@@ -278,7 +286,17 @@ public final class TargetOptions {
         folder.program("setup"),
         folder.program("primaries"),
         ready != null ? ready : folder.program("ready"),
+        startOrder(),
         timing());
+  }
+
+  private List<String> startOrder() {
+    String text = startOrder == null ? folder.property("start-order", "") : startOrder;
+    List<String> nodes = text.isEmpty() ? List.of() : List.of(text.split("\\s*,\\s*", -1));
+    require(
+        nodes.stream().filter(node -> node.matches("n[1-9]")).distinct().count() == nodes.size(),
+        "--start-order " + text + ": different nodes, such as n1,n2");
+    return nodes;
   }
 
   private String required(String name) {
@@ -299,6 +317,7 @@ public final class TargetOptions {
                 "--answer-seconds",
                 "--fault-seconds",
                 "--ready",
+                "--start-order",
                 "--upgrade",
                 "--upgrade-image"));
     options.addAll(optionsOf(http));

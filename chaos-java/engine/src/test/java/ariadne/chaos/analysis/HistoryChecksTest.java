@@ -112,4 +112,31 @@ final class HistoryChecksTest {
     ops.addAll(excused);
     assertThat(check(SequentialModel.CAS_REGISTER).whole().validity()).isEqualTo(expected);
   }
+
+  @Test
+  void aDoubtfulReadHidesNoAnomalyOfAnotherKey() {
+    Op read = Op.invoke(1, "read", 1L, null, 0);
+    ops.addAll(List.of(read, read.ok("Error", 1).withDoubt("a body is a value")));
+    assertThat(check(SequentialModel.CAS_REGISTER).whole().doubt()).contains("a body is a value");
+    write(1, 1);
+    write(2, 2);
+    read(3, 1);
+    HistoryCheck check = check(SequentialModel.CAS_REGISTER).whole();
+    assertThat(check.doubt()).isEmpty();
+    assertThat(check.anomaly()).isEqualTo("stale read");
+  }
+
+  @Test
+  void aLostKeyIsShownWithItsLastWriteAndEachNodesRead() {
+    write(1, 1);
+    write(2, 2);
+    Op read = Op.invoke(1, "read", 7L, null, 3 * TestFixture.SECOND);
+    ops.addAll(List.of(read, read.ok(null, read.timeNanos() + 1).withNode("n2")));
+    read(4, 2);
+    assertThat(check(SequentialModel.CAS_REGISTER).whole().explanation()).contains("had written 2");
+    assertThat(KeyEnding.lines(ops, 7L, List.of("n1", "n2", "n3")))
+        .containsExactly(
+            "last acknowledged write: 2 through n1 at 2.0 s",
+            "final reads: n1 2 at 4.0 s; n2 nil at 3.0 s; n3 none");
+  }
 }

@@ -56,7 +56,7 @@ final class DatabaseTrialTest {
     LabFactory labs =
         new LabFactory("recording", "", (nodes, id, path, n) -> new RecordingLab(nodes.size()));
     TestOutput output = TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    return new DatabaseTrial(program, labs, Path.of("logs"), output).run();
+    return new DatabaseTrial(program, labs, Path.of("logs"), output).run(null);
   }
 
   @Test

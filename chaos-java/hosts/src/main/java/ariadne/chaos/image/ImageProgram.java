@@ -231,6 +231,7 @@ public final class ImageProgram implements NodeProgram {
     Map<String, String> known = new LinkedHashMap<>(place.environment(node));
     known.keySet().removeIf(name -> !name.startsWith("LAB_") || name.equals("LAB_CACHE"));
     known.remove("LAB_CLOCK");
+    known.remove("LAB_SHARED");
     known.put("LAB_DATA", DATA);
     return known;
   }

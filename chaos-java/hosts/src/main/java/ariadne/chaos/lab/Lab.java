@@ -200,7 +200,17 @@ public interface Lab extends FaultInjector, AutoCloseable {
 
   /** Starts all nodes and waits until each serves; each has the whole time-out. */
   default void startAll(long timeoutMillis) {
-    ParallelTasks.forEach(nodes(), this::start);
+    startAll(timeoutMillis, List.of());
+  }
+
+  /** Starts these nodes one by one, each once the previous one listens, and then the others. */
+  default void startAll(long timeoutMillis, List<String> first) {
+    for (String node : first.stream().filter(nodes()::contains).toList()) {
+      start(node);
+      awaitReady(node, timeoutMillis);
+    }
+    ParallelTasks.forEach(
+        nodes().stream().filter(node -> !first.contains(node)).toList(), this::start);
     nodes().forEach(node -> awaitReady(node, timeoutMillis));
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * Any program that a shell can start. It learns its place in the cluster from variables: {@code
  * LAB_NODE}, {@code LAB_IP}, {@code LAB_LISTEN}, {@code LAB_NODES}, {@code LAB_IPS}, {@code
- * LAB_PEERS}, {@code LAB_DATA} and {@code LAB_CLOCK}.
+ * LAB_PEERS}, {@code LAB_DATA}, {@code LAB_SHARED} and {@code LAB_CLOCK}.
  *
  * @param start the command of one node; a shell reads it
  * @param port at which each node listens; if empty, the port after {@code $LAB_IP} in the command
@@ -33,6 +33,7 @@ public record ShellProgram(
     boolean readsLabClock,
     Optional<Path> folder)
     implements NodeProgram {
+  private static final String SHARED = "shared";
   private static final Pattern OWN_PORT = Pattern.compile("\\$\\{?LAB_IP\\b}?:(\\d{1,5})\\b");
 
   public ShellProgram {
@@ -59,6 +60,7 @@ public record ShellProgram(
               + "; use $LAB_LISTEN and $LAB_PEERS, which have a port for each node");
     }
     Files.createDirectories(node.data());
+    Files.createDirectories(node.settings().directory().resolve(SHARED));
   }
 
   @Override
@@ -87,6 +89,8 @@ public record ShellProgram(
     Path directory = PlainPath.of(node.directory());
     environment.put("LAB_DATA", disk.resolve(node.data().getFileName()).toString());
     environment.put("LAB_CLOCK", directory.resolve(node.labClock().getFileName()).toString());
+    environment.put(
+        "LAB_SHARED", PlainPath.of(node.settings().directory()).resolve(SHARED).toString());
     if (node.joinId() > 0) {
       environment.put("LAB_JOIN", "yes");
     }

@@ -123,9 +123,9 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   }
 
   @Override
-  public void startAll(long timeoutMillis) {
+  public void startAll(long timeoutMillis, List<String> first) {
     processes.values().forEach(process -> process.setFormatMillis(timeoutMillis));
-    Lab.super.startAll(timeoutMillis);
+    Lab.super.startAll(timeoutMillis, first);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package ariadne.chaos.logs;
 
 import java.io.BufferedReader;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -22,6 +24,7 @@ public record NodeLog(Path file) {
   public static final String NAME = "node.log";
 
   private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_LINE_BYTES = 1 << 16;
 
   /** The log of a node in the folder of a test. */
   public static NodeLog of(Path test, String node) {
@@ -61,7 +64,9 @@ public record NodeLog(Path file) {
     return since(Math.max(0, file.toFile().length() - bytes));
   }
 
-  /** All lines, read as they are consumed. The caller must close the stream. */
+  /**
+   * All lines, read as they are consumed. A huge one is split. The caller must close the stream.
+   */
   public Stream<String> lines() throws IOException {
     return lines(0);
   }
@@ -75,7 +80,7 @@ public record NodeLog(Path file) {
     BufferedReader reader =
         new BufferedReader(
             new InputStreamReader(
-                Channels.newInputStream(FileChannel.open(file).position(offset)),
+                new ShortLines(Channels.newInputStream(FileChannel.open(file).position(offset))),
                 StandardCharsets.UTF_8));
     return reader.lines().onClose(() -> IOUtils.closeQuietly(reader));
   }
@@ -91,5 +96,26 @@ public record NodeLog(Path file) {
     ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
     IOUtils.read(channel.position(from), bytes);
     return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).lines().toList();
+  }
+
+  /** Replaces a byte by a line break wherever a line exceeds its limit. */
+  private static final class ShortLines extends FilterInputStream {
+    private int lineBytes;
+
+    ShortLines(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      int count = super.read(bytes, offset, length);
+      for (int i = offset; i < offset + count; i++) {
+        if (bytes[i] == '\n' || ++lineBytes > MAX_LINE_BYTES) {
+          bytes[i] = '\n';
+          lineBytes = 0;
+        }
+      }
+      return count;
+    }
   }
 }

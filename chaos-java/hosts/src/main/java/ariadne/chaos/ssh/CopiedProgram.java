@@ -151,6 +151,7 @@ record CopiedProgram(
                     members,
                     0,
                     settings));
+    environment.remove("LAB_SHARED"); // Machines share no directory.
     environment.put("LAB_CLOCK", MachineClock.LAB_CLOCK);
     return environment;
   }
@@ -179,7 +180,9 @@ record CopiedProgram(
         "cat >" + node + "/run",
         new ByteArrayInputStream(script(node).getBytes(StandardCharsets.UTF_8)),
         OutputStream.nullOutputStream());
-    machine.run("chown -hR " + ShellQuotes.quote(machine.host().user() + ":") + " " + node);
+    // The log, too: opening /dev/stdout needs the permission to open that file.
+    machine.run(
+        "chown -hR " + ShellQuotes.quote(machine.host().user() + ":") + " " + node + " " + log());
   }
 
   /** Sets the variables and becomes the node. In a unit's own settings systemd would expand "$". */

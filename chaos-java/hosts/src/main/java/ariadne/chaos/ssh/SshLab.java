@@ -184,7 +184,7 @@ public final class SshLab implements Lab, FaultWitness {
    * Deletes the data of all nodes before the first one starts. No empty node may meet an old one.
    */
   @Override
-  public void startAll(long timeoutMillis) {
+  public void startAll(long timeoutMillis, List<String> first) {
     for (String node : nodes()) {
       try {
         Files.createDirectories(logFile(node).getParent()); // Its clients log there.
@@ -194,7 +194,7 @@ public final class SshLab implements Lab, FaultWitness {
     }
     prepared = true;
     ParallelTasks.forEach(nodes(), node -> runOn(node, remote -> remote.prepare(movesClocks)));
-    Lab.super.startAll(timeoutMillis);
+    Lab.super.startAll(timeoutMillis, first);
   }
 
   @Override

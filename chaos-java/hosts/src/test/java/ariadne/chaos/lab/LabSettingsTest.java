@@ -92,7 +92,8 @@ class LabSettingsTest {
             Map.entry("LAB_IPS", "10.0.0.1,10.0.0.2"),
             Map.entry("LAB_PEERS", "n1=10.0.0.1:8080,n2=10.0.0.2:8080"),
             Map.entry("LAB_DATA", "/lab/n1/data"),
-            Map.entry("LAB_CLOCK", "/lab/n1/lab-clock"));
+            Map.entry("LAB_CLOCK", "/lab/n1/lab-clock"),
+            Map.entry("LAB_SHARED", "/lab/shared"));
     assertThatThrownBy(() -> program.prepare(context(program, "127.0.0.1:4711")))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("$LAB_LISTEN");

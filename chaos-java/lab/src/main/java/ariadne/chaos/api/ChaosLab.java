@@ -37,7 +37,7 @@ public final class ChaosLab {
     return new ChaosLab(store.getName());
   }
 
-  /** Sets the number of nodes, 3 to 9. */
+  /** Sets the number of nodes, up to 9. */
   public ChaosLab nodes(int count) {
     nodes = count;
     return this;

@@ -76,7 +76,8 @@ final class JunitReport {
       if (each.exitCode() != Main.DONE) {
         xml.writeStartElement(each.exitCode() == Main.NOT_DONE ? "failure" : "error");
         xml.writeAttribute("message", readable(each.sentence()));
-        xml.writeCharacters(each.place());
+        // GitLab shows only the body.
+        xml.writeCharacters(readable(each.sentence() + "\n" + each.place()));
       } else {
         xml.writeStartElement("system-out");
         xml.writeCharacters(readable(each.sentence()));

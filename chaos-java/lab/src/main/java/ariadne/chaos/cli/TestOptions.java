@@ -90,7 +90,8 @@ public final class TestOptions {
       defaultValue = "" + TestSpec.DEFAULT_NODES,
       description =
           "Number of nodes, 3 to 9 (default: ${DEFAULT-VALUE}, or the number in the inventory). 1"
-              + " is allowed with faults that need no second node, such as power.")
+              + " is allowed with faults that need no second node, such as power; 2 with a"
+              + " database of your own.")
   private int nodes;
 
   @Option(
@@ -377,13 +378,13 @@ public final class TestOptions {
     set("--start-seconds", () -> startSeconds = folder.startSeconds());
     if (!isGiven("--nodes")) {
       String count = folder.property("nodes", Integer.toString(nodes));
-      require(count.matches("[13-9]"), "target.properties: nodes " + count + ": 1, or 3 to 9");
+      require(count.matches("[1-9]"), "target.properties: nodes " + count + ": 1 to 9");
       nodes = Integer.parseInt(count);
     }
   }
 
   private void useNoFaults() {
-    for (String option : List.of("--schedule", "--lab", "--port", "--ready")) {
+    for (String option : List.of("--schedule", "--lab", "--port", "--ready", "--start-order")) {
       require(!isGiven(option), option + " has no effect" + SpecRules.ONLY_CONNECTS);
     }
     nodes(1).nemesis("none");

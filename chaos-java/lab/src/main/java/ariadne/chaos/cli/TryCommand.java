@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.cluster.DatabaseTrial;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestedProgram;
@@ -20,6 +21,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -38,6 +40,12 @@ public final class TryCommand implements Subcommand {
       description = "Same as --target: a directory, a name such as redis, or a class.")
   private Path folder;
 
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "Number of nodes, 1 to 9 (default: 1, or 3 if one alone is not available).")
+  private Integer nodes;
+
   @Mixin private TargetOptions target = new TargetOptions();
 
   @Override
@@ -47,17 +55,21 @@ public final class TryCommand implements Subcommand {
     require(
         !(tried instanceof OwnTarget),
         "which database? ./ariadne try FOLDER, or --start COMMAND for the program of one node");
+    require(nodes == null || (nodes >= 1 && nodes <= 9), "--nodes " + nodes + ": 1 to 9");
+    require(
+        nodes == null || nodes == 1 || !(tried instanceof Target.ExternalTarget),
+        "--nodes " + nodes + SpecRules.ONLY_CONNECTS);
     target.warnAboutFaultSeconds();
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();
     return LabLauncher.runLocally(
         tried, "auto", DataDisks.ORDINARY, arguments, labs -> tryIn(labs, tried.program()));
   }
 
-  private static int tryIn(LabFactory labs, TestedProgram program)
+  private int tryIn(LabFactory labs, TestedProgram program)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("ariadne-try");
     try (TestOutput output = TestOutput.ofSystem()) {
-      boolean works = new DatabaseTrial(program, labs, directory, output).run();
+      boolean works = new DatabaseTrial(program, labs, directory, output).run(nodes);
       if (works) {
         FileTrees.delete(directory);
       }

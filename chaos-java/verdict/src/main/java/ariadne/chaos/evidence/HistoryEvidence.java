@@ -28,9 +28,18 @@ public record HistoryEvidence(
    * @param anomaly the checker's name for it; empty unless the history is invalid
    * @param explanation the checker's sentence, or why it could not decide
    * @param failedNanos when the last operation of the counterexample returned
+   * @param doubt an assumption of the counterexample that the calibration saw broken
    */
   public record HistoryCheck(
-      Validity validity, String anomaly, String explanation, long failedNanos) {}
+      Validity validity,
+      String anomaly,
+      String explanation,
+      long failedNanos,
+      Optional<String> doubt) {
+    public HistoryCheck(Validity validity, String anomaly, String explanation, long failedNanos) {
+      this(validity, anomaly, explanation, failedNanos, Optional.empty());
+    }
+  }
 
   /**
    * Acknowledged writes that are missing.

@@ -58,7 +58,10 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   private String observation(TestFinding finding) {
     return switch (finding.basis()) {
-      case HistoryBasis history -> losses(history) + history.check().explanation();
+      case HistoryBasis history ->
+          losses(history)
+              + history.check().explanation()
+              + history.check().doubt().map(it -> " This assumes that " + it + ".").orElse("");
       case ExitBasis exit -> exit(finding, exit.run());
       case ProbeBasis probe -> recovery(finding, probe);
       case QuoteBasis quote ->

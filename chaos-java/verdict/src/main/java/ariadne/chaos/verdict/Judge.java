@@ -134,6 +134,9 @@ public final class Judge {
             List.of(),
             check.failedNanos(),
             new HistoryBasis(check, cuts.isEmpty() ? Optional.empty() : Optional.of(beyond)));
+    if (check.doubt().isPresent()) {
+      return Optional.of(finding.suspected());
+    }
     return Optional.of(
         isAllowed ? finding.allowedBy(contract.declared(ContractKey.MAY_LOSE)) : finding);
   }

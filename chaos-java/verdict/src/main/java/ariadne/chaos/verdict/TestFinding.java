@@ -75,6 +75,10 @@ public record TestFinding(
     return new TestFinding(type, standing, nodes, nanos, basis, fault, Optional.of(line));
   }
 
+  TestFinding suspected() {
+    return new TestFinding(type, Standing.SUSPECTED, nodes, nanos, basis, fault, declaration);
+  }
+
   /** It is proved because the contract rules out the innocent explanation. */
   TestFinding proved() {
     return new TestFinding(type, Standing.PROVED, nodes, nanos, basis, fault, Optional.empty());

@@ -1,0 +1,42 @@
+package ariadne.chaos.analysis;
+
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.checker.verdict.CallFormatter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Describes how a key ended, which tells a lost write from one that only some nodes lack. */
+public final class KeyEnding {
+  private static final Set<String> WRITES = Set.of("write", "cas", "add");
+
+  private KeyEnding() {}
+
+  /** The last acknowledged write, and each node's last read. Empty if nobody read the key. */
+  public static List<String> lines(List<Op> ops, Object key, List<String> nodes) {
+    String write = "none";
+    Map<String, String> reads = new HashMap<>();
+    for (Op op : ops) {
+      if (op.type() != OpType.OK || !key.equals(op.key())) {
+        continue;
+      }
+      String time = String.format(Locale.ROOT, " at %.1f s", op.timeNanos() / 1e9);
+      if (op.f().equals("read")) {
+        reads.put(op.node(), CallFormatter.value(op.value()) + time);
+      } else if (WRITES.contains(op.f())) {
+        write = CallFormatter.value(LostWrites.written(op)) + " through " + op.node() + time;
+      }
+    }
+    return reads.isEmpty()
+        ? List.of()
+        : List.of(
+            "last acknowledged write: " + write,
+            nodes.stream()
+                .map(node -> node + " " + reads.getOrDefault(node, "none"))
+                .collect(Collectors.joining("; ", "final reads: ", "")));
+  }
+}
