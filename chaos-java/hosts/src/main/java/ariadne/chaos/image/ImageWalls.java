@@ -38,7 +38,7 @@ final class ImageWalls {
       echo >"$t/in"
       wait "$holder"
 
-      cat <"$t/log" &
+      (trap '' TERM && exec cat) <"$t/log" & # The program still logs after a SIGTERM.
       unshare --mount --pid --ipc --uts --fork --kill-child \\
         /bin/sh -e -c "$inside" sh "$t" "$root" "$first" "$@" >"$t/log" 2>&1 3>"$t/out" &
       node=$!

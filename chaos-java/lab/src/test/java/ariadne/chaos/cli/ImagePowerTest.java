@@ -30,7 +30,7 @@ final class ImagePowerTest {
         cat >config.json <<END
       {"architecture": "$(dpkg --print-architecture)", "os": "linux",
        "rootfs": {"diff_ids": ["sha256:$(sha256sum layer.tar | cut -d ' ' -f 1)"]},
-       "config": {"Entrypoint": ["/bin/redis-server", "--protected-mode", "no"],
+       "config": {"Entrypoint": ["/bin/redis-server", "--protected-mode", "no"$3],
                   "ExposedPorts": {"6379/tcp": {}}, $2}}
       END
         echo '[{"Config": "config.json", "Layers": ["layer.tar"]}]' >manifest.json
@@ -39,6 +39,9 @@ final class ImagePowerTest {
       pack volume '"Volumes": {"/data": {}}'
       pack working '"WorkingDir": "/data"'
       pack bare '"WorkingDir": "/"'
+      echo 'loglevel verbose' >root/next.conf
+      tar -C root --owner=0 --group=0 -cf layer.tar .
+      pack next '"Volumes": {"/data": {}}' ', "--include", "/next.conf"'
 
       """;
 
@@ -93,5 +96,29 @@ final class ImagePowerTest {
     assertThat(powerCut("bare", "/data", "no").results())
         .content()
         .contains("had no effect beyond a kill", "it wrote /data/appendonlydir/appendonly.aof");
+  }
+
+  /** Only the second image logs its connections. */
+  @Test
+  void anUpgradeKeepsTheVolume() throws IOException {
+    ScheduledRun run =
+        ScheduledRun.of(
+            directory,
+            "1 rolling-upgrade n1",
+            3,
+            "--image=" + images.resolve("volume.tar"),
+            "--upgrade-image=" + images.resolve("next.tar"),
+            "--client=redis",
+            "--workload=set",
+            "--",
+            "--dir",
+            "/data",
+            "--appendonly",
+            "yes");
+
+    assertThat(run.exitCode()).isEqualTo(Main.DONE);
+    assertThat(run.nodeLog())
+        .content()
+        .containsSubsequence("Received SIGTERM", "DB loaded from append only file", "Accepted");
   }
 }
