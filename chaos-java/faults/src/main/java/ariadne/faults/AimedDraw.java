@@ -26,6 +26,7 @@ public final class AimedDraw {
   private static final int TICKS = 30;
 
   private static final int WEAK_TICKS = 5;
+  private static final int RECOVERY_TICKS = 9;
   private static final int MAX_DELAY_MILLIS = 200;
 
   /** Too short for a maintenance task to repeat, which might repair what it broke. */
@@ -63,10 +64,10 @@ public final class AimedDraw {
       add(FaultKind.MAINTAIN, start + tick, tick);
       chosen(WEAKENING)
           .or(() -> chosen(Set.of(FaultKind.KILL)))
-          .ifPresent(kind -> weaken(kind, start + 4 * tick, tick));
-      add(FaultKind.RESTART, start + 15 * tick, tick);
-      add(FaultKind.LEAD, start + 18 * tick, tick);
-      for (int at = 20; at + 2 < TICKS; at += 2) {
+          .ifPresent(kind -> weaken(kind, start + 3 * tick, tick));
+      add(FaultKind.RESTART, start + 18 * tick, tick);
+      add(FaultKind.LEAD, start + 20 * tick, tick);
+      for (int at = 21; at + 2 < TICKS; at += 2) {
         add(FaultKind.MAINTAIN, start + at * tick, 2 * tick);
       }
     }
@@ -100,7 +101,7 @@ public final class AimedDraw {
                         0,
                         event,
                         recoveryMillis,
-                        recoveryMillis + WEAK_TICKS * tick,
+                        recoveryMillis + RECOVERY_TICKS * tick,
                         true,
                         fault)));
   }

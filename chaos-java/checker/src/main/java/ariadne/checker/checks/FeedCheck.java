@@ -305,6 +305,7 @@ public final class FeedCheck implements KeyCheck {
             + changes.get(due).text()
             + " at revision "
             + due
+            + (missed.size() == 1 ? "" : " and " + (missed.size() - 1) + " more")
             + (message.change() == null ? "" : ", and continued at " + revision),
         call,
         changes.get(due).call());

@@ -134,7 +134,8 @@ final class NodeOperator {
       } else if (!isHealthy && elections == 0) {
         return "not all nodes are available";
       } else if (!isHealthy || elections == MAX_ELECTIONS) {
-        eventListener.accept(String.join(", ", nodes) + " won none of " + elections + " elections");
+        eventListener.accept(
+            String.join(", ", nodes) + " does not lead after " + elections + " tries");
         return "";
       }
       Fault isolation = new LifecycleFault(FaultKind.LAG, "", leaders, "");

@@ -243,7 +243,9 @@ public record FindingText(Evidence evidence, Contract contract) {
                     " It was waiting for a CPU, at a load of %.1f on %d cores.",
                     host.load(), host.cores())
                 : format(" It was still busy, with %.0f %% of a core.", 100 * activity.cpuShare());
-    return doing + " A longer --start-seconds gives it more time.";
+    return doing
+        + " A longer --start-seconds gives it more time."
+        + " If it waits for an operator, give the target a program named recover.";
   }
 
   private String availability(BigDecimal percent) {
