@@ -9,10 +9,12 @@ import ariadne.disk.CallFault.CallError;
 import ariadne.disk.CallKind;
 import ariadne.disk.TracedCall;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -36,6 +38,10 @@ record PlannedFault(
   private static final double[] READ_PLACES = {0.5, 0, 0.99};
 
   private static final int BLOCK = 4096;
+
+  /** These are no context either: a chmod before each write would put all writes in one group. */
+  private static final Set<CallKind> NEVER_FAILED =
+      EnumSet.of(CallKind.SYNC, CallKind.SYNC_RANGE, CallKind.ATTRIBUTES);
 
   /** One for each group of calls in a run, and for each error that such a call may get. */
   static List<PlannedFault> of(RecordedRun run) {
@@ -74,7 +80,7 @@ record PlannedFault(
           LongStream.iterate(
                   call.offset(), at -> at < call.offset() + call.length(), at -> at + BLOCK)
               .forEach(blocks::add);
-        } else if (call.kind().changesDisk()) {
+        } else if (call.kind().changesDisk() && !NEVER_FAILED.contains(call.kind())) {
           long number = counts.merge(node + event, 1L, Long::sum);
           for (CallError error : errors(call)) {
             String family = stage + " " + event + " " + error;
@@ -109,7 +115,7 @@ record PlannedFault(
       // A sparse file needs new blocks.
       case OVERWRITE, WRITE_HEADER -> List.of(CallError.EIO, CallError.ENOSPC);
       case WRITEBACK -> List.of(); // The program learns of its failure as of a failed fsync.
-      case SYNC, SYNC_RANGE, ATTRIBUTES -> List.of();
+
       default -> List.of(CallError.EIO);
     };
   }

@@ -155,6 +155,8 @@ final class CrashTestCommandTest {
   @ParameterizedTest
   @CsvSource({
     "echo $LAB_STARTED >t; sync t && mv t f && sync ., a failed append to t",
+    ": >t && chmod +x t && echo >>t && chmod -x t || exit; echo $LAB_STARTED >>t;"
+        + " sync t && mv t f && sync ., a failed append to t",
     "echo $LAB_STARTED >t && { sync t; mv t f && sync .; }, a failed fsync of t",
     "echo $LAB_STARTED >t && sync t && { mv t f; sync .; }, a failed rename of t"
   })
