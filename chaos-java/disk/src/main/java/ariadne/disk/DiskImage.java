@@ -74,6 +74,13 @@ public final class DiskImage implements Serializable {
     return of(tree, contents::get);
   }
 
+  /** The space that its files take, with at least a block for each. */
+  public long bytes() {
+    return entries.values().stream()
+        .mapToLong(it -> Math.max(1L, it.contents().allocated().cardinality()) * FileBytes.BLOCK)
+        .sum();
+  }
+
   public boolean isEmpty() {
     return entries.size() == 1;
   }

@@ -61,6 +61,7 @@ public final class DiskTrace implements Serializable {
   /** Tmpfs cannot zero a range, and has O_DIRECT and user attributes only since Linux 6.6. */
   public boolean worksOnTmpfs() {
     return !has(WriteWay.DIRECT)
+        && base.entries.values().stream().allMatch(it -> it.attributes().extended().isEmpty())
         && steps.stream()
             .map(TraceStep::effect)
             .noneMatch(

@@ -39,6 +39,9 @@ public final class CrashWorker {
 
   private static final long POLL_MILLIS = 50;
 
+  /** Up to this size of a setup, copying each state to memory beats reusing files on a disk. */
+  private static final long MAX_COPIED_BYTES = 4 << 20;
+
   private static final long REPORT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final CrashPlan plan;
@@ -149,9 +152,8 @@ public final class CrashWorker {
       throws IOException, InterruptedException {
     RecordedRun main = runs.getFirst();
     workspace.setRoles(main.trace().roles());
-    if (plan.isOfDatabase() && runs.stream().allMatch(run -> run.trace().worksOnTmpfs())) {
-      workspace.useMemory();
-    } else if (!plan.isOfDatabase() && main.marks().getFirst().stage() == RunStage.WRITING) {
+    placeStates(runs, workspace);
+    if (!plan.isOfDatabase() && main.marks().getFirst().stage() == RunStage.WRITING) {
       examiner.setBaseline(main.trace().base());
     }
     CrashCoverage resumed = new CrashCoverage();
@@ -178,6 +180,21 @@ public final class CrashWorker {
       }
     } while (!isOver() && explorer.step());
     report(progress(timelines.all()));
+  }
+
+  private void placeStates(List<RecordedRun> runs, Workspace workspace)
+      throws IOException, InterruptedException {
+    RecordedRun main = runs.getFirst();
+    if (runs.stream().allMatch(run -> run.trace().worksOnTmpfs())
+        && (plan.isOfDatabase() || main.trace().base().bytes() <= MAX_COPIED_BYTES)) {
+      workspace.useMemory();
+      int end = main.marks().size() - 1;
+      // The calls of --check are not in the trace.
+      if (!plan.isOfDatabase()
+          && !examiner.passes(MainRuns.visible(main, end), main.marks().get(end).ledger())) {
+        workspace.useDisk();
+      }
+    }
   }
 
   private void announce(String next) {

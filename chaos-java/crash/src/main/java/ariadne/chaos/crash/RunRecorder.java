@@ -109,8 +109,15 @@ final class RunRecorder implements AutoCloseable {
 
   /** Runs {@code --setup} without recording it, and returns its files. */
   DiskImage setUp(CommandSubject commands) throws IOException, InterruptedException {
-    commands.setUp(Files.createDirectory(server.mount().resolve("setup")));
-    return server.control().freeze("setup", workspace.disks.resolve("setup"));
+    Path folder = workspace.createSetupDirectory(); // They may be too large for memory.
+    try (DiskProcess onDisk = DiskProcess.start(folder, "--no-background")) {
+      try {
+        commands.setUp(Files.createDirectory(onDisk.mount().resolve("setup")));
+      } finally {
+        workspace.detach();
+      }
+      return onDisk.control().freeze("setup", folder.resolve("files"));
+    }
   }
 
   /** Begins a run. Only one may be open at a time. */

@@ -63,16 +63,25 @@ final class Workspace implements AutoCloseable {
     for (Path directory : List.of(lab, memory)) {
       Files.createDirectories(directory);
     }
-    if (!plan.isOfDatabase()) { // The files of --setup may be too large for memory.
-      Files.createSymbolicLink(disks, Files.createDirectory(scratch.resolve("disks")));
-    }
+
     SystemTool.run("mount", "--bind", scratch.toString(), lab.toString());
     for (Path mount : mounts.keySet()) {
       Files.createDirectories(mount);
     }
     SystemTool.run("mount", "-t", "tmpfs", "states", memory.toString());
+    useDisk();
+  }
+
+  /** Keeps states on the ordinary disk, where unchanged files need not be written again. */
+  void useDisk() throws IOException {
     keepStatesIn(lab.resolve("states"));
     current.reuseFiles();
+  }
+
+  /** A short path to a new directory on the ordinary disk, for the files of {@code --setup}. */
+  Path createSetupDirectory() throws IOException {
+    return Files.createSymbolicLink(
+        ROOT.resolve("setup"), Files.createDirectory(scratch.resolve("setup")));
   }
 
   private Path data(String node) {
@@ -113,7 +122,7 @@ final class Workspace implements AutoCloseable {
     }
   }
 
-  private void detach() {
+  void detach() {
     if (attached != null) {
       mounts.keySet().forEach(mount -> SystemTool.run("umount", "-l", mount.toString()));
       attached = null;
