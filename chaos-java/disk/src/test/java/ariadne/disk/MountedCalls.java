@@ -128,7 +128,7 @@ final class MountedCalls {
     assertThat(new byte[] {found[0], found[BLOCK], found[2 * BLOCK]}).containsExactly(2, 1, 1);
   }
 
-  private void synchronousWritesLast() throws IOException {
+  private void synchronousWritesLast() throws IOException, InterruptedException {
     Path data = write("dsync", 5, 5000, StandardOpenOption.DSYNC);
     Path all = write("sync", 6, 5000, StandardOpenOption.SYNC);
     cut();
