@@ -1,5 +1,6 @@
 // org.xerial:sqlite-jdbc:3.55.0.0
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 
 /** JOURNAL=wal: the other way of its journal. */
@@ -13,6 +14,11 @@ final class Adapter extends SqlStore {
 
   @Override
   public void compact() throws SQLException {
-    executeAlone("VACUUM");
+    // On the main connection it fails with "SQL statements in progress".
+    try (var own = DriverManager.getConnection(connection.getMetaData().getURL());
+        var statement = own.createStatement()) {
+      statement.executeUpdate("PRAGMA synchronous = EXTRA");
+      statement.executeUpdate("VACUUM");
+    }
   }
 }
