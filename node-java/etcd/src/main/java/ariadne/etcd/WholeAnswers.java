@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Executes transactions and returns all that they have read, however long it is. If that would be
@@ -121,7 +122,10 @@ final class WholeAnswers {
   private CompletableFuture<Outcome<ExecutedRequest>> execute(
       Txn txn, boolean linearizable, CallMemory memory) {
     if (txn.isReadOnly()) {
-      return nodes.all().query(txn, linearizable).thenCompose(this::withOwnState);
+      return nodes
+          .all()
+          .query(txn, linearizable)
+          .thenCompose(outcome -> withOwnState(txn, outcome));
     }
     return fits(txn, memory)
         .thenCompose(
@@ -129,7 +133,7 @@ final class WholeAnswers {
               if (!fits) {
                 throw EtcdError.REQUEST_TOO_LARGE.exception();
               }
-              return nodes.all().txn(txn).thenCompose(this::withOwnState);
+              return nodes.all().txn(txn).thenCompose(outcome -> withOwnState(txn, outcome));
             });
   }
 
@@ -187,14 +191,26 @@ final class WholeAnswers {
    * the rest comes from the state of this one.
    */
   private CompletableFuture<Outcome<ExecutedRequest>> withOwnState(
-      Outcome<ExecutedRequest> outcome) {
+      Txn txn, Outcome<ExecutedRequest> outcome) {
     return outcome instanceof Outcome.Ok<ExecutedRequest> ok
             && ok.value().state() == null
             && ok.value().result() instanceof Result.Committed committed
-            && (committed.result() == null
-                || committed.result().bytes() > OperationResult.MAX_BYTES)
+            && (committed.result() == null || isTruncated(txn, committed.result()))
         ? withOwnState(ok, MAX_TRIES)
         : CompletableFuture.completedFuture(outcome);
+  }
+
+  /** The size does not tell: keys that a sorted read discards count against the limit, too. */
+  private static boolean isTruncated(TxnOperation operation, OperationResult result) {
+    if (operation instanceof Txn txn && result instanceof OperationResult.TxnResult branch) {
+      List<TxnOperation> executed = txn.operations(branch.succeeded());
+      return IntStream.range(0, executed.size())
+          .anyMatch(i -> isTruncated(executed.get(i), branch.results().get(i)));
+    }
+    return operation instanceof TxnOperation.RangeRead read
+        && result instanceof OperationResult.RangeReadResult found
+        && found.more()
+        && (read.limit() == 0 || found.keyValues().size() < read.limit());
   }
 
   private CompletableFuture<Outcome<ExecutedRequest>> withOwnState(

@@ -298,12 +298,11 @@ class TransactionAnswersTest {
       for (int i = 0; i < 10; i++) {
         keys.put(put("cut/" + i, "v".repeat(valueBytes)));
       }
-      TxnResponse response =
-          keys.txn(
-              txn(
-                  range(all("cut/").setSortOrder(SortOrder.DESCEND).setLimit(1)),
-                  range(all("cut/"))));
-      assertThat(found(response.getResponses(1).getResponseRange())).hasSize(10);
+      var last = range(all("cut/").setSortOrder(SortOrder.DESCEND).setLimit(1));
+      var each = range(all("cut/"));
+      for (var request : List.of(txn(last, each), txn(last, each, putOf("uncut")))) {
+        assertThat(found(keys.txn(request).getResponses(1).getResponseRange())).hasSize(10);
+      }
     }
   }
 }

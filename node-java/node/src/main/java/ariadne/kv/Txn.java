@@ -53,7 +53,7 @@ public record Txn(List<Compare> comparisons, List<TxnOperation> then, List<TxnOp
   }
 
   /** The operations that are executed. */
-  List<TxnOperation> operations(boolean succeeds) {
+  public List<TxnOperation> operations(boolean succeeds) {
     return succeeds ? then : otherwise;
   }
 
