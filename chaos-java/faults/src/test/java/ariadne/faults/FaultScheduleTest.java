@@ -320,6 +320,9 @@ class FaultScheduleTest {
             "disk",
             "corruption")) {
       for (FaultPace pace : FaultPace.values()) {
+        if (pace == FaultPace.AIMED && !List.of("kill", "power", "corruption").contains(kind)) {
+          continue; // That pace has no step for the others, and the lab refuses them.
+        }
         assertThat(
                 FaultSchedule.of(1, pace, NemesisChoice.parse(kind), TIMING, two, 300_000).faults())
             .as("%s, %s", kind, pace)
