@@ -21,7 +21,8 @@
       <groupId>ariadne</groupId>
       <artifactId>ariadne-etcd</artifactId>
       <version>${project.version}</version>
-      <!-- Calls of simulated clients come by no port. -->
+      <!-- This dependency doubles the build time of "sim", but saves a second module, and a
+           schedule gives the same run everywhere. Simulated calls need no HTTP server. -->
       <exclusions>
         <exclusion><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>

@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 /**
  * Remembers what the node of one disk has written and not forced itself, and after each cut whether
  * it needs that again. Who loses such a file has no bad luck with the power, but a bug.
+ *
+ * <p>A file is not needed if the node truncates it, or writes it before reading it. Nor is a
+ * shortened file that is complete again at its next fsync, if the node had synced another file
+ * since: that one is taken to be its log.
  */
 final class UnforcedFiles {
   private static final int MOST_FILES = 10_000;

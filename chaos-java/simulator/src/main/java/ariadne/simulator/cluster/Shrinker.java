@@ -16,6 +16,8 @@ import java.util.function.UnaryOperator;
  * Makes a failing schedule small: a simpler plan, fewer faults, then fewer operations, as long as
  * the same oracle fails. Zeller and Hildebrandt, <i>Simplifying and Isolating Failure-Inducing
  * Input</i> (2002).
+ *
+ * <p>Equal delays for all frames are tried first, so that removing a step moves no other event.
  */
 public final class Shrinker {
   /**
