@@ -42,6 +42,10 @@ import java.util.stream.Stream;
  * Decides what to try, and in which order: one state of each group; then all states of the first
  * moment of each event, then of each group, then its last, then all others; one call of each group;
  * and each kind of recovery.
+ *
+ * <p>Crash points form a group if they have the same stage and the same last three distinct events.
+ * An event is an acknowledgement, or a kind of call on a file role. In a cluster, the events are
+ * those of the node that wrote last, and it matters whether that node leads.
  */
 final class CrashExplorer {
 

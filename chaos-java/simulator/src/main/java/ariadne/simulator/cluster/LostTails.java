@@ -9,6 +9,8 @@ import java.util.List;
  * Schedules in which one node after the other campaigns unheard, loses power, and then the tail of
  * its log. It has promised more than the leader, and recovers only if that one takes a higher
  * ballot. Random faults seldom meet so.
+ *
+ * <p>Only one node is affected at a time, because data that a majority has lost cannot be restored.
  */
 final class LostTails {
   private static final long GAP_MICROS = 3 * SimulationPlan.SECOND;
