@@ -16,7 +16,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Golden scenarios. Lines that start at the margin are commands or comments, indented ones are
  * their effects. {@code -Dscenarios.rewrite=true} writes the current effects into the files: read
- * the difference.
+ * the difference. The commands are:
+ *
+ * <ul>
+ *   <li>{@code nodes 3 100000}: creates a cluster of three nodes, with a limit on the block bytes
+ *       per message. An optional third number sets how many nodes are members, and a fourth how far
+ *       a node may lag before it fetches blocks.
+ *   <li>{@code tick 2}, {@code campaign 1}, {@code propose 1 a}, {@code read 2}: replica inputs.
+ *   <li>{@code deliver 1->2}, {@code deliver all}, {@code repeat 1->2}, {@code drop 1->3}: deliver,
+ *       duplicate or drop in-flight messages.
+ *   <li>{@code cut 1-2}, {@code cut 1>2}, {@code heal}, {@code reconnect 1 2}: cut links in both
+ *       directions or one, and restore them.
+ *   <li>{@code hold 1}, {@code force 1}: {@code hold} blocks a node's fsync until {@code force}.
+ *   <li>{@code crash 1 2}: node 1 restarts, and two of its unsynced records survive.
+ *   <li>{@code damage 1 2}: node 1 restarts with only its first two blocks.
+ *   <li>{@code fetch 3 1}, {@code install 3 1}: node 3 receives node 1's decided blocks, or its
+ *       snapshot.
+ *   <li>{@code show}: prints the state of each node.
+ * </ul>
  */
 class ScenarioTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/ariadne/paxos/scenarios");
