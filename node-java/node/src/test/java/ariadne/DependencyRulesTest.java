@@ -28,6 +28,7 @@ class DependencyRulesTest {
           "ariadne.settings",
           "ariadne.port",
           "ariadne.repair",
+          "ariadne.audit",
           "ariadne.server",
           "ariadne.process");
 
@@ -96,6 +97,7 @@ class DependencyRulesTest {
               List.of(
                   "ariadne.client",
                   "ariadne.settings",
+                  "ariadne.audit",
                   "ariadne.server",
                   "ariadne.process",
                   "ariadne.chain",

@@ -115,10 +115,29 @@ public final class DirectoryReader implements AutoCloseable {
    *     truncated blocks that are still readable
    */
   public void forEachDecided(Consumer<Block> use) throws ChainException {
+    for (Block block = decidedFrom(1); block != null; block = decidedFrom(block.height() + 1)) {
+      use.accept(block);
+    }
+  }
+
+  /**
+   * The lowest stored decided block at or above a height, or null. Fails on any damaged segment.
+   */
+  public Block decidedFrom(long height) throws ChainException {
+    requireIntactSegments();
+    return history().blockFrom(height);
+  }
+
+  /** The greatest height that is known to be decided. Fails on any damaged segment. */
+  public long decidedHeight() throws ChainException {
+    requireIntactSegments();
+    return Math.max(scan.log.decided, snapshots.newestHeight());
+  }
+
+  private void requireIntactSegments() throws ChainException {
     if (scan.log.isDamaged() || !history().corruptRanges.isEmpty()) {
       throw damaged();
     }
-    history().forEach(use);
   }
 
   /**
@@ -134,7 +153,9 @@ public final class DirectoryReader implements AutoCloseable {
       throw damaged();
     }
     if (logContinuesSnapshot()) {
-      scan.forEach(new HeightRange(snapshots.newestHeight() + 1, scan.log.tip), use);
+      for (long height = snapshots.newestHeight() + 1; height <= scan.log.tip; height++) {
+        use.accept(scan.block(height));
+      }
     }
   }
 
@@ -166,6 +187,9 @@ public final class DirectoryReader implements AutoCloseable {
   public void close() throws ChainException {
     try (PinnedFiles pinned = files) {
       scan.segments.close();
+      if (history != null) {
+        history.close();
+      }
     } catch (IOException e) {
       throw DataDirectory.failed("close", scan.directory, e);
     }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Reads a log without changing it, and finds a torn tail and all damage. A corrupt part is a torn
@@ -206,18 +205,12 @@ final class LogScan {
     return null;
   }
 
-  /** Reads blocks one at a time, lowest first. Throws at the first that is lost. */
-  void forEach(HeightRange heights, Consumer<Block> use) throws ChainException {
-    try (Segments open = segments) {
-      for (long height = heights.first(); height <= heights.last(); height++) {
-        long position = log.index.get(height);
-        if (position == 0) {
-          throw new ChainException("block " + height + " in " + directory + " is missing");
-        }
-        use.accept(open.block(height, position));
-      }
-    } catch (IOException e) {
-      throw DataDirectory.failed("read", directory, e);
+  /** Reads a block, and leaves its segment open. Throws if the block is lost. */
+  Block block(long height) throws ChainException {
+    long position = log.index.get(height);
+    if (position == 0) {
+      throw new ChainException("block " + height + " in " + directory + " is missing");
     }
+    return segments.block(height, position);
   }
 }

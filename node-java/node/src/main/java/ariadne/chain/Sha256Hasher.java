@@ -1,11 +1,13 @@
 package ariadne.chain;
 
+import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.Hasher;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,7 +21,7 @@ import java.util.List;
  * without decoding its blocks. Thread-safe.
  */
 public final class Sha256Hasher implements Hasher {
-  static final int HASH_BYTES = 32;
+  public static final int HASH_BYTES = 32;
   private static final byte VERSION = 1;
   private static final int PREFIX_BYTES = 9;
   private static final String GENESIS = "ariadne genesis";
@@ -61,6 +63,44 @@ public final class Sha256Hasher implements Hasher {
     return finish(digest);
   }
 
+  /** The bytes that a block's hash covers. */
+  public static byte[] encode(Block block) {
+    int count = block.transactions().size();
+    ByteBuffer bytes =
+        ByteBuffer.allocate(
+            PREFIX_BYTES
+                + LogLayout.BLOCK_FIXED_BYTES
+                + Integer.BYTES * count
+                + (int) block.sizeBytes());
+    put(bytes.put(VERSION).putLong(block.height()), block.parent());
+    bytes.putInt(count);
+    block.transactions().forEach(transaction -> bytes.putInt(transaction.length).put(transaction));
+    return bytes.array();
+  }
+
+  /** Reverses {@link #encode} and computes the hash; null if the bytes are malformed. */
+  public static Block decode(ByteBuffer bytes, int maxTransactions) {
+    if (bytes.remaining() < PREFIX_BYTES + LogLayout.BLOCK_FIXED_BYTES || bytes.get() != VERSION) {
+      return null;
+    }
+    long height = bytes.getLong();
+    Hash hash = hashBody(height, bytes.duplicate());
+    Hash parent = get(bytes);
+    int count = bytes.getInt();
+    List<byte[]> transactions = new ArrayList<>();
+    while (transactions.size() < maxTransactions && bytes.remaining() >= Integer.BYTES) {
+      int length = bytes.getInt();
+      if (length < 0 || length > bytes.remaining()) {
+        return null;
+      }
+      transactions.add(new byte[length]);
+      bytes.get(transactions.getLast());
+    }
+    return height < 1 || count != transactions.size() || bytes.hasRemaining()
+        ? null
+        : new Block(height, parent, transactions, hash);
+  }
+
   /** Hash of the block with this height and this body, which is read to its limit. */
   static Hash hashBody(long height, ByteBuffer body) {
     MessageDigest digest = DIGEST.get();
@@ -69,11 +109,11 @@ public final class Sha256Hasher implements Hasher {
     return finish(digest);
   }
 
-  static void put(ByteBuffer to, Hash hash) {
+  public static void put(ByteBuffer to, Hash hash) {
     to.putLong(hash.a()).putLong(hash.b()).putLong(hash.c()).putLong(hash.d());
   }
 
-  static Hash get(ByteBuffer from) {
+  public static Hash get(ByteBuffer from) {
     return new Hash(from.getLong(), from.getLong(), from.getLong(), from.getLong());
   }
 
@@ -81,7 +121,7 @@ public final class Sha256Hasher implements Hasher {
     return get(ByteBuffer.wrap(digest.digest()));
   }
 
-  static MessageDigest newDigest() {
+  public static MessageDigest newDigest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -70,7 +70,7 @@ final class SnapshotFile {
 
   /** Reads one file frame by frame, and checks everything. */
   static final class SnapshotFileReader {
-    private final DataFile file;
+    private final ReadableFile file;
     private final long size;
     private final MessageDigest digest = Sha256Hasher.newDigest();
     private final CRC32C crc = new CRC32C();
@@ -82,7 +82,7 @@ final class SnapshotFile {
     /** Offset of the next frame. All checksums below are right. */
     long offset;
 
-    SnapshotFileReader(DataFile file) throws IOException {
+    SnapshotFileReader(ReadableFile file) throws IOException {
       this.file = file;
       this.size = file.size();
     }

@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** The body of a snapshot. Each part is checked before it is returned. */
-final class SnapshotStream extends InputStream {
-  private final DataFile file;
+public final class SnapshotStream extends InputStream {
+  private final ReadableFile file;
   private final Path path;
   private final SnapshotFile.SnapshotFileReader reader;
   private ByteBuffer frame = ByteBuffer.allocate(0);
   private boolean ended;
 
-  SnapshotStream(DataFile file, Path path, Hash genesis) throws IOException {
+  public SnapshotStream(ReadableFile file, Path path, Hash genesis) throws IOException {
     this.file = file;
     this.path = path;
     this.reader = new SnapshotFile.SnapshotFileReader(file);

@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * The decided blocks in a directory's log and archive. They can have gaps: a snapshot may have
@@ -101,19 +100,22 @@ final class StoredHistory {
 
   /** The heights from 1 to {@code decided} that are not stored, lowest first. */
   List<HeightRange> gaps(long decided) {
-    List<HeightRange> gaps = new ArrayList<>();
-    long next = 1;
-    for (HistoryPart part : parts) {
-      gaps.add(new HeightRange(next, part.heights.first() - 1));
-      next = part.heights.last() + 1;
-    }
-    gaps.add(new HeightRange(next, decided));
-    return gaps.stream().filter(gap -> !gap.isEmpty()).toList();
+    return HeightRange.complement(parts.stream().map(HistoryPart::heights).toList(), decided);
   }
 
-  void forEach(Consumer<Block> use) throws ChainException {
+  /** The lowest stored block at or above a height; null if there is none. */
+  Block blockFrom(long height) throws ChainException {
     for (HistoryPart part : parts) {
-      part.scan.forEach(part.heights, use);
+      if (height <= part.heights.last()) {
+        return part.scan.block(Math.max(height, part.heights.first()));
+      }
+    }
+    return null;
+  }
+
+  void close() throws IOException {
+    for (HistoryPart part : parts) {
+      part.scan.segments.close();
     }
   }
 }

@@ -4,7 +4,6 @@ import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.DirectoryReader;
 import ariadne.chain.LocalFileSystem;
-import ariadne.chain.Sha256Hasher;
 import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotWriter;
 import ariadne.command.BadInput;
@@ -26,7 +25,6 @@ import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import ariadne.wire.StateWriter;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -169,9 +167,7 @@ public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> 
   }
 
   private static void write(ChainStore chain, StateImage image) throws ChainException, IOException {
-    byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(image.stateHash()).array();
-    Hash genesis = Sha256Hasher.genesis(chain.identity().cluster());
-    Hash hash = new Sha256Hasher().hash(WRITTEN.height(), genesis, List.of(content));
+    Hash hash = RestoreBlock.of(chain.identity().cluster(), image).hash();
     try (SnapshotWriter out =
         chain
             .snapshots()

@@ -237,7 +237,7 @@ final class Snapshotter {
     onNewest(snapshot);
     LOG.info("wrote {}", snapshot);
     try {
-      chain.snapshots().deleteOld(KEPT_SNAPSHOTS, fetches::isFetchingSnapshot);
+      chain.snapshots().deleteOld(KEPT_SNAPSHOTS, this::isStillNeeded);
       if (retention.compaction() == NodeConfig.CompactionMode.KEEP) {
         busy = false;
         return;
@@ -249,6 +249,15 @@ final class Snapshotter {
     } catch (ChainException e) {
       failure = e;
     }
+  }
+
+  /**
+   * A restored cluster has a snapshot in place of block 1, so that snapshot is part of its history.
+   */
+  private boolean isStillNeeded(long snapshotHeight) {
+    boolean replacesFirstBlock = snapshotHeight == 1 && chain.firstHeight() > 1;
+    return fetches.isFetchingSnapshot(snapshotHeight)
+        || (replacesFirstBlock && retention.compaction() != NodeConfig.CompactionMode.DROP);
   }
 
   /** The first height that stays in the log. On a full disk nothing is kept for other nodes. */

@@ -1,0 +1,172 @@
+package ariadne.audit;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import ariadne.chain.ChainException;
+import ariadne.chain.HeightRange;
+import ariadne.chain.Sha256Hasher;
+import ariadne.command.Main;
+import ariadne.paxos.Block;
+import ariadne.wire.WireException;
+import ariadne.wire.WireLimits;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The chain in an export. Each read covers the whole file, because its checksum comes last. */
+public final class ExportedChain implements ChainSource {
+  private static final Pattern VERSION = Pattern.compile(ExportWriter.MAGIC + "(\\d{1,9})\n");
+  private static final Pattern HEADER = Pattern.compile(VERSION.pattern() + "([\\w.-]{1,128})\n");
+  private static final int MAX_HEADER_BYTES = 256;
+  private static final int MAX_RECORD_BYTES = WireLimits.STANDARD.frameBytes();
+
+  private final Path file;
+  private final String cluster;
+  private final int headerBytes;
+
+  /** Reads the header, and fails if the file is no export in a known format. */
+  public ExportedChain(Path file) throws ChainException {
+    this.file = file;
+    if (!Files.isRegularFile(file)) {
+      throw new ChainException(
+          file + (Files.exists(file) ? " is not a regular file" : " does not exist"));
+    }
+    String start;
+    try (InputStream in = Files.newInputStream(file)) {
+      start = new String(in.readNBytes(MAX_HEADER_BYTES), ISO_8859_1);
+    } catch (IOException e) {
+      throw new ChainException(Main.message(e), e);
+    }
+    Matcher version = VERSION.matcher(start);
+    Matcher header = HEADER.matcher(start);
+    if (version.lookingAt() && Integer.parseInt(version.group(1)) != ExportWriter.FORMAT) {
+      throw new ChainException(
+          file + " has export format " + version.group(1) + "; use the release that wrote it");
+    } else if (!header.lookingAt()) {
+      throw new ChainException(file + " is not a chain export");
+    }
+    cluster = header.group(2);
+    headerBytes = header.end();
+  }
+
+  @Override
+  public String cluster() {
+    return cluster;
+  }
+
+  @Override
+  public BlockId head() throws ChainException, IOException {
+    return ChainAudit.verify(this, null, height -> {}).head();
+  }
+
+  @Override
+  public void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      new ExportPass(in).run(visitor);
+    }
+  }
+
+  @Override
+  public void close() {}
+
+  /** One read of the file. As a stream, it yields the state of the current snapshot. */
+  private final class ExportPass extends InputStream {
+    private final MessageDigest digest = Sha256Hasher.newDigest();
+    private final InputStream in;
+    private BlockId last = BlockId.genesis(cluster);
+    private ByteBuffer body;
+    private boolean inState;
+
+    ExportPass(InputStream bytes) {
+      in = new DigestInputStream(new BufferedInputStream(bytes, ExportWriter.BUFFER_BYTES), digest);
+    }
+
+    void run(ChainVisitor visitor) throws ChainException, IOException {
+      try {
+        take(headerBytes);
+        for (int type = nextRecord(); type != ExportWriter.END; type = nextRecord()) {
+          if (type == ExportWriter.BLOCK) {
+            Block block = Sha256Hasher.decode(body, WireLimits.STANDARD.blockTransactions());
+            require(block != null, "a block is malformed");
+            visitor.onBlock(block);
+            last = BlockId.of(block);
+          } else {
+            require(type == ExportWriter.SNAPSHOT, "a record has an unknown type");
+            last = blockId();
+            inState = true;
+            visitor.onSnapshot(last, this);
+            transferTo(OutputStream.nullOutputStream());
+          }
+        }
+        require(blockId().equals(last), "the last block is not the recorded head");
+        byte[] checksum = digest.digest();
+        require(Arrays.equals(checksum, take(checksum.length)), "its checksum is wrong");
+        require(in.read() < 0, "data follows its end");
+      } catch (IOException e) {
+        if (!(e.getCause() instanceof WireException)) {
+          throw e;
+        }
+        throw new ChainException(
+            file + " is damaged after height " + last.height() + ": " + e.getMessage(), e);
+      }
+    }
+
+    private int nextRecord() throws IOException {
+      ByteBuffer header = ByteBuffer.wrap(take(1 + Integer.BYTES));
+      int length = header.getInt(1);
+      require(length >= 0 && length <= MAX_RECORD_BYTES, "a record is too long");
+      body = ByteBuffer.wrap(take(length));
+      return header.get(0);
+    }
+
+    private byte[] take(int length) throws IOException {
+      byte[] bytes = new byte[length];
+      require(in.readNBytes(bytes, 0, length) == length, "it is truncated");
+      return bytes;
+    }
+
+    private BlockId blockId() throws IOException {
+      require(body.remaining() == ExportWriter.ID_BYTES, "a record has the wrong length");
+      return new BlockId(body.getLong(), Sha256Hasher.get(body));
+    }
+
+    /** Reports damage as the decoder of a state does, so that it can pass through a stream. */
+    private static void require(boolean condition, String problem) throws IOException {
+      if (!condition) {
+        throw new IOException(problem, new WireException(problem));
+      }
+    }
+
+    private boolean hasState() throws IOException {
+      if (inState && !body.hasRemaining()) {
+        require(nextRecord() == ExportWriter.STATE, "a snapshot is incomplete");
+        inState = body.hasRemaining();
+      }
+      return inState;
+    }
+
+    @Override
+    public int read() throws IOException {
+      return hasState() ? body.get() & 0xff : -1;
+    }
+
+    @Override
+    public int read(byte[] into, int from, int length) throws IOException {
+      if (length > 0 && !hasState()) {
+        return -1;
+      }
+      int count = Math.min(length, body.remaining());
+      body.get(into, from, count);
+      return count;
+    }
+  }
+}

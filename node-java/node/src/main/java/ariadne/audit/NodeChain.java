@@ -1,0 +1,80 @@
+package ariadne.audit;
+
+import ariadne.chain.ChainException;
+import ariadne.chain.HeightRange;
+import ariadne.chain.Snapshot;
+import ariadne.paxos.Block;
+import ariadne.repair.LogReplay;
+import ariadne.repair.RestoreBlock;
+import ariadne.wire.WireLimits;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** A chain as nodes store it: runs of blocks, and a few snapshots that can bridge the gaps. */
+abstract class NodeChain implements ChainSource {
+  abstract long decidedHeight() throws ChainException;
+
+  /** The lowest available block at or above a height; null if there is none. */
+  abstract Block blockFrom(long height) throws ChainException, IOException;
+
+  /** The lowest available snapshot at or above a height; null if there is none. */
+  abstract Snapshot snapshotFrom(long height) throws IOException;
+
+  abstract InputStream open(Snapshot snapshot) throws ChainException, IOException;
+
+  @Override
+  public BlockId head() throws ChainException, IOException {
+    long height = decidedHeight();
+    if (height == 0) {
+      return BlockId.genesis(cluster());
+    }
+    Block block = blockFrom(height);
+    return block != null ? BlockId.of(block) : BlockId.of(snapshotCovering(height));
+  }
+
+  private Snapshot snapshotCovering(long missing) throws ChainException, IOException {
+    Snapshot snapshot = snapshotFrom(missing);
+    if (snapshot == null) {
+      throw new ChainException(
+          "block " + missing + " is missing and no snapshot covers it; read another node");
+    }
+    return snapshot;
+  }
+
+  @Override
+  public void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException {
+    long end = Math.min(wanted.last(), decidedHeight());
+    long height = wanted.first() - 1;
+    Snapshot bridge = null;
+    while (height < end) {
+      Block block = blockFrom(height + 1);
+      if (block != null && block.height() == height + 1) {
+        visitor.onBlock(block);
+        height++;
+      } else {
+        bridge = snapshotCovering(block == null ? end : block.height() - 1);
+        height = block == null ? bridge.height() : block.height() - 1;
+        // A running node may have taken the snapshot after this read began.
+        end = Math.min(wanted.last(), Math.max(end, bridge.height()));
+        if (bridge.height() == 1) {
+          rebuildRestoreBlock(bridge, visitor);
+        }
+      }
+      if (bridge != null && bridge.height() == height) {
+        try (InputStream state = open(bridge)) {
+          visitor.onSnapshot(BlockId.of(bridge), state);
+        }
+      }
+    }
+  }
+
+  private void rebuildRestoreBlock(Snapshot first, ChainVisitor visitor)
+      throws ChainException, IOException {
+    try (InputStream state = open(first)) {
+      Block block = RestoreBlock.of(cluster(), new LogReplay(WireLimits.STANDARD).readImage(state));
+      if (block.hash().equals(first.hash())) {
+        visitor.onBlock(block);
+      }
+    }
+  }
+}
