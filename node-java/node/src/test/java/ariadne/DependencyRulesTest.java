@@ -57,6 +57,7 @@ class DependencyRulesTest {
           "java.nio*",
           "java.security",
           "javax.crypto*",
+          "javax.net.ssl",
           "com.sun.net.httpserver",
           "org.apache.logging.log4j");
 
@@ -82,6 +83,8 @@ class DependencyRulesTest {
                   "java.net",
                   "java.nio*",
                   "java.security*",
+                  "javax.naming*",
+                  "javax.security.auth.x500",
                   "javax.net.ssl"),
           "ariadne.client",
               List.of(
@@ -98,6 +101,7 @@ class DependencyRulesTest {
                   "ariadne.client",
                   "ariadne.settings",
                   "ariadne.audit",
+                  "ariadne.port",
                   "ariadne.server",
                   "ariadne.process",
                   "ariadne.chain",
@@ -110,6 +114,7 @@ class DependencyRulesTest {
                   "java.net*",
                   "java.nio*",
                   "java.time",
+                  "javax.net.ssl",
                   "picocli*",
                   "org.jline*",
                   "com.fasterxml.jackson.core*"));

@@ -5,7 +5,6 @@ import ariadne.command.Subcommand;
 import ariadne.process.ServerProcess;
 import ariadne.settings.NodeClock;
 import ariadne.transport.TlsSettings;
-import io.netty.util.ResourceLeakDetector;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,10 +123,8 @@ public final class EtcdCommand implements Subcommand {
     }
     // Else the JVM ends with 143, which systemd and others take for a failure.
     Signal.handle(new Signal("TERM"), signal -> System.exit(0));
-    // It would take a stack trace of every 128th buffer, to find mistakes in Netty's use.
-    ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
-    EtcdNodeFactory factory = new EtcdNodeFactory(member, service, clientFiles, betweenNodes);
-    return ServerProcess.run(member.config(), new NodeClock(labClock), factory, factory::frontEnd);
+    return new EtcdNodeFactory(member, service, clientFiles, betweenNodes)
+        .run(new NodeClock(labClock));
   }
 
   /** The same command with the flags of the config file. */
@@ -189,11 +186,6 @@ public final class EtcdCommand implements Subcommand {
                   "--log-level=" + logLevel + " is none of debug, info, warn, error, panic, fatal");
         };
     Configurator.setRootLevel(level);
-    // What they say of themselves at each start helps nobody else.
-    Configurator.setLevel(
-        "com.linecorp.armeria", level.isMoreSpecificThan(Level.WARN) ? level : Level.WARN);
-    // It warns of the second port, which --listen-metrics-urls adds.
-    Configurator.setLevel("io.micrometer", Level.ERROR);
   }
 
   /** etcd reads a flag that is not given from the environment, unless that is empty. */

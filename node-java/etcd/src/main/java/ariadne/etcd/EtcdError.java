@@ -45,6 +45,7 @@ enum EtcdError {
       Status.Code.INVALID_ARGUMENT, "etcdserver: invalid downgrade target version"),
   NO_DOWNGRADE(Status.Code.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job"),
   AUTH_NOT_ENABLED(Status.Code.FAILED_PRECONDITION, "etcdserver: authentication is not enabled"),
+  PERMISSION_DENIED(Status.Code.PERMISSION_DENIED, "etcdserver: permission denied"),
   NO_LEADER(Status.Code.UNAVAILABLE, "etcdserver: no leader"),
   STOPPED(Status.Code.UNAVAILABLE, "etcdserver: server stopped"),
   /** The outcome of a write is then unknown. */

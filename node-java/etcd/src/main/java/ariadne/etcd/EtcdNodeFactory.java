@@ -1,13 +1,20 @@
 package ariadne.etcd;
 
 import ariadne.chain.ChainStore;
+import ariadne.process.ServerProcess;
 import ariadne.server.Disk;
 import ariadne.server.Histogram;
 import ariadne.server.Node;
 import ariadne.server.NodeFactory;
+import ariadne.settings.NodeClock;
+import ariadne.settings.NodeConfig;
 import ariadne.transport.TlsSettings;
+import io.netty.util.ResourceLeakDetector;
 import java.io.Closeable;
 import java.io.IOException;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.core.config.Configurator;
 
 /** Makes a node that speaks etcd's API. */
 final class EtcdNodeFactory extends NodeFactory {
@@ -34,12 +41,24 @@ final class EtcdNodeFactory extends NodeFactory {
   }
 
   @Override
-  public TlsSettings tls() {
+  public TlsSettings tls(NodeConfig config) {
     return betweenNodes;
   }
 
+  /** Runs the node with its front end until it stops, and returns the exit code. */
+  int run(NodeClock clock) {
+    // It would take a stack trace of every 128th buffer, to find mistakes in Netty's use.
+    ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+    // These libraries log details of each start, and warn about a second port for metrics.
+    Level level = LogManager.getRootLogger().getLevel();
+    Configurator.setLevel(
+        "com.linecorp.armeria", level.isMoreSpecificThan(Level.WARN) ? level : Level.WARN);
+    Configurator.setLevel("io.micrometer", Level.ERROR);
+    return ServerProcess.run(member.config(), clock, this, this::frontEnd);
+  }
+
   /** See {@link ariadne.process.ServerProcess.FrontEndStarter}. */
-  Closeable frontEnd(Node node) throws IOException {
+  private Closeable frontEnd(Node node) throws IOException {
     return new FrontEnd(node, member, flags, clientFiles, betweenNodes, forces);
   }
 }

@@ -4,6 +4,8 @@ import ariadne.server.Histogram;
 import ariadne.server.Node;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.TlsSettings;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.Closeable;
 import java.io.IOException;
@@ -54,7 +56,7 @@ final class FrontEnd implements Closeable {
       TlsSettings tls,
       Histogram forces)
       throws IOException {
-    this.config = member.config();
+    this.config = node.config; // After a rejoin, its id differs from that in the config file.
     this.stopNode = node::stop;
     this.headers = new ResponseHeaders(member.ids(), config.self().id());
     this.nodes = new ClusterNodes(node, config);
@@ -67,6 +69,10 @@ final class FrontEnd implements Closeable {
     LongSupplier newLeases = () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     KeyQueue queue = new KeyQueue(nodes.all(), nodes.patient(), node.watches(), newLeases);
     CallMetrics calls = new CallMetrics();
+    ServerServiceDefinition cluster =
+        ServerInterceptors.intercept(
+            new ClusterService(nodes, headers, tls == null ? "http" : "https"),
+            new AdministratorCheck(config.ports()));
     this.port =
         new ClientPort(
             flags,
@@ -78,7 +84,7 @@ final class FrontEnd implements Closeable {
                 new LeaseApi(nodes.leader(), headers, newLeases),
                 new LockService(queue, headers),
                 new ElectionService(queue, headers),
-                new ClusterService(nodes, headers, tls == null ? "http" : "https"),
+                () -> cluster,
                 new MaintenanceService(nodes, headers, node::image),
                 new AuthService(headers),
                 new HealthStatusManager().getHealthService()),
@@ -114,7 +120,8 @@ final class FrontEnd implements Closeable {
       LOG.info("ready to serve client requests");
       SystemdNotice.ready();
     }
-    if (status.isRemoved() && !ends) {
+    // etcd exits when it is removed, but "ariadne server" keeps running.
+    if (status.isRemoved() && !ends && config.ports().etcd() == null) {
       ends = true;
       LOG.warn(
           "{} was removed from the cluster, so it exits; to rejoin, it needs an empty --data-dir"

@@ -1,17 +1,12 @@
 package ariadne.etcd;
 
+import ariadne.transport.CommonName;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import javax.naming.InvalidNameException;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
-import javax.security.auth.x500.X500Principal;
 
 /**
  * Lets in the clients that an authority has certified under some names, as {@code allowed-cn} of
@@ -31,28 +26,10 @@ final class NamedClients extends X509ExtendedTrustManager {
   }
 
   private void check(X509Certificate client) throws CertificateException {
-    String name = commonName(client.getSubjectX500Principal());
+    String name = CommonName.of(client.getSubjectX500Principal());
     if (!names.contains(name)) {
       throw new CertificateException("allowed-cn does not have '" + name + "'");
     }
-  }
-
-  /** The last one if there are several, as in Go; empty for none. */
-  static String commonName(X500Principal subject) throws CertificateException {
-    String name = "";
-    try {
-      for (Rdn part : new LdapName(subject.getName()).getRdns()) {
-        Attribute found = part.toAttributes().get("CN");
-        if (found != null) {
-          name = found.get(found.size() - 1).toString();
-        }
-      }
-    } catch (InvalidNameException e) {
-      throw new CertificateException("its subject can't be read: " + subject, e);
-    } catch (NamingException e) {
-      throw new CertificateException(e);
-    }
-    return name;
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.etcd.api.KVGrpc;
+import ariadne.transport.CommonName;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
@@ -69,15 +70,18 @@ class NamedClientsTest {
     }
   }
 
+  static ManagedChannel channel(String address, String client) throws IOException {
+    return NettyChannelBuilder.forTarget(address)
+        .sslContext(
+            GrpcSslContexts.forClient()
+                .trustManager(file("authority.pem").toFile())
+                .keyManager(file(client + ".pem").toFile(), file(client + "-key.pem").toFile())
+                .build())
+        .build();
+  }
+
   private static long revisionOfPut(String client) throws IOException {
-    ManagedChannel channel =
-        NettyChannelBuilder.forTarget(node.address)
-            .sslContext(
-                GrpcSslContexts.forClient()
-                    .trustManager(file("authority.pem").toFile())
-                    .keyManager(file(client + ".pem").toFile(), file(client + "-key.pem").toFile())
-                    .build())
-            .build();
+    ManagedChannel channel = channel(node.address, client);
     try {
       return KVGrpc.newBlockingStub(channel)
           .withDeadlineAfter(20, TimeUnit.SECONDS)
@@ -171,7 +175,7 @@ class NamedClientsTest {
     "'OU=alice,CN=bob', bob"
   })
   void theCommonNameOfASubject(String subject, String name) throws Exception {
-    assertThat(NamedClients.commonName(new X500Principal(subject))).isEqualTo(name);
+    assertThat(CommonName.of(new X500Principal(subject))).isEqualTo(name);
   }
 
   private static X509Certificate[] chain(String name) throws IOException, CertificateException {

@@ -1,6 +1,7 @@
 package ariadne.cli;
 
 import ariadne.command.Subcommand;
+import ariadne.settings.ClusterSecret;
 import picocli.CommandLine.Mixin;
 
 /** A command for a running cluster. Exit code 0: done, 1: not done, 2: unknown. */
@@ -9,9 +10,14 @@ abstract class ClusterCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
-    try (ClusterSession session = new ClusterSession(cluster.load(), 1)) {
+    try (ClusterSession session = new ClusterSession(cluster.load(), 1, secret())) {
       return run(session);
     }
+  }
+
+  /** The secret with which the command authenticates; null for none. */
+  ClusterSecret secret() {
+    return null;
   }
 
   /** Runs the command and returns its exit code. */

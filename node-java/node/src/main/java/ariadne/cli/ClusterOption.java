@@ -47,7 +47,7 @@ final class ClusterOption {
     ClusterFile old = load();
     Map<String, String> admins = new LinkedHashMap<>(old.admins());
     admins.keySet().retainAll(members.keySet());
-    new ClusterFile(old.cluster(), members, admins).save(file);
+    new ClusterFile(old.cluster(), members, admins, old.certificates()).save(file);
   }
 
   @Override

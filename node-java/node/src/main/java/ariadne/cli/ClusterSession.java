@@ -7,7 +7,9 @@ import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
+import ariadne.port.PeerAuthentication;
 import ariadne.settings.ClusterFile;
+import ariadne.settings.ClusterSecret;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
@@ -34,8 +36,20 @@ final class ClusterSession implements Closeable {
    * @param id of the client, from 1; client N connects to node N first
    */
   ClusterSession(ClusterFile cluster, int id) throws IOException {
+    this(cluster, id, null);
+  }
+
+  /**
+   * @param secret proved to nodes that ask for it; null for none
+   */
+  ClusterSession(ClusterFile cluster, int id, ClusterSecret secret) throws IOException {
     this.cluster = cluster;
-    this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
+    FrameCodec codec = new FrameCodec(WireLimits.STANDARD, new Sha256Hasher());
+    this.network =
+        new ClientNetwork(
+            codec,
+            cluster.tls(),
+            secret == null ? null : PeerAuthentication.ofOperator(secret, codec));
     List<Endpoint> endpoints = new ArrayList<>();
     cluster.members().forEach((name, address) -> endpoints.add(Endpoint.parse(name, address)));
     Collections.rotate(endpoints, -((id - 1) % endpoints.size()));

@@ -5,6 +5,7 @@ import ariadne.command.Subcommand;
 import ariadne.process.ConsoleAccess;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
+import ariadne.transport.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -55,6 +57,7 @@ public final class ConsoleCommand implements Subcommand {
 
   private HttpClient http;
   private String admin;
+  private TlsSettings tls;
 
   @Override
   public Integer call() throws Exception {
@@ -67,7 +70,9 @@ public final class ConsoleCommand implements Subcommand {
               + "; there are: "
               + String.join(", ", file.admins().keySet()));
     }
-    http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(3)).build();
+    tls = file.tls();
+    HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(3));
+    http = (tls == null ? builder : builder.sslContext(tls.context())).build();
     if (!command.isEmpty()) {
       run(String.join(" ", command));
       return 0;
@@ -130,7 +135,7 @@ public final class ConsoleCommand implements Subcommand {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create("http://" + admin + path))
+    return HttpRequest.newBuilder(URI.create((tls == null ? "http://" : "https://") + admin + path))
         .timeout(Duration.ofSeconds(10));
   }
 
@@ -182,6 +187,8 @@ public final class ConsoleCommand implements Subcommand {
   private HttpResponse<String> response(HttpRequest request) throws InterruptedException {
     try {
       return http.send(request, HttpResponse.BodyHandlers.ofString());
+    } catch (SSLException e) {
+      throw new BadInput("TLS with " + node + " at " + admin + " failed: " + e.getMessage());
     } catch (IOException e) {
       throw new BadInput(node + " does not answer at " + admin + "; is it running?");
     }

@@ -10,6 +10,8 @@ import ariadne.kv.Member;
 import ariadne.process.ServerProcess;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
+import ariadne.settings.PortSettings;
+import ariadne.transport.CertificateFiles;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
 import ariadne.wire.ClientResponse;
@@ -139,6 +141,39 @@ public final class MemberCommand implements Subcommand {
                 + " ${DEFAULT-VALUE}).")
     private Path dir;
 
+    @Option(
+        names = "--tls-cert",
+        paramLabel = "FILE",
+        description = "Certificate of the new node, if the cluster uses TLS.")
+    private Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key for --tls-cert.")
+    private Path key;
+
+    /** The settings that the new node shares with clients. */
+    private ClusterFile sharedSettings(ClientResponse.MemberList members) {
+      ClusterFile client = cluster().load();
+      boolean tls = client.certificates() != null;
+      if (tls != (certificate != null) || tls != (key != null)) {
+        throw new BadInput(
+            tls
+                ? "the cluster uses TLS, so the new node needs --tls-cert and --tls-key"
+                : "the cluster has no TLS; omit --tls-cert and --tls-key");
+      }
+      Map<String, String> initial = new LinkedHashMap<>();
+      members.initial().members().forEach(member -> initial.put(member.name(), member.address()));
+      ClusterFile shared =
+          new ClusterFile(
+              client.cluster(),
+              initial,
+              Map.of(),
+              tls
+                  ? new CertificateFiles(certificate, key, client.certificates().authority())
+                  : null);
+      shared.tls(); // Rejects unusable files before anything is written.
+      return shared;
+    }
+
     @Override
     int run(ClusterSession session) throws IOException {
       ResultPrinter output = new ResultPrinter(false);
@@ -155,11 +190,7 @@ public final class MemberCommand implements Subcommand {
       Path copied = dir.resolve(ClusterSecret.NAME);
       Path secret = Files.exists(ofCluster) || !Files.exists(copied) ? ofCluster : copied;
       ClusterSecret.read(secret); // Without it nothing is written.
-      Map<String, String> initialMembers = new LinkedHashMap<>();
-      ok.value()
-          .initial()
-          .members()
-          .forEach(member -> initialMembers.put(member.name(), member.address()));
+      ClusterFile shared = sharedSettings(ok.value());
       List<String> lines =
           new ArrayList<>(
               List.of(
@@ -170,9 +201,17 @@ public final class MemberCommand implements Subcommand {
                   "admin=" + admin,
                   "known=" + String.join(",", addresses(ok.value()).values()),
                   "secret=" + secret.toAbsolutePath()));
+      Outcome<ClientResponse.StatusReport> status = AriadneClient.await(session.client().status());
+      if (!(status instanceof Outcome.Ok<ClientResponse.StatusReport> report)) {
+        return output.printFailedRead(new LinkedHashMap<>(), status);
+      }
+      // Without this setting, the new node would accept changes of members from any client.
+      String administrators = report.value().entries().get(PortSettings.ADMINISTRATORS);
+      if (administrators != null) {
+        lines.add(PortSettings.ADMINISTRATORS + "=" + administrators);
+      }
       Files.createDirectories(dir);
-      new ClusterFile(cluster().load().cluster(), initialMembers, Map.of())
-          .save(file, lines.toArray(String[]::new));
+      shared.save(file, lines.toArray(String[]::new));
       ServerProcess.format(file);
       // A member that lost its disk joins under its old name.
       boolean isBack =
@@ -201,6 +240,18 @@ public final class MemberCommand implements Subcommand {
     abstract MemberChangeKind kind();
 
     abstract String address();
+
+    /** An unusable secret is no error, because the cluster may not need it. */
+    @Override
+    ClusterSecret secret() {
+      Path file = cluster().secret();
+      try {
+        return Files.isReadable(file) ? ClusterSecret.read(file) : null;
+      } catch (BadInput e) {
+        System.err.println("ariadne: warning: " + e.getMessage());
+        return null;
+      }
+    }
 
     @Override
     int run(ClusterSession session) throws InterruptedException {

@@ -4,6 +4,7 @@ import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
+import ariadne.process.EtcdApiProvider;
 import ariadne.process.ReopenLoop;
 import ariadne.process.ServerProcess;
 import ariadne.server.NodeFactory;
@@ -25,7 +26,10 @@ final class ServerCommands {
     if (newestCopy) {
       ServerProcess.takeAsNewest(nodeConfig);
     }
-    return ServerProcess.run(nodeConfig, new NodeClock(labClock), new NodeFactory());
+    NodeClock clock = new NodeClock(labClock);
+    return nodeConfig.ports().etcd() == null
+        ? ServerProcess.run(nodeConfig, clock, new NodeFactory())
+        : EtcdApiProvider.load().run(nodeConfig, clock);
   }
 
   @Command(

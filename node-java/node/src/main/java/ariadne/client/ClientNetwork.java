@@ -42,6 +42,16 @@ public final class ClientNetwork implements Closeable {
    * @param tls null to encrypt nothing
    */
   public ClientNetwork(FrameCodec codec, TlsSettings tls) throws IOException {
+    this(codec, tls, null);
+  }
+
+  /**
+   * The same for clients that can prove the cluster's secret.
+   *
+   * @param credentials null for anonymous clients
+   */
+  public ClientNetwork(FrameCodec codec, TlsSettings tls, ClientCredentials credentials)
+      throws IOException {
     int frameBytes = codec.limits().frameBytes();
     network =
         new TcpTransport(
@@ -55,7 +65,12 @@ public final class ClientNetwork implements Closeable {
     SecureRandom random = new SecureRandom();
     loop =
         new ClientLoop(
-            codec, network, nanoClock, () -> random.nextLong(1, Long.MAX_VALUE), this::execute);
+            codec,
+            network,
+            nanoClock,
+            () -> random.nextLong(1, Long.MAX_VALUE),
+            this::execute,
+            credentials);
     thread = Thread.ofPlatform().daemon().name("ariadne-client").start(this::run);
   }
 

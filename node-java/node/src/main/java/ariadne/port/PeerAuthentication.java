@@ -47,9 +47,20 @@ public final class PeerAuthentication implements ClientCredentials {
   private final Map<Integer, Frame.Hello> sentHellos = new HashMap<>();
 
   public PeerAuthentication(NodeConfig config, FrameCodec codec, RandomGenerator random) {
-    this.self = config.self().id();
-    this.secret = Objects.requireNonNull(config.secret(), "a node needs the cluster's secret");
-    this.sameSecret = config.remedies().sameSecret();
+    this(config.self().id(), config.secret(), config.remedies().sameSecret(), codec, random);
+  }
+
+  /** Credentials for an operator's client. It only answers challenges, so it draws no nonces. */
+  public static ClientCredentials ofOperator(ClusterSecret secret, FrameCodec codec) {
+    return new PeerAuthentication(
+        0, secret, "cluster.secret belongs to another cluster; copy it from a node", codec, null);
+  }
+
+  private PeerAuthentication(
+      int self, ClusterSecret secret, String sameSecret, FrameCodec codec, RandomGenerator random) {
+    this.self = self;
+    this.secret = Objects.requireNonNull(secret, "a node needs the cluster's secret");
+    this.sameSecret = sameSecret;
     this.codec = codec;
     this.random = random;
   }

@@ -30,6 +30,9 @@ import org.apache.logging.log4j.Logger;
  * such a node serves the same data to anybody. So while one runs at the address of a member or
  * learner, clients that name the full cluster id, as nodes do, need no proof. To detect this, the
  * node keeps a connection to each address, and notes which were accepted without a challenge.
+ *
+ * <p>With {@code administrators=}, a change of members needs the same proof, or the certificate of
+ * an administrator.
  */
 final class PortAccess {
   private static final long PROBE_INTERVAL_NANOS = 500_000_000L;
@@ -64,10 +67,15 @@ final class PortAccess {
     return config.restricted() && !(client instanceof LocalConnection);
   }
 
+  private boolean needsProofToChangeMembers(Connection client) {
+    return !(client instanceof LocalConnection)
+        && !config.ports().mayChangeMembers(client.certifiedName());
+  }
+
   /** Returns whether to answer this client's hello with a challenge. */
   boolean onHello(Connection client, Frame.Hello hello) {
     if (!restricts(client)) {
-      return false;
+      return PeerAuthentication.isOffer(hello) && needsProofToChangeMembers(client);
     }
     boolean offersProof = PeerAuthentication.isOffer(hello);
     if (!offersProof && hello.cluster().equals(config.cluster())) {
@@ -86,6 +94,9 @@ final class PortAccess {
   }
 
   boolean allows(Connection client, ClientRequest request) {
+    if (request instanceof ClientRequest.ChangeMember && needsProofToChangeMembers(client)) {
+      return authenticated.contains(client);
+    }
     return !restricts(client)
         || authenticated.contains(client)
         || request instanceof ClientRequest.Status
@@ -96,6 +107,13 @@ final class PortAccess {
 
   /** An old node that has just started must retry until it is detected. */
   ClientResponse.Refused refusal(Connection client) {
+    if (!restricts(client)) {
+      return new ClientResponse.Refused(
+          ClientResponse.RefusalCode.BAD_REQUEST,
+          "changing members needs an administrator's certificate, or cluster.secret next to the"
+              + " cluster file",
+          "");
+    }
     return new ClientResponse.Refused(
         possibleOldNodes.contains(client)
             ? ClientResponse.RefusalCode.UNAVAILABLE

@@ -3,8 +3,10 @@ package ariadne.process;
 import ariadne.command.BadInput;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
+import ariadne.transport.CommonName;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URLEncoder;
@@ -24,7 +26,7 @@ import org.apache.logging.log4j.Logger;
  * Decides who may use the console. A browser lets any web page send requests to ports of this
  * machine. Such requests are recognized by headers that a page can't choose: {@code Host}, {@code
  * Origin}, and a custom header that needs the server's permission (CORS). A request from another
- * machine must prove that its sender has the cluster's secret.
+ * machine must prove that its sender has the cluster's secret, or an administrator's certificate.
  *
  * <p>On a restricted node, local requests need a proof too. Its cluster's secret follows from flags
  * that other users can see, so its console has a random secret of its own.
@@ -102,7 +104,7 @@ public final class ConsoleAccess {
     }
     InetAddress remote = exchange.getRemoteAddress().getAddress();
     boolean isLocal = remote.isLoopbackAddress() || remote.equals(local);
-    if ((isLocal && !config.restricted()) || isProven(exchange)) {
+    if ((isLocal && !config.restricted()) || isAdministrator(exchange) || isProven(exchange)) {
       return null;
     }
     exchange.getResponseHeaders().set(CHALLENGE_HEADER, challenge());
@@ -116,6 +118,11 @@ public final class ConsoleAccess {
           401, "this node requires client certificates; run ariadne console as the node's user");
     }
     return new Refusal(401, "requests from another machine need the cluster's secret");
+  }
+
+  private boolean isAdministrator(HttpExchange exchange) {
+    return exchange instanceof HttpsExchange https
+        && config.ports().isAdministrator(CommonName.ofPeer(https.getSSLSession()));
   }
 
   /** Any other name may come from a name server that somebody else controls (DNS rebinding). */

@@ -5,8 +5,12 @@ import ariadne.kv.Member;
 import ariadne.server.Node;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.Endpoint;
+import ariadne.transport.TlsSettings;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -21,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLParameters;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -98,7 +103,7 @@ final class ConsoleServer implements AutoCloseable {
     InetSocketAddress address = config.admin().socket();
     if (config.fixedAdmin()) {
       try {
-        return HttpServer.create(address, BACKLOG);
+        return bind(config, address);
       } catch (IOException e) {
         throw new IOException("the console can't listen at " + address + ": " + e.getMessage(), e);
       }
@@ -107,14 +112,32 @@ final class ConsoleServer implements AutoCloseable {
     // Nodes on one machine have ports near each other, mostly that for clients one below.
     if (port > 0 && others.stream().noneMatch(o -> port == o.port() || port == o.port() - 1)) {
       try {
-        return HttpServer.create(address, BACKLOG);
+        return bind(config, address);
       } catch (BindException e) {
         LOG.info("port {} is in use, so the console takes another", port);
       }
     }
-    HttpServer other = HttpServer.create(new InetSocketAddress(address.getAddress(), 0), BACKLOG);
+    HttpServer other = bind(config, new InetSocketAddress(address.getAddress(), 0));
     LOG.info("the console is at port {}", other.getAddress().getPort());
     return other;
+  }
+
+  private static HttpServer bind(NodeConfig config, InetSocketAddress address) throws IOException {
+    TlsSettings tls = config.ports().tls();
+    if (tls == null) {
+      return HttpServer.create(address, BACKLOG);
+    }
+    HttpsServer server = HttpsServer.create(address, BACKLOG);
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(tls.context()) {
+          @Override
+          public void configure(HttpsParameters connection) {
+            SSLParameters parameters = tls.context().getDefaultSSLParameters();
+            parameters.setNeedClientAuth(true);
+            connection.setSSLParameters(parameters);
+          }
+        });
+    return server;
   }
 
   void start() {

@@ -127,7 +127,7 @@ public final class ServerProcess {
     while (true) {
       try {
         Environment environment =
-            Environment.ofThisMachine(clock, limits, factory.tls(), factory::frameQueue);
+            Environment.ofThisMachine(clock, limits, factory.tls(config), factory::frameQueue);
         try (Transport network = environment.network()) {
           NodeConfig current = rejoins ? Rejoin.prepare(config, environment, wait) : config;
           return run(current, clock, environment, factory, frontEnd);
@@ -206,7 +206,7 @@ public final class ServerProcess {
             factory.logRepairLoop(
                 config,
                 Environment.ofThisMachine(
-                    clock, environment.limits(), factory.tls(), factory::frameQueue),
+                    clock, environment.limits(), factory.tls(config), factory::frameQueue),
                 chain,
                 new Sha256Hasher())) {
           repairLoop.run();

@@ -34,6 +34,7 @@ import ariadne.server.ProposalQueue.Proposal;
 import ariadne.settings.Environment;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
+import ariadne.settings.PortSettings;
 import ariadne.transport.Connection;
 import ariadne.transport.ConnectionHandler;
 import ariadne.transport.LocalConnection;
@@ -748,6 +749,9 @@ public final class Node implements AutoCloseable {
     status.put("pending-writes", Integer.toString(clientRequests.pendingWrites()));
     status.put("links", links.states());
     status.put("client-urls", config.clientUrls());
+    if (config.ports().administrators() != null) {
+      status.put(PortSettings.ADMINISTRATORS, String.join(",", config.ports().administrators()));
+    }
     return status;
   }
 

@@ -92,8 +92,8 @@ public class NodeFactory {
   }
 
   /** How connections between nodes are encrypted; null for not at all. */
-  public TlsSettings tls() {
-    return null;
+  public TlsSettings tls(NodeConfig config) {
+    return config.ports().tls();
   }
 
   protected static OperationId operationId(byte[] transaction) {

@@ -2,7 +2,9 @@ package ariadne.settings;
 
 import ariadne.command.BadInput;
 import ariadne.command.TextFile;
+import ariadne.transport.CertificateFiles;
 import ariadne.transport.Endpoint;
+import ariadne.transport.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +23,32 @@ import java.util.Properties;
  * @param cluster id of the cluster
  * @param members addresses by name, shorter names first
  * @param admins addresses of the consoles, in the same order; some may be missing
+ * @param certificates for TLS; null for none
  */
-public record ClusterFile(String cluster, Map<String, String> members, Map<String, String> admins) {
+public record ClusterFile(
+    String cluster,
+    Map<String, String> members,
+    Map<String, String> admins,
+    CertificateFiles certificates) {
   /** The file for clients. It lies next to the config files of the nodes. */
   public static final String NAME = "cluster.properties";
 
   static final String MEMBER_PREFIX = "member.";
   static final String ADMIN_PREFIX = "admin.";
+
+  /** A cluster without TLS. */
+  public ClusterFile(String cluster, Map<String, String> members, Map<String, String> admins) {
+    this(cluster, members, admins, null);
+  }
+
+  /**
+   * Reads the certificates. Returns null without TLS.
+   *
+   * @throws BadInput if they can't be used
+   */
+  public TlsSettings tls() {
+    return TlsProperties.read(certificates);
+  }
 
   /** Reads the file of a client. Each mistake is reported in one line. */
   public static ClusterFile load(Path file) {
@@ -39,7 +60,10 @@ public record ClusterFile(String cluster, Map<String, String> members, Map<Strin
     }
     ClusterFile found;
     try {
-      found = of(TextFile.properties(file, "cluster file", (name, value) -> false));
+      found =
+          of(
+              TextFile.properties(file, "cluster file", (name, value) -> false),
+              file.toAbsolutePath().getParent());
     } catch (BadInput e) {
       throw e.getMessage().contains(file.toString())
           ? e
@@ -51,11 +75,12 @@ public record ClusterFile(String cluster, Map<String, String> members, Map<Strin
     return found;
   }
 
-  static ClusterFile of(Properties properties) {
+  static ClusterFile of(Properties properties, Path directory) {
     return new ClusterFile(
         properties.getProperty("cluster", "").trim(),
         addresses(properties, MEMBER_PREFIX),
-        addresses(properties, ADMIN_PREFIX));
+        addresses(properties, ADMIN_PREFIX),
+        TlsProperties.parse(properties, directory));
   }
 
   private static Map<String, String> addresses(Properties properties, String prefix) {
@@ -86,7 +111,7 @@ public record ClusterFile(String cluster, Map<String, String> members, Map<Strin
     moved.replaceAll((name, address) -> other.members.getOrDefault(name, address));
     Map<String, String> movedAdmins = new LinkedHashMap<>(admins);
     movedAdmins.replaceAll((name, address) -> other.admins.getOrDefault(name, address));
-    return new ClusterFile(cluster, moved, movedAdmins);
+    return new ClusterFile(cluster, moved, movedAdmins, certificates);
   }
 
   /** Writes the file of a client, or with more settings that of a node. */
@@ -94,7 +119,9 @@ public record ClusterFile(String cluster, Map<String, String> members, Map<Strin
     List<String> lines = new ArrayList<>(List.of("cluster=" + cluster));
     members.forEach((name, address) -> lines.add(MEMBER_PREFIX + name + "=" + address));
     admins.forEach((name, address) -> lines.add(ADMIN_PREFIX + name + "=" + address));
-    for (String setting : settings) {
+    List<String> others = new ArrayList<>(List.of(settings));
+    others.addAll(TlsProperties.lines(certificates, file.toAbsolutePath().getParent()));
+    for (String setting : others) {
       // A properties file reads a backslash as the start of an escape.
       lines.add(setting.replace("\\", "\\\\"));
     }

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  * @param remedies what messages advise
  * @param secret the cluster's secret; null if no node runs with this config
  * @param restricted whether the peer port and the console serve data only to holders of a secret
+ * @param ports TLS, administrators and etcd's API, as the config file sets them
  */
 public record NodeConfig(
     String cluster,
@@ -58,7 +59,8 @@ public record NodeConfig(
     String clientUrls,
     Remedies remedies,
     ClusterSecret secret,
-    boolean restricted) {
+    boolean restricted,
+    PortSettings ports) {
   /** What compaction does with the log below a snapshot. */
   public enum CompactionMode {
     KEEP,
@@ -111,6 +113,12 @@ public record NodeConfig(
           "quota.bytes",
           "disk.reserve.bytes",
           "client.urls",
+          "etcd.listen",
+          "etcd.retention",
+          "tls.cert",
+          "tls.key",
+          "tls.ca",
+          "administrators",
           "secret");
 
   /**
@@ -138,7 +146,7 @@ public record NodeConfig(
             "config file",
             (name, value) -> name.matches("data|secret") && new File(value).exists());
     try {
-      NodeConfig config = of(properties);
+      NodeConfig config = of(properties, file.toAbsolutePath().getParent());
       Path secret =
           path(
               "secret",
@@ -158,6 +166,10 @@ public record NodeConfig(
 
   /** Parses a config without a secret. The id of the cluster is then only its name. */
   public static NodeConfig of(Properties properties) {
+    return of(properties, Path.of(""));
+  }
+
+  private static NodeConfig of(Properties properties, Path directory) {
     for (String key : properties.stringPropertyNames()) {
       if (!SETTINGS.contains(key)
           && !key.startsWith(ClusterFile.MEMBER_PREFIX)
@@ -165,7 +177,7 @@ public record NodeConfig(
         throw new BadInput("unknown setting " + key);
       }
     }
-    ClusterFile cluster = ClusterFile.of(properties);
+    ClusterFile cluster = ClusterFile.of(properties, directory);
     List<Member> members = members(cluster);
     String name = required(properties, "node");
     Endpoint listen =
@@ -184,6 +196,11 @@ public record NodeConfig(
     if (listen.address().equals(admin.address())) {
       throw new BadInput("listen and admin are both " + listen.address());
     }
+    PortSettings ports = PortSettings.of(properties, cluster.certificates());
+    if (ports.etcd() != null
+        && List.of(listen.address(), admin.address()).contains(ports.etcd().address())) {
+      throw new BadInput("etcd.listen=" + ports.etcd().address() + " needs a port of its own");
+    }
     return new NodeConfig(
         required(properties, "cluster"),
         self,
@@ -197,10 +214,23 @@ public record NodeConfig(
         rejoins(properties),
         quota(properties),
         reserve(properties),
-        properties.getProperty("client.urls", "").trim(),
+        properties.getProperty("client.urls", etcdUrl(ports, self)).trim(),
         Remedies.SERVER,
         null,
-        false);
+        false,
+        ports);
+  }
+
+  /** Clients can't connect to a wildcard address, so they get the member's host instead. */
+  private static String etcdUrl(PortSettings ports, Member self) {
+    if (ports.etcd() == null) {
+      return "";
+    }
+    String host =
+        ports.etcd().host().matches("[0.:\\[\\]]+")
+            ? Endpoint.parse("", self.address()).host()
+            : ports.etcd().host();
+    return ports.scheme() + "://" + new Endpoint("", host, ports.etcd().port()).address();
   }
 
   /** 0, for any port, when there is none so far above. */
@@ -280,7 +310,8 @@ public record NodeConfig(
         clientUrls,
         itsRemedies,
         itsSecret,
-        itsRestricted);
+        itsRestricted,
+        ports);
   }
 
   /** Addresses of other nodes from the config file alone. */

@@ -32,6 +32,11 @@ public interface Connection {
    */
   long clientId();
 
+  /** The common name in the other side's verified certificate; empty without one. */
+  default String certifiedName() {
+    return "";
+  }
+
   /** Bytes that are buffered for all connections of this client. */
   long clientBytes();
 

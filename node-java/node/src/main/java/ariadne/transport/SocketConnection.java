@@ -67,6 +67,11 @@ final class SocketConnection extends QueuedConnection {
   }
 
   @Override
+  public String certifiedName() {
+    return tls == null ? "" : tls.certifiedName();
+  }
+
+  @Override
   public String toString() {
     return name;
   }

@@ -37,6 +37,10 @@ final class TlsChannel {
     this.leaving = ByteBuffer.allocate(packetBytes).limit(0);
   }
 
+  String certifiedName() {
+    return CommonName.ofPeer(engine.getSession());
+  }
+
   /** Whether encrypted bytes wait for the kernel. */
   boolean hasLeaving() {
     return leaving.hasRemaining();

@@ -62,6 +62,12 @@ record Deployment(
     } catch (IOException | IllegalArgumentException e) {
       throw new LabException(machine.host() + ": " + CONFIG + ": " + e.getMessage(), e);
     }
+    if (properties.containsKey("tls.cert")) {
+      throw new LabException(
+          machine.host()
+              + " is deployed with TLS, but the lab's clients have no certificate; deploy without"
+              + " ariadne_tls, or run the Jepsen suite");
+    }
     Map<String, String> members = new LinkedHashMap<>();
     for (String key : properties.stringPropertyNames().stream().sorted().toList()) {
       if (key.startsWith("member.")) {

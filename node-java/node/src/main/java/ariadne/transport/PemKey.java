@@ -1,4 +1,4 @@
-package ariadne.etcd;
+package ariadne.transport;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

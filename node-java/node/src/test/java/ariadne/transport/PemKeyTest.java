@@ -1,4 +1,4 @@
-package ariadne.etcd;
+package ariadne.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,82 @@
+package ariadne.settings;
+
+import ariadne.command.BadInput;
+import ariadne.transport.CertificateFiles;
+import ariadne.transport.Endpoint;
+import ariadne.transport.TlsSettings;
+import ariadne.wire.WireLimits;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * The optional settings of a server's ports.
+ *
+ * @param certificates for TLS with client certificates on every port; null for no TLS
+ * @param administrators common names of the clients that may change members without the cluster's
+ *     secret; null if every client may
+ * @param etcd address of etcd's API, metrics and health checks; null for none
+ * @param etcdRetention how long old versions are kept, as an etcd duration; "0" for no limit
+ */
+public record PortSettings(
+    CertificateFiles certificates,
+    List<String> administrators,
+    Endpoint etcd,
+    String etcdRetention) {
+  /** The key in a node's config file and in its status. */
+  public static final String ADMINISTRATORS = "administrators";
+
+  /** The list must fit into one entry of the status. */
+  private static final int MAX_ADMINISTRATORS_BYTES = WireLimits.STANDARD.textBytes();
+
+  static PortSettings of(Properties properties, CertificateFiles certificates) {
+    String names = properties.getProperty(ADMINISTRATORS);
+    List<String> administrators = names == null ? null : names(names);
+    if (administrators != null && !administrators.isEmpty() && certificates == null) {
+      throw new BadInput(
+          "administrators= names certificates, so it needs tls.cert, tls.key and tls.ca; leave it"
+              + " empty to accept only the cluster's secret");
+    }
+    String etcd = properties.getProperty("etcd.listen");
+    if (etcd == null && properties.containsKey("etcd.retention")) {
+      throw new BadInput("etcd.retention needs etcd.listen");
+    } else if (etcd != null && etcd.contains("/")) {
+      throw new BadInput("etcd.listen=" + etcd + " must be HOST:PORT, not a URL");
+    }
+    return new PortSettings(
+        certificates,
+        administrators,
+        etcd == null ? null : ClusterFile.endpoint("etcd.listen", "", etcd.trim()),
+        properties.getProperty("etcd.retention", "0").trim());
+  }
+
+  private static List<String> names(String list) {
+    if (list.getBytes(StandardCharsets.UTF_8).length > MAX_ADMINISTRATORS_BYTES) {
+      throw new BadInput("administrators= is longer than " + MAX_ADMINISTRATORS_BYTES + " bytes");
+    }
+    return Stream.of(list.split(",")).map(String::strip).filter(name -> !name.isEmpty()).toList();
+  }
+
+  /**
+   * Reads the certificates. Returns null without TLS.
+   *
+   * @throws BadInput if they can't be used
+   */
+  public TlsSettings tls() {
+    return TlsProperties.read(certificates);
+  }
+
+  public String scheme() {
+    return certificates == null ? "http" : "https";
+  }
+
+  /** Whether a client with this certificate may change members without the cluster's secret. */
+  public boolean mayChangeMembers(String commonName) {
+    return administrators == null || isAdministrator(commonName);
+  }
+
+  public boolean isAdministrator(String commonName) {
+    return administrators != null && administrators.contains(commonName);
+  }
+}

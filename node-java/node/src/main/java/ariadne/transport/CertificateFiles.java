@@ -1,0 +1,104 @@
+package ariadne.transport;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * The PEM files of one side of a TLS connection. Each method reads them again.
+ *
+ * @param key the private key of the certificate
+ * @param authority the CAs that sign the other side's certificate; null if clients need none
+ */
+public record CertificateFiles(Path certificate, Path key, Path authority) {
+  /** The files are read only by this process, so any word does. */
+  private static final char[] PASSWORD = "in memory".toCharArray();
+
+  /** Returns the settings for both accepted and dialed connections. */
+  public TlsSettings settings() throws IOException, GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(
+        keys().getKeyManagers(), authority == null ? null : trusted().getTrustManagers(), null);
+    return new TlsSettings(context, authority != null, true);
+  }
+
+  public KeyManagerFactory keys() throws IOException, GeneralSecurityException {
+    PrivateKey privateKey = PemKey.read(key);
+    List<Certificate> chain = certificates(certificate);
+    requirePair(privateKey, chain.getFirst().getPublicKey());
+    KeyStore store = emptyStore();
+    store.setKeyEntry("own", privateKey, PASSWORD, chain.toArray(new Certificate[0]));
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, PASSWORD);
+    return keys;
+  }
+
+  private static List<Certificate> certificates(Path file)
+      throws IOException, GeneralSecurityException {
+    List<Certificate> found = List.of();
+    try (InputStream in = Files.newInputStream(file)) {
+      found = List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
+    } catch (CertificateException e) {
+      // Its message would be of a parser.
+    }
+    if (found.isEmpty()) {
+      throw new GeneralSecurityException(file + " has no certificate in PEM");
+    }
+    return found;
+  }
+
+  /** Else each client would be refused, and only clients would say so. */
+  private void requirePair(PrivateKey own, PublicKey certified) throws GeneralSecurityException {
+    String algorithm =
+        switch (certified.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> certified.getAlgorithm();
+        };
+    boolean pair = false;
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(own);
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      pair = signature.verify(signed);
+    } catch (InvalidKeyException | SignatureException e) {
+      // Of another kind.
+    }
+    if (!pair) {
+      throw new GeneralSecurityException(key + " is not the key of " + certificate);
+    }
+  }
+
+  public TrustManagerFactory trusted() throws IOException, GeneralSecurityException {
+    KeyStore store = emptyStore();
+    for (Certificate each : certificates(authority)) {
+      store.setCertificateEntry("authority-" + store.size(), each);
+    }
+    TrustManagerFactory trusted =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trusted.init(store);
+    return trusted;
+  }
+
+  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    return store;
+  }
+}
