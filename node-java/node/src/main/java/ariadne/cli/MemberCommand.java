@@ -6,7 +6,6 @@ import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
-import ariadne.kv.Member;
 import ariadne.process.ServerProcess;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
@@ -73,7 +72,8 @@ public final class MemberCommand implements Subcommand {
   private static void print(ClientResponse.MemberList members, ResultPrinter output) {
     if (output.json()) {
       List<Map<String, Object>> all = new ArrayList<>();
-      addresses(members)
+      members
+          .addresses()
           .forEach(
               (member, address) -> {
                 Map<String, Object> fields = new LinkedHashMap<>();
@@ -91,7 +91,8 @@ public final class MemberCommand implements Subcommand {
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("id", "name", "address"));
-    addresses(members)
+    members
+        .addresses()
         .forEach((member, address) -> rows.add(List.of("" + member.id(), member.name(), address)));
     output.printTable(rows);
     output
@@ -99,17 +100,6 @@ public final class MemberCommand implements Subcommand {
         .printf(
             "epoch %d; the next member gets id %d%n",
             members.current().epoch(), members.current().nextId());
-  }
-
-  /** The chain has no addresses of the initial members; the config files have them. */
-  private static Map<Member, String> addresses(ClientResponse.MemberList members) {
-    Map<Member, String> addresses = new LinkedHashMap<>();
-    for (Member member : members.current().members()) {
-      Member first = members.initial().named(member.name()); // One that was replaced has a new id.
-      addresses.put(
-          member, member.address().isEmpty() && first != null ? first.address() : member.address());
-    }
-    return addresses;
   }
 
   @Command(
@@ -199,7 +189,7 @@ public final class MemberCommand implements Subcommand {
                   "data=" + data.toAbsolutePath(),
                   "listen=" + address,
                   "admin=" + admin,
-                  "known=" + String.join(",", addresses(ok.value()).values()),
+                  "known=" + String.join(",", ok.value().addresses().values()),
                   "secret=" + secret.toAbsolutePath()));
       Outcome<ClientResponse.StatusReport> status = AriadneClient.await(session.client().status());
       if (!(status instanceof Outcome.Ok<ClientResponse.StatusReport> report)) {
@@ -297,7 +287,7 @@ public final class MemberCommand implements Subcommand {
         return; // A node needs its settings, and the first members.
       }
       Map<String, String> addresses = new LinkedHashMap<>();
-      addresses(members).forEach((member, address) -> addresses.put(member.name(), address));
+      members.addresses().forEach((member, address) -> addresses.put(member.name(), address));
       try {
         cluster().replaceMembers(addresses);
         output.out().println("updated " + cluster());

@@ -3,6 +3,7 @@ package ariadne.client;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
 import ariadne.kv.ExecutedRequest;
+import ariadne.kv.KeyWrite;
 import ariadne.kv.OperationId;
 import ariadne.kv.Result;
 import ariadne.kv.Txn;
@@ -26,16 +27,23 @@ public final class AriadneClient implements Closeable {
   private final Executor loop;
   private final Runnable onClosed;
   private final ClientProtocol protocol;
+  private final MemberPoll poll;
   private final WireLimits limits;
 
   /**
    * @param loop runs tasks on its thread
    * @param onClosed runs there when this client is closed
    */
-  AriadneClient(Executor loop, Runnable onClosed, ClientProtocol protocol, WireLimits limits) {
+  AriadneClient(
+      Executor loop,
+      Runnable onClosed,
+      ClientProtocol protocol,
+      MemberPoll poll,
+      WireLimits limits) {
     this.loop = loop;
     this.onClosed = onClosed;
     this.protocol = protocol;
+    this.poll = poll;
     this.limits = limits;
   }
 
@@ -57,6 +65,50 @@ public final class AriadneClient implements Closeable {
    */
   public CompletableFuture<Outcome<ExecutedRequest>> cas(Bytes key, Bytes expected, Bytes value) {
     return write(new Command.Cas(key, expected, value));
+  }
+
+  /**
+   * Executes a put, cas or delete, and then collects the members' signatures, which have timeouts
+   * of their own. The outcome is that of the write: it is ok even if the receipt is missing.
+   *
+   * @throws IllegalArgumentException for any other command
+   */
+  public CompletableFuture<Outcome<ReceiptedWrite>> writeWithReceipt(Command command) {
+    KeyWrite write =
+        KeyWrite.of(command)
+            .orElseThrow(
+                () -> new IllegalArgumentException("only put, cas and delete have receipts"));
+    Optional<String> violation = limits.violation(command);
+    if (violation.isPresent()) {
+      return tooLarge(violation.get());
+    }
+    PendingOperation<ExecutedRequest> operation =
+        PendingOperation.write(command, AriadneClient::executed);
+    operation.holdsResult = true;
+    return submit(operation)
+        .thenCompose(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
+                return CompletableFuture.completedFuture(outcome.withoutResult());
+              }
+              return poll.ask(
+                      new ClientRequest.Attest(ok.id().orElseThrow()),
+                      ClientResponse.Attestation.class)
+                  .thenApply(
+                      signatures -> {
+                        loop.execute(() -> protocol.release(operation));
+                        return new Outcome.Ok<>(
+                            ReceiptAssembly.receipt(write, ok.value(), signatures),
+                            ok.node(),
+                            ok.id());
+                      });
+            });
+  }
+
+  /** Asks each member for the public key of its receipts. It fails unless a quorum responds. */
+  public CompletableFuture<Outcome<CollectedKeys>> memberKeys() {
+    return poll.ask(new ClientRequest.AskKey(), ClientResponse.MemberKey.class)
+        .thenApply(ReceiptAssembly::keys);
   }
 
   /**
@@ -252,11 +304,13 @@ public final class AriadneClient implements Closeable {
     loop.execute(
         () -> {
           protocol.close("the client is closed");
+          poll.close("the client is closed");
           onClosed.run();
         });
   }
 
-  private CompletableFuture<Outcome<ExecutedRequest>> write(Command command) {
+  /** Executes a command that changes the state. */
+  public CompletableFuture<Outcome<ExecutedRequest>> write(Command command) {
     Optional<String> violation = limits.violation(command);
     return violation.isPresent()
         ? tooLarge(violation.get())

@@ -69,6 +69,20 @@ public final class ClientLoop {
    * A client that opens connections and its session when it needs them. Callable from any thread.
    */
   public AriadneClient client(ClientSettings settings) {
+    ClientProtocol client = newProtocol(settings);
+    executor.execute(() -> clients.add(client));
+    MemberPoll poll = new MemberPoll(client, settings, this::openOnLoop, executor);
+    return new AriadneClient(
+        executor, () -> clients.removeIf(ClientProtocol::isClosed), client, poll, codec.limits());
+  }
+
+  private ClientProtocol openOnLoop(ClientSettings settings) {
+    ClientProtocol client = newProtocol(settings);
+    clients.add(client);
+    return client;
+  }
+
+  private ClientProtocol newProtocol(ClientSettings settings) {
     EndpointConnections connections = new EndpointConnections();
     ClientProtocol client =
         new ClientProtocol(
@@ -79,8 +93,7 @@ public final class ClientLoop {
             nanoClock,
             sessionNumbers);
     connections.client = client;
-    executor.execute(() -> clients.add(client));
-    return new AriadneClient(executor, () -> clients.remove(client), client, codec.limits());
+    return client;
   }
 
   /**

@@ -3,15 +3,18 @@ package ariadne.client;
 import ariadne.client.Outcome.FailureReason;
 import ariadne.client.PendingOperation.Attempt;
 import ariadne.kv.ExecutedRequest;
+import ariadne.kv.Member;
 import ariadne.kv.Result;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.Frame;
+import ariadne.wire.FrameCodec;
 import ariadne.wire.TransactionCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -120,6 +123,22 @@ final class ClientProtocol {
     } else {
       queuedWrites.add(operation, "earlier writes have no response yet");
     }
+  }
+
+  /** Lets the cluster forget a result that {@link PendingOperation#holdsResult} has kept. */
+  void release(PendingOperation<?> write) {
+    write.session.finish(write.id, true);
+    sendQueuedWrites();
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  Map<Member, Endpoint> endpointsOf(ClientResponse.MemberList members) {
+    return MemberEndpoints.of(
+        members,
+        endpoints.stream().filter(each -> !each.removed).map(each -> each.endpoint).toList());
   }
 
   private boolean hasRoom() {
@@ -290,6 +309,13 @@ final class ClientProtocol {
       operation.request = new ClientRequest.Submit(transaction);
       operation.sentBytes = transaction.length;
       sentBytes += transaction.length;
+    } else if (endpoint(attempt).version < FrameCodec.firstVersionWith(operation.request)) {
+      onAttemptFailed(
+          attempt,
+          FailureReason.BAD_REQUEST,
+          endpoint(attempt).name + " runs an older release; upgrade it",
+          -1);
+      return;
     }
     attempt.sent = true;
     endpoint(attempt).onRequestSent(nanoClock.getAsLong());
@@ -501,7 +527,9 @@ final class ClientProtocol {
     removeAttempts(operation);
     sentBytes -= operation.sentBytes;
     if (operation.session != null) {
-      operation.session.finish(operation.id, !(outcome instanceof Outcome.Indeterminate));
+      if (!(operation.holdsResult && outcome instanceof Outcome.Ok)) {
+        operation.session.finish(operation.id, !(outcome instanceof Outcome.Indeterminate));
+      }
       sendQueuedWrites();
     }
     operation.future.complete(outcome);

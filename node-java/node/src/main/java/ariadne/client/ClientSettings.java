@@ -81,6 +81,20 @@ public record ClientSettings(
         maxOutstandingWrites);
   }
 
+  ClientSettings withEndpoint(Endpoint only) {
+    return new ClientSettings(
+        cluster,
+        name,
+        List.of(only),
+        operationTimeoutMillis,
+        attemptTimeoutMillis,
+        retryDelayMillis,
+        readsPinned,
+        retries,
+        maxOutstandingOperations,
+        maxOutstandingWrites);
+  }
+
   public ClientSettings withTimeouts(long operationMillis, long attemptMillis) {
     return new ClientSettings(
         cluster,

@@ -15,6 +15,15 @@ public sealed interface Outcome<T> {
   /** Why there is no result; empty when there is one. */
   String why();
 
+  /** This failure as the outcome of another operation. Not for {@link Ok}. */
+  default <U> Outcome<U> withoutResult() {
+    return switch (this) {
+      case Failed<T> failed -> new Failed<>(failed.reason(), why(), id());
+      case Indeterminate<T> unknown -> new Indeterminate<>(why(), id());
+      case Ok<T> ok -> throw new IllegalStateException("the operation has a result");
+    };
+  }
+
   /**
    * It happened, and this is its result. A cas that met another value ends so too.
    *

@@ -49,6 +49,9 @@ final class PendingOperation<T> {
   boolean followedHint;
   boolean done;
 
+  /** Whether a result stays unacknowledged until it is released, so that members can sign it. */
+  boolean holdsResult;
+
   PendingOperation(
       Command command, ClientRequest request, Function<ClientResponse, Optional<T>> resultOf) {
     this.command = command;

@@ -101,6 +101,10 @@ final class ChainReader {
     return directory.idOf(InboundConnections.dialerOf(client).name()) != 0;
   }
 
+  long firstHeight() {
+    return stateMachine.replica.firstHeight();
+  }
+
   /** Reads a block outside a step of the protocol, where damage need not stop the node. */
   Block block(long height) throws ChainException {
     try {

@@ -107,6 +107,7 @@ public final class Node implements AutoCloseable {
   private final ClientRequests clientRequests;
   private final ActiveFetches fetches;
   private final ChainReader chainReader;
+  private final ReceiptSigner signer;
   private final MessageValidator validator;
   private final FailedLinks failedLinks;
   private final NodeClients nodeClients;
@@ -171,6 +172,7 @@ public final class Node implements AutoCloseable {
         new ClientRequests(
             stateMachine, directory, links, serverPort, space, lessor, environment, firstRequestId);
     this.chainReader = new ChainReader(stateMachine, chain, directory, fetches, environment);
+    this.signer = new ReceiptSigner(config, store, chainReader, environment, this::execute);
     this.snapshotter =
         new Snapshotter(
             stateMachine, chain, fetches, config.retention(), environment, this::execute);
@@ -511,9 +513,20 @@ public final class Node implements AutoCloseable {
           clientRequests.respond(
               client, requestId, new ClientResponse.Nominated(reason.isEmpty(), reason));
         }
+        case ClientRequest.Attest attest -> onSigningRequest(client, requestId, request);
+        case ClientRequest.AskKey key -> onSigningRequest(client, requestId, request);
         case ClientRequest.Blocks blocks -> onChainRequest(client, requestId, request);
         case ClientRequest.BlocksByHash blocks -> onChainRequest(client, requestId, request);
         case ClientRequest.FetchSnapshot snapshot -> onChainRequest(client, requestId, request);
+      }
+    }
+
+    private void onSigningRequest(Connection client, long requestId, ClientRequest request) {
+      if (directory.isMember() && !stateMachine.replica.recovering() && copyDetector.recognized()) {
+        signer.onRequest(request, response -> clientRequests.respond(client, requestId, response));
+      } else {
+        clientRequests.refuse(
+            client, requestId, ClientResponse.RefusalCode.UNAVAILABLE, "only voting members sign");
       }
     }
 

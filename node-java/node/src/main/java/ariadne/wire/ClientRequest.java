@@ -91,6 +91,15 @@ public sealed interface ClientRequest {
   record Members() implements ClientRequest {}
 
   /**
+   * Asks a member to sign a write whose result its session still keeps. The response is {@link
+   * ClientResponse.Attestation}.
+   */
+  record Attest(OperationId id) implements ClientRequest {}
+
+  /** Asks for a member's public key. The response is {@link ClientResponse.MemberKey}. */
+  record AskKey() implements ClientRequest {}
+
+  /**
    * Asks the leader to change one member. The response is {@link ClientResponse.Executed} with
    * {@link ariadne.kv.Result.Reconfigured}. It comes after the new members have taken over.
    *

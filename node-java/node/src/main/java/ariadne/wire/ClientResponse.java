@@ -1,9 +1,11 @@
 package ariadne.wire;
 
+import ariadne.kv.Bytes;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Entry;
 import ariadne.kv.ExecutedRequest;
 import ariadne.kv.LeaseStatus;
+import ariadne.kv.Member;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import java.util.Collections;
@@ -119,7 +121,28 @@ public sealed interface ClientResponse {
    * @param current in the chain that this node has applied
    * @param initial when the cluster was made, with the addresses of this node's config file
    */
-  record MemberList(ClusterConfig current, ClusterConfig initial) implements ClientResponse {}
+  record MemberList(ClusterConfig current, ClusterConfig initial) implements ClientResponse {
+    /** The current members. The chain has no addresses for the first ones. */
+    public Map<Member, String> addresses() {
+      Map<Member, String> addresses = new LinkedHashMap<>();
+      for (Member member : current.members()) {
+        Member first = initial.named(member.name()); // One that was replaced has a new id.
+        addresses.put(
+            member,
+            member.address().isEmpty() && first != null ? first.address() : member.address());
+      }
+      return addresses;
+    }
+  }
+
+  /**
+   * A member's signature of a receipt, with its verifier key and the hashes that the client lacks.
+   */
+  record Attestation(String key, String blockHash, String transactionHash, Bytes signature)
+      implements ClientResponse {}
+
+  /** The verifier key for a member's signatures. */
+  record MemberKey(String key) implements ClientResponse {}
 
   /**
    * The request certainly had no effect, and will have none.

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Responses to clients, types 0x50 to 0x5c. The request id follows the type. */
+/** Responses to clients, types 0x50 to 0x5e. The request id follows the type. */
 final class ClientResponseCodec {
   static final int FIRST_TYPE = 0x50;
-  static final int LAST_TYPE = 0x5c;
+  static final int LAST_TYPE = 0x5e;
 
   private static final int EXECUTED = 0x50;
   private static final int READ_RESULT = 0x51;
@@ -31,6 +31,8 @@ final class ClientResponseCodec {
   private static final int BLOCKS_FOUND = 0x5a;
   private static final int LEASE_REPORT = 0x5b;
   private static final int LEASE_LIST = 0x5c;
+  private static final int ATTESTATION = 0x5d;
+  private static final int MEMBER_KEY = 0x5e;
 
   private static final int HEADER_BYTES = 1 + 8;
   private static final int POSITION_BYTES = 8 + 4;
@@ -95,12 +97,13 @@ final class ClientResponseCodec {
           writePosition(
                   out.u8(READ_RESULT).i64(requestId).bytes(a.entry().value()), a.entry().written())
               .i64(a.height());
-      case ClientResponse.LeaseReport a -> {
-        LeaseStatus status = a.status();
-        out.u8(LEASE_REPORT).i64(requestId).i64(a.revision()).i64(status.lease());
-        out.i64(status.grantedSeconds()).i64(status.remainingSeconds()).i32(status.keys().size());
-        status.keys().forEach(out::bytes);
+      case ClientResponse.LeaseReport a ->
+          writeLeaseStatus(out.u8(LEASE_REPORT).i64(requestId).i64(a.revision()), a.status());
+      case ClientResponse.Attestation a -> {
+        out.u8(ATTESTATION).i64(requestId).text(a.key(), text);
+        out.text(a.blockHash(), text).text(a.transactionHash(), text).bytes(a.signature());
       }
+      case ClientResponse.MemberKey a -> out.u8(MEMBER_KEY).i64(requestId).text(a.key(), text);
       case ClientResponse.LeaseList a -> {
         out.u8(LEASE_LIST).i64(requestId).i64(a.revision()).i32(a.leases().size());
         a.leases().forEach(out::i64);
@@ -165,6 +168,10 @@ final class ClientResponseCodec {
         yield new ClientResponse.LookupResult(
             in.flag() ? Optional.of(readExecuted(in)) : Optional.empty(), height);
       }
+      case ATTESTATION ->
+          new ClientResponse.Attestation(
+              in.text(text), in.text(text), in.text(text), Bytes.of(in.array(text)));
+      case MEMBER_KEY -> new ClientResponse.MemberKey(in.text(text));
       case CHAIN_PART -> new ClientResponse.ChainPart(in.natural(), blockCodec.readBlocks(in));
       case STATUS_REPORT -> new ClientResponse.StatusReport(readStatusEntries(in));
       case NOMINATED -> new ClientResponse.Nominated(in.flag(), in.text(text));
@@ -189,6 +196,12 @@ final class ClientResponseCodec {
               in.flag(), in.natural(), blockCodec.readUnlinkedBlocks(in));
       default -> throw WireException.of("unknown response type %d", type);
     };
+  }
+
+  private static void writeLeaseStatus(ByteWriter out, LeaseStatus status) {
+    out.i64(status.lease()).i64(status.grantedSeconds()).i64(status.remainingSeconds());
+    out.i32(status.keys().size());
+    status.keys().forEach(out::bytes);
   }
 
   private LeaseStatus readLeaseStatus(ByteReader in) throws WireException {

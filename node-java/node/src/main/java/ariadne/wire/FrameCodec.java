@@ -18,13 +18,16 @@ public final class FrameCodec {
    * versions since {@link #FIRST_VERSION} are spoken, so that nodes of neighbouring releases serve
    * together.
    */
-  public static final int VERSION = 12;
+  public static final int VERSION = 13;
 
   /** That of the first release. {@link Frame.MemberState} says nothing of the state. */
   public static final int FIRST_VERSION = 10;
 
   /** Before it, {@link Frame.MemberState} does not say where the member is. */
   private static final int ADDRESS_VERSION = 12;
+
+  /** It added the requests for receipts. */
+  private static final int RECEIPT_VERSION = 13;
 
   private static final int MAGIC = 0x41726961;
   private static final int HELLO = 0x01;
@@ -49,6 +52,8 @@ public final class FrameCodec {
   private static final int QUERY = 0x4a;
   private static final int ASK_LEASE = 0x4b;
   private static final int LIST_LEASES = 0x4c;
+  private static final int ATTEST = 0x4d;
+  private static final int ASK_KEY = 0x4e;
   private static final int INITIAL_CAPACITY_BYTES = 160;
 
   private final int version;
@@ -80,6 +85,13 @@ public final class FrameCodec {
       throw new IllegalArgumentException("version " + spoken + " of the frames");
     }
     return spoken == version ? this : new FrameCodec(this, spoken);
+  }
+
+  /** The oldest version that has this request. An older node would close the connection. */
+  public static int firstVersionWith(ClientRequest request) {
+    return request instanceof ClientRequest.Attest || request instanceof ClientRequest.AskKey
+        ? RECEIPT_VERSION
+        : FIRST_VERSION;
   }
 
   public int version() {
@@ -260,6 +272,9 @@ public final class FrameCodec {
                 range ->
                     BlockCodec.writeHash(out.i64(range.height()), range.hash()).i64(range.from()));
       }
+      case ClientRequest.Attest a ->
+          out.u8(ATTEST).i64(requestId).i64(a.id().session()).i64(a.id().sequence());
+      case ClientRequest.AskKey a -> out.u8(ASK_KEY).i64(requestId);
       case ClientRequest.Status a -> out.u8(STATUS).i64(requestId);
       case ClientRequest.Nominate a -> out.u8(NOMINATE).i64(requestId);
       case ClientRequest.FetchSnapshot a ->
@@ -288,6 +303,8 @@ public final class FrameCodec {
       case LOOKUP -> new ClientRequest.Lookup(new OperationId(in.i64(), in.i64()));
       case BLOCKS -> new ClientRequest.Blocks(in.natural(), in.natural32());
       case BLOCKS_BY_HASH -> readBlocksByHash(in);
+      case ATTEST -> new ClientRequest.Attest(new OperationId(in.i64(), in.i64()));
+      case ASK_KEY -> new ClientRequest.AskKey();
       case STATUS -> new ClientRequest.Status();
       case NOMINATE -> new ClientRequest.Nominate();
       case FETCH_SNAPSHOT ->

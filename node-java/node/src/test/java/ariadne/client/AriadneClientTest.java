@@ -270,6 +270,8 @@ class AriadneClientTest {
         case ClientRequest.Blocks blocks -> new ClientResponse.ChainPart(8, List.of());
         case ClientRequest.Status status ->
             new ClientResponse.StatusReport(Map.of("role", "leader"));
+        case ClientRequest.Attest attest -> throw new AssertionError(attest);
+        case ClientRequest.AskKey key -> throw new AssertionError(key);
         case ClientRequest.Nominate nominate -> new ClientResponse.Nominated(true, "");
         case ClientRequest.Members members ->
             new ClientResponse.MemberList(ClusterConfig.NONE, ClusterConfig.NONE);

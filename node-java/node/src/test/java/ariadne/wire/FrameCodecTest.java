@@ -36,7 +36,7 @@ class FrameCodecTest {
    * files never change.
    */
   @ParameterizedTest
-  @ValueSource(ints = {10, 11})
+  @ValueSource(ints = {10, 11, 12})
   void framesOfEarlierReleasesAreReadAndWrittenAgain(int version) throws Exception {
     FrameCodec older = codec.ofVersion(version);
     List<String> lines = lines(version);
@@ -309,6 +309,7 @@ class FrameCodecTest {
     Map<String, byte[]> golden = recorded(10);
     golden.putAll(recorded(11));
     golden.putAll(recorded(12));
+    golden.putAll(recorded(13));
     return golden;
   }
 

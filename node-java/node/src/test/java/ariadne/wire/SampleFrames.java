@@ -95,6 +95,7 @@ final class SampleFrames {
           new Frame.Response(random.nextLong(), response));
     }
     addNewerFrames(all);
+    addReceiptFrames(all);
     return all;
   }
 
@@ -205,6 +206,17 @@ final class SampleFrames {
         new Message.ReadIndexRequest(random.nextLong()),
         new Message.ReadIndexResponse(random.nextLong(), height() - 1),
         new Message.StaleEpoch(random.nextInt(9), height()));
+  }
+
+  private static void addReceiptFrames(Map<String, Frame> all) {
+    all.put(
+        "Request.Attest", new Frame.Request(7, new ClientRequest.Attest(new OperationId(8, 9))));
+    all.put("Request.AskKey", new Frame.Request(7, new ClientRequest.AskKey()));
+    all.put(
+        "Response.Attestation",
+        new Frame.Response(
+            7, new ClientResponse.Attestation("k", "b", "t", Bytes.of(new byte[] {1, 2}))));
+    all.put("Response.MemberKey", new Frame.Response(7, new ClientResponse.MemberKey("k")));
   }
 
   private List<ClientRequest> requests() {

@@ -1,0 +1,144 @@
+package ariadne.client;
+
+import ariadne.kv.ClusterConfig;
+import ariadne.kv.Member;
+import ariadne.transport.Endpoint;
+import ariadne.wire.ClientRequest;
+import ariadne.wire.ClientResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/** Sends one request to every current member. It runs on the loop's thread and never blocks. */
+final class MemberPoll {
+  /** The first round waits for all members, so a silent one delays it by this much. */
+  private static final long FIRST_ROUND_MILLIS = 2000;
+
+  /** The responses of at least a quorum, and why each other member gave none. */
+  record PollResult<T>(
+      ClusterConfig config, Map<Member, T> responses, Map<Member, String> failures) {
+    int quorum() {
+      return config.members().size() / 2 + 1;
+    }
+
+    boolean hasQuorum() {
+      return responses.size() >= quorum();
+    }
+  }
+
+  private final ClientProtocol main;
+  private final ClientSettings settings;
+  private final Function<ClientSettings, ClientProtocol> open;
+  private final Executor loop;
+  private final Map<ClientSettings, ClientProtocol> clients = new HashMap<>();
+
+  MemberPoll(
+      ClientProtocol main,
+      ClientSettings settings,
+      Function<ClientSettings, ClientProtocol> open,
+      Executor loop) {
+    this.main = main;
+    this.settings = settings;
+    this.open = open;
+    this.loop = loop;
+  }
+
+  /** Asks each member once. Without a quorum, it retries the others until the operation timeout. */
+  <T extends ClientResponse> CompletableFuture<Outcome<PollResult<T>>> ask(
+      ClientRequest request, Class<T> type) {
+    return members(main)
+        .thenComposeAsync(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Ok<ClientResponse.MemberList> ok)) {
+                return CompletableFuture.completedFuture(outcome.withoutResult());
+              }
+              Comparator<Member> byId = Comparator.comparingInt(Member::id);
+              PollResult<T> result =
+                  new PollResult<>(ok.value().current(), new TreeMap<>(byId), new TreeMap<>(byId));
+              Map<Member, Endpoint> endpoints = main.endpointsOf(ok.value());
+              ClientSettings once =
+                  settings.withoutRetries().withTimeouts(FIRST_ROUND_MILLIS, FIRST_ROUND_MILLIS);
+              return round(endpoints, once, request, type, result)
+                  .thenComposeAsync(done -> round(endpoints, settings, request, type, result), loop)
+                  .thenApply(
+                      done ->
+                          result.hasQuorum()
+                              ? new Outcome.Ok<>(result, ok.node(), Optional.empty())
+                              : noQuorum(result));
+            },
+            loop);
+  }
+
+  private <T extends ClientResponse> CompletableFuture<Void> round(
+      Map<Member, Endpoint> endpoints,
+      ClientSettings policy,
+      ClientRequest request,
+      Class<T> type,
+      PollResult<T> result) {
+    List<CompletableFuture<Void>> pending = new ArrayList<>();
+    for (Member member : endpoints.keySet()) {
+      if (!result.hasQuorum() && !result.responses.containsKey(member)) {
+        pending.add(
+            askMember(policy.withEndpoint(endpoints.get(member)), request, type)
+                .thenAccept(
+                    outcome -> {
+                      if (outcome instanceof Outcome.Ok<T> ok) {
+                        result.responses.put(member, ok.value());
+                        result.failures.remove(member);
+                      } else {
+                        String why = outcome.why();
+                        result.failures.put(
+                            member,
+                            why.startsWith(member.name()) ? why : member.name() + ": " + why);
+                      }
+                    }));
+      }
+    }
+    return CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** The linearizable read returns once the member has applied all earlier writes. */
+  private <T extends ClientResponse> CompletableFuture<Outcome<T>> askMember(
+      ClientSettings member, ClientRequest request, Class<T> type) {
+    ClientProtocol client = main.isClosed() ? main : clients.computeIfAbsent(member, open);
+    return members(client)
+        .thenComposeAsync(
+            read ->
+                read instanceof Outcome.Ok
+                    ? submit(client, request, type)
+                    : CompletableFuture.completedFuture(read.withoutResult()),
+            loop);
+  }
+
+  private CompletableFuture<Outcome<ClientResponse.MemberList>> members(ClientProtocol client) {
+    return submit(client, new ClientRequest.Members(), ClientResponse.MemberList.class);
+  }
+
+  private <T extends ClientResponse> CompletableFuture<Outcome<T>> submit(
+      ClientProtocol client, ClientRequest request, Class<T> type) {
+    PendingOperation<T> operation = PendingOperation.request(request, type);
+    loop.execute(() -> client.submit(operation));
+    return operation.future;
+  }
+
+  private static <T> Outcome<T> noQuorum(PollResult<?> result) {
+    String why =
+        result.responses.size()
+            + " of the required "
+            + result.quorum()
+            + " members can sign: "
+            + String.join("; ", result.failures.values());
+    return new Outcome.Failed<>(Outcome.FailureReason.UNAVAILABLE, why, Optional.empty());
+  }
+
+  void close(String why) {
+    clients.values().forEach(client -> client.close(why));
+  }
+}

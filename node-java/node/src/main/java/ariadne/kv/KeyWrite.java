@@ -1,0 +1,23 @@
+package ariadne.kv;
+
+import java.util.Optional;
+
+/**
+ * The fields of a put, delete or cas.
+ *
+ * @param operation {@code put}, {@code delete} or {@code cas}
+ * @param expected null unless a cas expects the key to exist
+ * @param value null to delete the key
+ */
+public record KeyWrite(String operation, Bytes key, Bytes expected, Bytes value) {
+  /** Empty for all other commands. */
+  public static Optional<KeyWrite> of(Command command) {
+    return Optional.ofNullable(
+        switch (command) {
+          case Command.Put put -> new KeyWrite("put", put.key(), null, put.value());
+          case Command.Delete delete -> new KeyWrite("delete", delete.key(), null, null);
+          case Command.Cas cas -> new KeyWrite("cas", cas.key(), cas.expected(), cas.value());
+          default -> null;
+        });
+  }
+}
