@@ -42,7 +42,11 @@ public final class ShellQuotes {
 
   private static boolean isControl(int character) {
     int type = Character.getType(character);
-    return type == Character.CONTROL
+    // Bidirectional controls would reorder the rest of the line.
+    boolean reorders =
+        Character.getDirectionality(character) >= Character.DIRECTIONALITY_LEFT_TO_RIGHT_EMBEDDING;
+    return reorders
+        || type == Character.CONTROL
         || type == Character.LINE_SEPARATOR
         || type == Character.PARAGRAPH_SEPARATOR;
   }

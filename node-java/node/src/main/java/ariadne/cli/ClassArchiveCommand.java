@@ -51,7 +51,7 @@ public final class ClassArchiveCommand implements Subcommand {
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     ResultPrinter output = new ResultPrinter(discarded, discarded, false);
     try (ClusterSession session = new ClusterSession(cluster, 1)) {
-      KeyOperations keys = new KeyOperations(session, new KeyOptions(), output);
+      KeyOperations keys = new KeyOperations(session, new KeyOptions(), output, null);
       Bytes key = Bytes.of(new byte[1]);
       return Math.max(
           keys.put(key, key), Math.max(keys.get(key), new ClusterStatus(session).print(output)));

@@ -30,16 +30,6 @@ public final class ClientCommand implements Subcommand {
       nominate NODE            ask a node to campaign
       help, quit
       """;
-  private static final String QUOTING_HELP =
-      """
-      Words are separated by spaces, and quoted as in a POSIX shell: put 'my key' "it's"
-      $'\\xff' is a byte.
-      """;
-  private static final String LITERALS_HELP =
-      """
-      Keys and values are JSON literals: 5, "five", [1, 2], {"a": true}.
-      A bare word is a string.
-      """;
 
   @Mixin private ClusterOption cluster;
 
@@ -61,12 +51,13 @@ public final class ClientCommand implements Subcommand {
     if (id < 1) {
       throw new BadInput("--id " + id + ": clients are numbered from 1");
     }
+    options.syntax().requireOneSyntax();
     ClusterFile file = cluster.load();
     Path history = cluster.directory().resolve(".client-" + id + ".history");
     output = new ResultPrinter(System.out, System.out, options.json());
     try (ClusterSession opened = new ClusterSession(file, id)) {
       session = opened;
-      keys = new KeyOperations(session, options, output);
+      keys = new KeyOperations(session, options, output, null);
       new Shell("client " + id + "> ", history, COMMANDS, System.out).loop(this::runAndPrintErrors);
     }
     return Shell.isPiped() ? keys.worstFailure() : Main.DONE;
@@ -84,7 +75,7 @@ public final class ClientCommand implements Subcommand {
     String command = line.split("\\s+", 2)[0];
     String rest = line.substring(command.length()).strip();
     switch (command) {
-      case "help" -> output.out().print(HELP + (options.literals() ? LITERALS_HELP : QUOTING_HELP));
+      case "help" -> output.out().print(HELP + options.syntax().help());
       case "status" -> new ClusterStatus(session).print(output);
       case "nominate" -> session.nominate(rest, output);
       case "get" -> keys.get(words(command, rest, "KEY").getFirst());
@@ -95,7 +86,7 @@ public final class ClientCommand implements Subcommand {
       }
       case "cas" -> {
         List<Bytes> words = words(command, rest, "KEY OLD NEW");
-        boolean absent = words.get(1).equals(options.bytes(ABSENT));
+        boolean absent = words.get(1).equals(options.syntax().bytes(ABSENT));
         keys.cas(words.get(0), absent ? null : words.get(1), words.get(2));
       }
       default ->
@@ -108,7 +99,7 @@ public final class ClientCommand implements Subcommand {
 
   /** Splits the arguments, and checks their number. */
   private List<Bytes> words(String command, String rest, String expected) {
-    List<Bytes> words = options.split(rest);
+    List<Bytes> words = options.syntax().split(rest);
     if (words.size() != expected.split(" ").length) {
       throw new BadInput(command + " needs " + expected + "; try help");
     }

@@ -1,9 +1,12 @@
 package ariadne.cli;
 
+import ariadne.audit.ClusterChain;
+import ariadne.chain.ChainException;
 import ariadne.chain.Sha256Hasher;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
+import ariadne.client.MemberEndpoints;
 import ariadne.client.Outcome;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The connections of one command to a cluster: a client of all nodes, and one for each node's own
@@ -72,6 +76,27 @@ final class ClusterSession implements Closeable {
         ClientSettings.standard(
                 cluster.cluster(), List.of(Endpoint.parse(node, cluster.members().get(node))))
             .withTimeouts(1500, 700));
+  }
+
+  /** The chain of the current members, or without a quorum that of the cluster file's nodes. */
+  ClusterChain chain(Consumer<String> warnings) throws ChainException, IOException {
+    List<Endpoint> nodes =
+        cluster.members().entrySet().stream()
+            .map(node -> Endpoint.parse(node.getKey(), node.getValue()))
+            .toList();
+    // After this linearizable read, some node has applied every acknowledged write.
+    Outcome<ClientResponse.MemberList> members = AriadneClient.await(client.members());
+    ClusterChain chain =
+        new ClusterChain(
+            members instanceof Outcome.Ok<ClientResponse.MemberList> ok
+                ? List.copyOf(MemberEndpoints.of(ok.value(), nodes).values())
+                : nodes,
+            node -> network.client(ClientSettings.standard(cluster.cluster(), List.of(node))),
+            warnings);
+    if (!(members instanceof Outcome.Ok)) {
+      warnings.accept("no quorum responded, so the newest blocks may be missing");
+    }
+    return chain;
   }
 
   /** Asks a node to campaign, and prints its response. Returns the exit code. */

@@ -5,6 +5,7 @@ import ariadne.kv.Bytes;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,13 +22,34 @@ abstract class KeyCommands extends ClusterCommand {
   @Override
   final int run(ClusterSession session) {
     return run(
-        new KeyOperations(session, options, new ResultPrinter(options.json())), options.bytes(key));
+        new KeyOperations(session, options, new ResultPrinter(options.json()), receiptFile()),
+        syntax().bytes(key));
   }
 
   abstract int run(KeyOperations keys, Bytes key);
 
-  final KeyOptions options() {
-    return options;
+  final KeySyntax syntax() {
+    return options.syntax();
+  }
+
+  /** Null if no receipt is wanted. */
+  Path receiptFile() {
+    return null;
+  }
+
+  /** A command that changes a key. */
+  abstract static class KeyWriteCommand extends KeyCommands {
+    @Option(
+        names = "--receipt",
+        paramLabel = "FILE",
+        description =
+            "Save a receipt that a quorum has signed. Exit code 3 means that the write succeeded but has no receipt.")
+    private Path receipt;
+
+    @Override
+    Path receiptFile() {
+      return receipt;
+    }
   }
 
   @Command(name = "get", description = "Read the value of a key. The read is linearizable.")
@@ -39,7 +61,7 @@ abstract class KeyCommands extends ClusterCommand {
   }
 
   @Command(name = "put", description = "Set the value of a key.")
-  public static final class PutCommand extends KeyCommands {
+  public static final class PutCommand extends KeyWriteCommand {
     @Parameters(
         index = "1",
         arity = "0..1",
@@ -50,7 +72,7 @@ abstract class KeyCommands extends ClusterCommand {
 
     @Override
     int run(KeyOperations keys, Bytes key) {
-      return keys.put(key, value == null ? readStandardInput() : options().bytes(value));
+      return keys.put(key, value == null ? readStandardInput() : syntax().bytes(value));
     }
 
     private Bytes readStandardInput() {
@@ -69,12 +91,12 @@ abstract class KeyCommands extends ClusterCommand {
         throw new BadInput(
             "standard input has more than the " + limit + " bytes that a value may have");
       }
-      return options().bytes(read);
+      return syntax().bytes(read);
     }
   }
 
   @Command(name = "delete", description = "Delete a key and report whether it existed.")
-  public static final class DeleteCommand extends KeyCommands {
+  public static final class DeleteCommand extends KeyWriteCommand {
     @Override
     int run(KeyOperations keys, Bytes key) {
       return keys.delete(key);
@@ -90,7 +112,7 @@ abstract class KeyCommands extends ClusterCommand {
       description =
           "Compare and set: write NEW if the current value of KEY is OLD or, with --absent, if KEY"
               + " does not exist.")
-  public static final class CasCommand extends KeyCommands {
+  public static final class CasCommand extends KeyWriteCommand {
     @Parameters(
         index = "1..*",
         arity = "1..2",
@@ -107,9 +129,7 @@ abstract class KeyCommands extends ClusterCommand {
         throw new BadInput("cas needs KEY OLD NEW, or KEY --absent NEW");
       }
       return keys.cas(
-          key,
-          absent ? null : options().bytes(values.getFirst()),
-          options().bytes(values.getLast()));
+          key, absent ? null : syntax().bytes(values.getFirst()), syntax().bytes(values.getLast()));
     }
   }
 }

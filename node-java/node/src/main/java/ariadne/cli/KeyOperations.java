@@ -1,28 +1,43 @@
 package ariadne.cli;
 
+import ariadne.chain.AtomicOutputFile;
 import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
+import ariadne.client.ReceiptedWrite;
 import ariadne.command.Main;
 import ariadne.kv.Bytes;
+import ariadne.kv.Command;
 import ariadne.kv.ExecutedRequest;
 import ariadne.kv.Position;
 import ariadne.kv.Result;
 import ariadne.wire.ClientResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 
 /** Reads and writes keys, and prints the results. Methods return exit codes. */
 final class KeyOperations {
+  /** Exit code of a write that succeeded but has no receipt. It must not be retried. */
+  private static final int NO_RECEIPT = 3;
+
   private static final String DELETED = "deleted";
 
   private final AriadneClient client;
   private final KeyOptions options;
   private final ResultPrinter output;
+
+  /** Null if no receipt is wanted. */
+  private final Path receiptFile;
+
   private int worstFailure = Main.DONE;
 
-  KeyOperations(ClusterSession session, KeyOptions options, ResultPrinter output) {
+  KeyOperations(
+      ClusterSession session, KeyOptions options, ResultPrinter output, Path receiptFile) {
+    this.receiptFile = receiptFile;
     this.client = session.client();
     this.options = options;
     this.output = output;
@@ -58,11 +73,11 @@ final class KeyOperations {
   }
 
   int put(Bytes key, Bytes value) {
-    return write(key, "ok", client.put(key, value));
+    return write(key, "ok", new Command.Put(key, value));
   }
 
   int delete(Bytes key) {
-    return write(key, DELETED, client.delete(key));
+    return write(key, DELETED, new Command.Delete(key));
   }
 
   /**
@@ -71,13 +86,65 @@ final class KeyOperations {
    * @param expected null when the key must be absent
    */
   int cas(Bytes key, Bytes expected, Bytes value) {
-    return write(key, "ok", client.cas(key, expected, value));
+    return write(key, "ok", new Command.Cas(key, expected, value));
   }
 
-  private int write(
-      Bytes key, String successMessage, CompletableFuture<Outcome<ExecutedRequest>> response) {
+  private int write(Bytes key, String successMessage, Command command) {
     Map<String, Object> fields = fields(key);
-    Outcome<ExecutedRequest> outcome = AriadneClient.await(response);
+    if (receiptFile == null) {
+      return printWrite(fields, key, successMessage, AriadneClient.await(client.write(command)));
+    }
+    // A path that is not writable must fail before the write.
+    try (AtomicOutputFile file = OutputFiles.create(receiptFile)) {
+      Outcome<ReceiptedWrite> outcome = AriadneClient.await(client.writeWithReceipt(command));
+      if (!(outcome instanceof Outcome.Ok<ReceiptedWrite> ok)) {
+        return failed(output.printFailedWrite(fields, outcome));
+      }
+      Optional<String> problem = save(ok.value(), file);
+      fields.put("receipt", problem.isEmpty() ? receiptFile.toString() : null);
+      problem.ifPresent(why -> fields.put("receiptError", why));
+      int code =
+          printWrite(
+              fields,
+              key,
+              successMessage,
+              new Outcome.Ok<>(ok.value().executed(), ok.node(), ok.id()));
+      if (problem.isEmpty()) {
+        return code;
+      }
+      String executed = code == Main.DONE ? "the write succeeded at " : "the comparison failed at ";
+      output.printError(
+          executed
+              + ok.value().executed().position()
+              + ", but no receipt was saved to "
+              + receiptFile
+              + ": "
+              + problem.get());
+      return code == Main.DONE ? NO_RECEIPT : code;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Saves the receipt, or returns why that is not possible. */
+  private static Optional<String> save(ReceiptedWrite write, AtomicOutputFile file) {
+    if (write.receipt().isEmpty()) {
+      return Optional.of(write.whyMissing());
+    }
+    try {
+      file.stream().write(text(write.receipt().get().text()));
+      file.commit();
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(Main.message(e));
+    }
+  }
+
+  private int printWrite(
+      Map<String, Object> fields,
+      Bytes key,
+      String successMessage,
+      Outcome<ExecutedRequest> outcome) {
     if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
       return failed(output.printFailedWrite(fields, outcome));
     }

@@ -62,6 +62,10 @@ record ResultPrinter(PrintStream out, PrintStream err, boolean json) {
     }
   }
 
+  void printWarning(String warning) {
+    printError("warning: " + warning);
+  }
+
   /** Prints an error in one line. */
   void printError(String why) {
     err.println((err == out ? "" : "ariadne: ") + why.replaceAll("\\p{Cc}", "?"));

@@ -20,4 +20,12 @@ public record KeyWrite(String operation, Bytes key, Bytes expected, Bytes value)
           default -> null;
         });
   }
+
+  public Command command() {
+    return switch (operation) {
+      case "put" -> new Command.Put(key, value);
+      case "delete" -> new Command.Delete(key);
+      default -> new Command.Cas(key, expected, value);
+    };
+  }
 }

@@ -22,13 +22,13 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Prints a block in one line. */
-final class BlockFormatter {
+public final class BlockFormatter {
   private final TransactionCodec transactions;
   private final int maxTransactions;
   private final int maxValueBytes;
 
   /** Prints whole blocks. */
-  BlockFormatter(WireLimits limits) {
+  public BlockFormatter(WireLimits limits) {
     this(limits, Integer.MAX_VALUE, Integer.MAX_VALUE);
   }
 
@@ -38,7 +38,7 @@ final class BlockFormatter {
    * @param shownTransactions printed of one block, at most
    * @param shownBytes printed of a key or a value, at most
    */
-  BlockFormatter(WireLimits limits, int shownTransactions, int shownBytes) {
+  public BlockFormatter(WireLimits limits, int shownTransactions, int shownBytes) {
     this.transactions = new TransactionCodec(limits);
     this.maxTransactions = shownTransactions;
     this.maxValueBytes = shownBytes;
@@ -65,7 +65,8 @@ final class BlockFormatter {
         || command instanceof Command.Transact transact && !transact.txn().comparisons().isEmpty();
   }
 
-  private static String failure(Result result) {
+  /** A note to append to a request; empty if it succeeded. */
+  public static String failure(Result result) {
     return switch (result) {
       case Result.Mismatch mismatch -> " (failed: the key had another value)";
       case Result.Committed txn -> txn.succeeded() ? "" : " (the comparison failed)";
@@ -93,7 +94,7 @@ final class BlockFormatter {
       line.append(i == 0 ? "" : "; ");
       try {
         Transaction decoded = transactions.decode(block.transactions().get(i));
-        line.append(formatTransaction(decoded))
+        line.append(formatCommand(decoded.command(), " [" + decoded.id() + "]"))
             .append(note.apply(decoded.command(), new Position(block.height(), i)));
       } catch (WireException e) {
         line.append("?? ").append(e.getMessage());
@@ -104,12 +105,15 @@ final class BlockFormatter {
         : line + "; and " + (count - maxTransactions) + " more";
   }
 
-  private String formatTransaction(Transaction decoded) {
-    String id = " [" + decoded.id() + "]";
-    return switch (decoded.command()) {
+  /** A request in one line. Requests of clients end with {@code id}. */
+  public String formatCommand(Command command, String id) {
+    return switch (command) {
       case Command.Close close -> "close session " + close.session();
       case Command.Reconfigure change ->
-          "epoch " + change.next().epoch() + " begins, with " + change.next().members();
+          "epoch "
+              + change.next().epoch()
+              + " begins, with "
+              + change.next().members().toString().replaceAll("\\p{C}", "?");
       case Command.Put put -> "put " + formatValue(put.key()) + " " + formatValue(put.value()) + id;
       case Command.GrantLease grant ->
           "grant lease " + grant.lease() + " for " + grant.ttlSeconds() + " s" + id;
@@ -175,7 +179,7 @@ final class BlockFormatter {
   }
 
   /** A key or a value, quoted for a shell. */
-  String formatValue(Bytes bytes) {
+  public String formatValue(Bytes bytes) {
     if (bytes == null) {
       return "(absent)";
     }

@@ -1,0 +1,218 @@
+package ariadne.cli;
+
+import ariadne.audit.BlockId;
+import ariadne.audit.ChainAudit;
+import ariadne.audit.ChainCoverage;
+import ariadne.audit.ChainExport;
+import ariadne.audit.ChainSource;
+import ariadne.audit.ExportedChain;
+import ariadne.audit.KeyHistory;
+import ariadne.audit.ReplayedBlock;
+import ariadne.chain.AtomicOutputFile;
+import ariadne.chain.ChainException;
+import ariadne.command.BadInput;
+import ariadne.command.Main;
+import ariadne.command.Subcommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.LongConsumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Reads, exports and verifies the blockchain. */
+@Command(
+    name = "chain",
+    description = "Read, export and verify the blockchain, and verify receipts.",
+    subcommands = {
+      ChainCommand.ChainHeadCommand.class,
+      ChainCommand.ChainShowCommand.class,
+      ChainCommand.ChainHistoryCommand.class,
+      ChainCommand.ChainExportCommand.class,
+      ChainCommand.ChainVerifyCommand.class,
+      ReceiptCommands.ChainKeysCommand.class,
+      ReceiptCommands.ChainReceiptCommand.class
+    })
+public final class ChainCommand implements Subcommand {
+  private static final String ALLOW_GAPS = "Exit with 0 even if blocks are missing.";
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    throw new ParameterException(
+        spec.commandLine(),
+        "chain needs one of head, show, history, export, verify, keys, receipt");
+  }
+
+  @Command(name = "head", description = "Print HEIGHT:HASH of the newest decided block.")
+  static final class ChainHeadCommand extends ChainReadCommand {
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
+    private Path source;
+
+    @Override
+    Path source() {
+      return source;
+    }
+
+    @Override
+    int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+        throws ChainException, IOException {
+      printer.printHead(chain.cluster(), chain.head());
+      return Main.DONE;
+    }
+  }
+
+  @Command(name = "show", description = "Print a block and the outcomes of its transactions.")
+  static final class ChainShowCommand extends ChainReadCommand {
+    @Parameters(index = "0", paramLabel = "HEIGHT", description = "The block's height, from 1.")
+    private long height;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
+    private Path source;
+
+    @Override
+    Path source() {
+      return source;
+    }
+
+    @Override
+    void checkArguments() {
+      if (height < 1) {
+        throw new BadInput("height " + height + ": blocks are numbered from 1");
+      }
+    }
+
+    @Override
+    int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+        throws ChainException, IOException {
+      ReplayedBlock block = ReplayedBlock.read(chain, height, progress);
+      printer.printBlock(block);
+      boolean outcomesKnown =
+          block.transactions().stream().allMatch(each -> each.executed() != null);
+      return printer.printCoverage("read", block.coverage(), outcomesKnown);
+    }
+  }
+
+  @Command(name = "history", description = "Print every write of a key, including failed ones.")
+  static final class ChainHistoryCommand extends ChainReadCommand {
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key, as text.")
+    private String key;
+
+    @Mixin private KeySyntax syntax;
+
+    @Option(names = "--allow-gaps", description = ALLOW_GAPS)
+    private boolean allowGaps;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
+    private Path source;
+
+    @Override
+    Path source() {
+      return source;
+    }
+
+    @Override
+    int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+        throws ChainException, IOException {
+      return printer.printCoverage(
+          "read",
+          KeyHistory.read(chain, syntax.bytes(key), printer::printEntry, progress),
+          allowGaps);
+    }
+  }
+
+  @Command(name = "export", description = "Verify the chain and write it to a file.")
+  static final class ChainExportCommand extends ChainReadCommand {
+    @Parameters(
+        index = "0",
+        paramLabel = "FILE",
+        description = "The file to write. An earlier export of this chain is extended.")
+    private Path file;
+
+    @Option(names = "--allow-gaps", description = ALLOW_GAPS)
+    private boolean allowGaps;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
+    private Path source;
+
+    @Override
+    Path source() {
+      return source;
+    }
+
+    @Override
+    int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+        throws ChainException, IOException {
+      try (AtomicOutputFile output = OutputFiles.create(file);
+          ChainSource earlier = earlierExport(chain.cluster())) {
+        ChainCoverage coverage = ChainExport.write(earlier, chain, output.stream(), progress);
+        output.commit();
+        return printer.printCoverage("exported", coverage, allowGaps);
+      } catch (ChainException e) {
+        throw new ChainException(file + " was not written: " + e.getMessage(), e);
+      }
+    }
+
+    private ChainSource earlierExport(String cluster) throws IOException {
+      if (!Files.exists(file) || Files.size(file) == 0) {
+        return null;
+      }
+      try {
+        ExportedChain earlier = new ExportedChain(file);
+        if (!earlier.cluster().equals(cluster)) {
+          throw new ChainException(file + " is an export of another cluster, " + earlier.cluster());
+        }
+        return earlier;
+      } catch (ChainException e) {
+        throw new BadInput(e.getMessage() + "; it is not overwritten, so name another file");
+      }
+    }
+  }
+
+  @Command(name = "verify", description = "Recompute every block's hash and check the links.")
+  static final class ChainVerifyCommand extends ChainReadCommand {
+    @Option(
+        names = "--against",
+        paramLabel = "HEIGHT:HASH",
+        description = "Require this block, saved from an earlier chain head or receipt.")
+    private String against;
+
+    private BlockId anchor;
+
+    @Option(names = "--allow-gaps", description = ALLOW_GAPS)
+    private boolean allowGaps;
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
+    private Path source;
+
+    @Override
+    Path source() {
+      return source;
+    }
+
+    @Override
+    void checkArguments() {
+      if (against != null) {
+        anchor =
+            BlockId.parse(against.strip())
+                .orElseThrow(
+                    () ->
+                        new BadInput(
+                            "--against needs HEIGHT:HASH with 64 hex digits, as chain head prints it"));
+      }
+    }
+
+    @Override
+    int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+        throws ChainException, IOException {
+      ChainCoverage coverage = ChainAudit.verify(chain, anchor, progress);
+      return printer.printCoverage("verified", coverage, allowGaps, anchor);
+    }
+  }
+}
