@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The chain of a running cluster. It reads from one node, and asks the others at each gap. */
-public final class ClusterChain extends NodeChain {
+public final class ClusterChain extends RetainedChain {
   private static final int PART_BYTES = 256 << 10;
 
   private record SnapshotOffer(Snapshot snapshot, AriadneClient node) {}

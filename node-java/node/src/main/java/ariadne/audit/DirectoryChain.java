@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 
 /** The chain in a data directory and its archive. */
-public final class DirectoryChain extends NodeChain {
+public final class DirectoryChain extends RetainedChain {
   private final DirectoryReader reader;
 
   public DirectoryChain(Path directory) throws ChainException {

@@ -4,8 +4,8 @@ import ariadne.chain.ChainException;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
 import ariadne.kv.Entry;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.Position;
+import ariadne.kv.SingleKeyWrite;
 import ariadne.kv.Store;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
@@ -63,7 +63,7 @@ public final class KeyHistory implements ChainReplay.ReplayObserver {
   private boolean targetsKey(Command command) {
     return command instanceof Command.Transact transact
         ? targetsKey(transact.txn())
-        : KeyWrite.of(command).filter(write -> write.key().equals(key)).isPresent();
+        : SingleKeyWrite.of(command).filter(write -> write.key().equals(key)).isPresent();
   }
 
   private boolean targetsKey(TxnOperation operation) {

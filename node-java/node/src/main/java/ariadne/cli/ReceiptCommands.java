@@ -9,8 +9,8 @@ import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import ariadne.command.TextFile;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.ResultKind;
+import ariadne.kv.SingleKeyWrite;
 import ariadne.process.BlockFormatter;
 import ariadne.receipt.Receipt;
 import ariadne.receipt.ReceiptException;
@@ -109,7 +109,7 @@ final class ReceiptCommands {
 
     private static void print(
         ReceiptStatement statement, List<String> signers, ResultPrinter output) {
-      KeyWrite write = statement.write();
+      SingleKeyWrite write = statement.write();
       Map<String, Object> fields = new LinkedHashMap<>(Map.of("valid", true));
       fields.put("cluster", statement.cluster());
       fields.put("height", statement.position().height());

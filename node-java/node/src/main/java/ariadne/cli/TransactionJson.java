@@ -6,9 +6,9 @@ import ariadne.kv.Command;
 import ariadne.kv.Compare;
 import ariadne.kv.ExecutedRequest;
 import ariadne.kv.KeyRange;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.Member;
 import ariadne.kv.ResultKind;
+import ariadne.kv.SingleKeyWrite;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class TransactionJson {
     return fields;
   }
 
-  static Map<String, Object> of(KeyWrite write) {
+  static Map<String, Object> of(SingleKeyWrite write) {
     Map<String, Object> fields = named(write.operation(), Map.of());
     putIfPresent(fields, "key", write.key());
     putIfPresent(fields, "expected", write.expected());
@@ -51,9 +51,9 @@ final class TransactionJson {
 
   private static Map<String, Object> command(Command command) {
     return switch (command) {
-      case Command.Put put -> of(KeyWrite.of(put).orElseThrow());
-      case Command.Delete delete -> of(KeyWrite.of(delete).orElseThrow());
-      case Command.Cas cas -> of(KeyWrite.of(cas).orElseThrow());
+      case Command.Put put -> of(SingleKeyWrite.of(put).orElseThrow());
+      case Command.Delete delete -> of(SingleKeyWrite.of(delete).orElseThrow());
+      case Command.Cas cas -> of(SingleKeyWrite.of(cas).orElseThrow());
       case Command.Transact transact -> operation(transact.txn());
       case Command.Close close -> named("close-session", Map.of());
       case Command.Compact compact -> named("compact", Map.of("revision", compact.revision()));
@@ -80,7 +80,7 @@ final class TransactionJson {
       case TxnOperation.RangeRead read -> named("get", range(read.keys()));
       case TxnOperation.RangeDelete delete -> named("delete", range(delete.keys()));
       case TxnOperation.KeyPut put -> {
-        Map<String, Object> fields = of(new KeyWrite("put", put.key(), null, put.value()));
+        Map<String, Object> fields = of(new SingleKeyWrite("put", put.key(), null, put.value()));
         if (put.lease() != 0) {
           fields.put("lease", "" + put.lease());
         }

@@ -3,9 +3,9 @@ package ariadne.client;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
 import ariadne.kv.ExecutedRequest;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.OperationId;
 import ariadne.kv.Result;
+import ariadne.kv.SingleKeyWrite;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation.RangeRead;
 import ariadne.transport.Endpoint;
@@ -74,8 +74,8 @@ public final class AriadneClient implements Closeable {
    * @throws IllegalArgumentException for any other command
    */
   public CompletableFuture<Outcome<ReceiptedWrite>> writeWithReceipt(Command command) {
-    KeyWrite write =
-        KeyWrite.of(command)
+    SingleKeyWrite write =
+        SingleKeyWrite.of(command)
             .orElseThrow(
                 () -> new IllegalArgumentException("only put, cas and delete have receipts"));
     Optional<String> violation = limits.violation(command);

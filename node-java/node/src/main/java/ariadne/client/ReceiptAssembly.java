@@ -1,9 +1,9 @@
 package ariadne.client;
 
 import ariadne.kv.ExecutedRequest;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.Member;
 import ariadne.kv.ResultKind;
+import ariadne.kv.SingleKeyWrite;
 import ariadne.receipt.Receipt;
 import ariadne.receipt.ReceiptException;
 import ariadne.receipt.ReceiptStatement;
@@ -22,7 +22,7 @@ final class ReceiptAssembly {
 
   /** The client writes the statement itself, so members must have signed its request and result. */
   static ReceiptedWrite receipt(
-      KeyWrite write,
+      SingleKeyWrite write,
       ExecutedRequest executed,
       Outcome<MemberPoll.PollResult<ClientResponse.Attestation>> poll) {
     if (!(poll instanceof Outcome.Ok<MemberPoll.PollResult<ClientResponse.Attestation>> ok)) {

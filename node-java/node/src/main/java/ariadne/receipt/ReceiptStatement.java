@@ -1,9 +1,9 @@
 package ariadne.receipt;
 
 import ariadne.kv.Bytes;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.Position;
 import ariadne.kv.ResultKind;
+import ariadne.kv.SingleKeyWrite;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -22,7 +22,7 @@ public record ReceiptStatement(
     Position position,
     String blockHash,
     String transactionHash,
-    KeyWrite write,
+    SingleKeyWrite write,
     ResultKind outcome) {
   private static final String HEADER = "ariadne receipt 1\n";
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -67,7 +67,7 @@ public record ReceiptStatement(
                 Long.parseLong(parts.group("height")), Integer.parseInt(parts.group("index"))),
             parts.group("block"),
             parts.group("transaction"),
-            new KeyWrite(
+            new SingleKeyWrite(
                 parts.group("operation"),
                 decode(parts.group("key")),
                 decode(parts.group("expected")),

@@ -3,10 +3,10 @@ package ariadne.server;
 import ariadne.chain.ChainException;
 import ariadne.command.Main;
 import ariadne.kv.ExecutedRequest;
-import ariadne.kv.KeyWrite;
 import ariadne.kv.OperationId;
 import ariadne.kv.Position;
 import ariadne.kv.ResultKind;
+import ariadne.kv.SingleKeyWrite;
 import ariadne.kv.Store;
 import ariadne.paxos.Block;
 import ariadne.receipt.ReceiptStatement;
@@ -90,8 +90,8 @@ final class ReceiptSigner {
     Block block = blocks.block(at.height());
     String blockHash = block.hash().hex();
     byte[] transaction = block.transactions().get(at.index());
-    KeyWrite write =
-        KeyWrite.of(codec.decode(transaction).command())
+    SingleKeyWrite write =
+        SingleKeyWrite.of(codec.decode(transaction).command())
             .orElseThrow(() -> new WireException("only put, cas and delete have receipts"));
     Function<SigningKey, ClientResponse> sign =
         key -> {

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** A chain as nodes store it: runs of blocks, and a few snapshots that can bridge the gaps. */
-abstract class NodeChain implements ChainSource {
+abstract class RetainedChain implements ChainSource {
   abstract long decidedHeight() throws ChainException;
 
   /** The lowest available block at or above a height; null if there is none. */

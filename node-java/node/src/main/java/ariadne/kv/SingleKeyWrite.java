@@ -9,14 +9,14 @@ import java.util.Optional;
  * @param expected null unless a cas expects the key to exist
  * @param value null to delete the key
  */
-public record KeyWrite(String operation, Bytes key, Bytes expected, Bytes value) {
+public record SingleKeyWrite(String operation, Bytes key, Bytes expected, Bytes value) {
   /** Empty for all other commands. */
-  public static Optional<KeyWrite> of(Command command) {
+  public static Optional<SingleKeyWrite> of(Command command) {
     return Optional.ofNullable(
         switch (command) {
-          case Command.Put put -> new KeyWrite("put", put.key(), null, put.value());
-          case Command.Delete delete -> new KeyWrite("delete", delete.key(), null, null);
-          case Command.Cas cas -> new KeyWrite("cas", cas.key(), cas.expected(), cas.value());
+          case Command.Put put -> new SingleKeyWrite("put", put.key(), null, put.value());
+          case Command.Delete delete -> new SingleKeyWrite("delete", delete.key(), null, null);
+          case Command.Cas cas -> new SingleKeyWrite("cas", cas.key(), cas.expected(), cas.value());
           default -> null;
         });
   }
