@@ -43,9 +43,17 @@ final class ServerCommands {
         description = "The node's .properties file.")
     private Path config;
 
+    @Option(
+        names = "--restore",
+        paramLabel = "FILE",
+        description =
+            "Start a new cluster with the keys of this chain export. Give every member the"
+                + " same file.")
+    private Path export;
+
     @Override
     public Integer call() {
-      System.out.print(ServerProcess.format(config));
+      System.out.print(ServerProcess.format(config, export));
       System.out.println(
           Launcher.named("next: ./ariadne server --config ")
               + ShellQuotes.quote(config.toString()));

@@ -59,10 +59,25 @@ public final class ServerProcess {
    * @throws BadInput when the directory is not empty or can't be written
    */
   public static String format(Path config) {
+    return format(config, null);
+  }
+
+  /**
+   * The same for a new cluster that starts with the keys and leases of a backup.
+   *
+   * @param export a file of {@code chain export}; null for an empty cluster
+   */
+  public static String format(Path config, Path export) {
+    VerifiedBackup backup = export == null ? null : VerifiedBackup.read(export);
     List<Path> newSecret = new ArrayList<>();
     NodeConfig node = NodeConfig.loadForFormat(config, newSecret::add);
-    format(node);
-    String made =
+    String made = "";
+    if (backup == null) {
+      format(node);
+    } else {
+      made = backup.restore(node);
+    }
+    made +=
         "made %s for %s of cluster %s%n"
             .formatted(node.data().toAbsolutePath(), node.self().name(), node.clusterName());
     return newSecret.isEmpty() || node.members().size() == 1

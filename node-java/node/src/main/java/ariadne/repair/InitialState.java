@@ -7,6 +7,7 @@ import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotWriter;
 import ariadne.command.BadInput;
+import ariadne.kv.Bytes;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Command;
 import ariadne.kv.ExecutionRules;
@@ -41,8 +42,10 @@ import java.util.stream.Stream;
  * members must begin with the same.
  *
  * @param revision of the state that they were taken from
+ * @param keepsVersions whether the new cluster keeps old versions of keys until a compaction
  */
-public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> leases) {
+public record InitialState(
+    long revision, List<KeyValue> keyValues, List<Lease> leases, boolean keepsVersions) {
   /**
    * Clients of the lost cluster may have seen later revisions than the backup has. None of those
    * may come again, so the new cluster begins far above, as etcd's manual advises.
@@ -54,6 +57,11 @@ public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> 
   /** Sorts the leases. */
   public InitialState {
     leases = leases.stream().sorted(Comparator.comparingLong(Lease::id)).toList();
+  }
+
+  /** A state for etcd's API, which always keeps versions. */
+  public InitialState(long revision, List<KeyValue> keyValues, List<Lease> leases) {
+    this(revision, keyValues, leases, true);
   }
 
   /** Tells states apart, so that members with different ones don't take each other for theirs. */
@@ -93,6 +101,17 @@ public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> 
     }
   }
 
+  /** The state of a store with one more put. It keeps versions only if the store does. */
+  public static InitialState afterPut(Store store, Bytes key, Bytes value) {
+    InitialState before = of(store);
+    long revision = before.revision + 1;
+    List<KeyValue> keyValues = new ArrayList<>(before.keyValues);
+    keyValues.removeIf(old -> old.key().equals(key));
+    keyValues.add(new KeyValue(key, value, revision, revision, 1, 0));
+    keyValues.sort(Comparator.comparing(KeyValue::key));
+    return new InitialState(revision, keyValues, before.leases, store.entries().keepsVersions());
+  }
+
   private static InitialState of(Store store) {
     KeyTable entries = store.entries();
     List<KeyValue> keyValues = new ArrayList<>();
@@ -109,7 +128,8 @@ public record InitialState(long revision, List<KeyValue> keyValues, List<Lease> 
   /** The state after the first block of a cluster. All earlier revisions count as compacted. */
   private StateImage image(ClusterConfig members) {
     long first = revision + SKIPPED_REVISIONS;
-    KeyTable entries = new KeyTable(first, first, first);
+    KeyTable entries =
+        keepsVersions ? new KeyTable(first, first, first) : new KeyTable(first, 0, 0);
     for (KeyValue keyValue : keyValues) {
       Optional<String> violation =
           NodeLimits.STANDARD.wire().violation(new Command.Put(keyValue.key(), keyValue.value()));

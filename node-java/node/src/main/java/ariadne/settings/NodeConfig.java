@@ -270,7 +270,7 @@ public record NodeConfig(
   }
 
   /** Whether this node is not one of the first members. */
-  boolean joins() {
+  public boolean joins() {
     return self.id() > members.size();
   }
 
