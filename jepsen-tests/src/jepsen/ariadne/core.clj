@@ -47,7 +47,7 @@
     (gen/nemesis (gen/once nemesis/collect-chains))))
 
 (defn- cluster-of [{:keys [cluster-file]}]
-  (atom (when cluster-file (database/cluster-of (slurp cluster-file)))))
+  (atom (when cluster-file (database/cluster-of (slurp cluster-file) cluster-file))))
 
 (def ^:private last-conclusion (atom nil))
 

@@ -16,14 +16,17 @@
     :id        [session sequence], which identifies a write in the chain
     :node      the node that answered
     :why       the reason, if it failed or is indeterminate"
-  (:require [clojure.string :as str])
+  (:require [clojure.java.io :as io]
+            [clojure.string :as str])
   (:import (ariadne.chain Sha256Hasher)
            (ariadne.client AriadneClient ClientNetwork ClientSettings Outcome$Failed
                            Outcome$Indeterminate Outcome$Ok)
+           (ariadne.command BadInput)
            (ariadne.kv Bytes Compare Compare$CompareTarget Compare$Relation ExecutedRequest KeyRange
                        KeyValue OperationId OperationResult$RangeReadResult Position Result$Aborted
                        Result$ActualValue Result$Committed Result$Mismatch Txn
                        TxnOperation$KeyPut TxnOperation$RangeRead)
+           (ariadne.settings ClusterFile)
            (ariadne.transport Endpoint)
            (ariadne.wire ClientResponse$ReadResult FrameCodec WireLimits)
            (java.nio.charset StandardCharsets)
@@ -47,8 +50,24 @@
   "The time-out of one attempt. It is short, so that faults cause many retries."
   250)
 
-(defonce ^{:doc "Its one thread serves all clients of this process."} network
-  (delay (ClientNetwork. (FrameCodec. WireLimits/STANDARD (Sha256Hasher.)))))
+(defn- client-file ^ClusterFile [path]
+  (ClusterFile/load (.toPath (io/file path))))
+
+(defn tls-problem
+  "Why the cluster file at `path` gives a client no certificate; nil if it does."
+  [path]
+  (try (when-not (.tls (client-file path)) (str path " has no tls.cert"))
+       (catch BadInput e (ex-message e))))
+
+(defonce ^:private networks
+  (memoize (fn [tls-file]
+             (ClientNetwork. (FrameCodec. WireLimits/STANDARD (Sha256Hasher.))
+                             (when tls-file (.tls (client-file tls-file)))))))
+
+(defn- network
+  "One thread serves all clients with the same certificate."
+  ^ClientNetwork [cluster]
+  (locking networks (networks (:tls-file cluster))))
 
 (defn- bytes-of [^String text]
   (when text (Bytes/of (.getBytes text StandardCharsets/UTF_8))))
@@ -156,14 +175,14 @@
 (defn java-client
   "A Java client that uses any of these endpoints."
   ^AriadneClient [cluster endpoints name operation-millis attempt-millis]
-  (.client ^ClientNetwork @network
+  (.client (network cluster)
            (settings cluster endpoints name operation-millis attempt-millis)))
 
 (defn open
   "A database that connects to `node` first. Reads only go to that node, so that stale reads are
   found. A write that it does not answer is sent to other nodes."
   [cluster node]
-  (->Client (.client ^ClientNetwork @network
+  (->Client (.client (network cluster)
                      (.withReadsPinned (settings cluster (endpoints cluster node)
                                                  (str "jepsen-" node)
                                                  operation-millis attempt-millis)))))
@@ -176,8 +195,9 @@
 
 (defn cluster-of
   "Parses a node.properties or cluster.properties: :cluster, and :members and :admins, each a map
-  of names to [host port]."
-  [text]
+  of names to [host port]. If the cluster uses TLS, :tls-file is `client-file`, the cluster file on
+  this machine that names a client certificate."
+  [text & [client-file]]
   (let [properties (properties text)
         address (fn [text]
                   (let [colon (str/last-index-of text ":")]
@@ -186,6 +206,7 @@
                 (into {} (for [[^String k v] properties :when (.startsWith k prefix)]
                            [(subs k (count prefix)) (address v)])))]
     {:cluster (properties "cluster")
+     :tls-file (when (properties "tls.cert") client-file)
      :members (named "member.")
      :admins  (cond-> (named "admin.")
                 (properties "node")

@@ -85,7 +85,7 @@
     (when (:clock faults) (clock/prepare!))
     (format!)
     (when (= node (jepsen/primary test))
-      (reset! cluster (database/cluster-of (c/exec :cat deployment/config))))
+      (reset! cluster (database/cluster-of (c/exec :cat deployment/config) (:client-file test))))
     (jepsen/synchronize test)
     (systemctl :start unit)
     (when (= node (jepsen/primary test))

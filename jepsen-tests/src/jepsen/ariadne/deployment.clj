@@ -22,7 +22,10 @@
   (let [deployed-properties (database/properties deployed)
         line (fn [k v] (str k "=" v "\n"))]
     (str (line "cluster" "jepsen")
-         (apply str (map #(line % (deployed-properties %)) ["node" "listen" "admin"]))
+         (apply str (for [key ["node" "listen" "admin" "tls.ca" "tls.cert" "tls.key"
+                               "administrators"]
+                          :when (deployed-properties key)]
+                      (line key (deployed-properties key))))
          (line "data" (data-directory id))
          ;; Only a whole chain shows that no acknowledged write is missing from it.
          (line "log" (if short-log "drop" "keep"))

@@ -76,6 +76,11 @@
     (when-not (and (nil? inventory) (or no-ssh (not (.isFile (io/file path)))))
       (inventory/load-file! path))))
 
+(defn- client-file
+  "site.yml writes this cluster file next to the inventory."
+  [{:keys [inventory]}]
+  (str (io/file (.getParent (io/file (or inventory default-inventory))) "cluster.properties")))
+
 (defn- with-machines [{:keys [options] :as parsed} machines]
   (let [chosen? (or (:nodes options) (:nodes-file options)
                     (not (identical? (:node options) cli/default-nodes)))
@@ -84,6 +89,7 @@
             (fn [options]
               (cond-> (-> options
                           (assoc :machines (into {} (map (juxt :name identity)) machines))
+                          (assoc :client-file (client-file options))
                           (update :username #(or % user "root"))
                           (update :ssh-private-key #(or % key)))
                 (and (seq machines) (not chosen?)) (assoc :nodes (mapv :name machines)))))))

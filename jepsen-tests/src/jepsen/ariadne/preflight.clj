@@ -56,7 +56,7 @@
 
 (defn check!
   "Returns [errors, tested version] for the options of a test."
-  [{:keys [nodes machines ssh nemesis cluster-file] :as options}]
+  [{:keys [nodes machines ssh nemesis cluster-file client-file] :as options}]
   (let [here (errors-here options installed?)]
     (cond (seq here)    [here nil]
           (:dummy? ssh) [nil {:cluster-file cluster-file}]
@@ -64,8 +64,13 @@
           (let [inspected (c/with-remote (remote/remote machines)
                             (c/with-ssh ssh
                               (util/real-pmap (fn [node] (c/on node (inspect nemesis))) nodes)))
-                tested (distinct (map :tested inspected))]
+                tested (distinct (map :tested inspected))
+                tls-problem (when (some #((database/properties (:config %)) "tls.cert") inspected)
+                              (database/tls-problem client-file))]
             [(cond-> (vec (mapcat #(errors-on-machine %1 nodes %2) nodes inspected))
+               tls-problem
+               (conj (str "the nodes need the client certificate that site.yml sets up: "
+                          tls-problem))
                (next tested)
                (conj (str "the nodes run different builds: "
                           (str/join "; " (map deployment/describe tested))

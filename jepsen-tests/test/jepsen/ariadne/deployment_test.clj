@@ -19,6 +19,13 @@
              database/properties
              (select-keys ["log" "log.limits"])))))
 
+(deftest a-test-uses-tls-if-the-deployment-does
+  (let [tls "tls.ca=/ca.pem\ntls.cert=/node.pem\ntls.key=/node-key.pem\nadministrators=admin\n"
+        config (deployment/test-config (str deployed tls) options nil)]
+    (is (str/includes? config tls))
+    (is (= "client" (:tls-file (database/cluster-of config "client"))))
+    (is (nil? (:tls-file (database/cluster-of deployed "client"))))))
+
 (deftest a-test-has-its-own-cluster
   (let [own #(database/properties (deployment/test-config deployed options %))]
     (is (= {"cluster" "jepsen", "node" "n2", "listen" "10.0.0.2:7001", "admin" "10.0.0.2:7101"
