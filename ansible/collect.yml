@@ -30,7 +30,7 @@
               journalctl --unit ariadne --no-pager >journal.txt
               systemctl show ariadne >unit.txt
               # data/reserve is only reserved space. Exit code 1: a file changed while tar read it.
-              tar -czf node.tar.gz -C / --ignore-failed-read --exclude=data/reserve \
+              tar -czf node.tar.gz -C / --ignore-failed-read --exclude=data/reserve --exclude=node-key.pem \
                 var/log/ariadne etc/ariadne var/lib/ariadne || [ $? = 1 ]
           changed_when: false
 

@@ -9,9 +9,14 @@
   roles:
     - ariadne
   post_tasks:
-    - name: Fetch the config for clients
-      ansible.builtin.fetch:
-        src: /etc/ariadne/cluster.properties
+    - name: Write the config for clients
+      ansible.builtin.template:
+        src: roles/ariadne/templates/cluster.properties.j2
         dest: "{{ inventory_dir }}/cluster.properties"
-        flat: true
+        mode: "0644"
+      vars:
+        ariadne_certificate_directory: "{{ tls_directory | relpath(inventory_dir | realpath) }}"
+        ariadne_certificate_name: "{{ ariadne_client_name }}"
+      delegate_to: localhost
+      become: false
       run_once: true

@@ -1,5 +1,6 @@
 ---
-# Stops all nodes of a cluster and deletes their data and logs. Then site.yml creates a new cluster.
+# Stops all nodes of a cluster and deletes their data and logs, but not their backups. Then site.yml
+# or restore.yml creates a new cluster.
 - name: Delete the data of every node
   hosts: nodes
   become: true
@@ -34,6 +35,8 @@
       loop:
         - /var/lib/ariadne/data
         - /var/lib/ariadne/cluster.secret
+        - /var/lib/ariadne/client-urls.properties
+        - /var/lib/ariadne/restore.chain
         - /var/log/ariadne/node.log
 
     - name: Remove the marker of a formatted node

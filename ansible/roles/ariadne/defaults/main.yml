@@ -20,6 +20,25 @@ ariadne_address: "{{ ansible_host | default(inventory_hostname) }}"
 ariadne_port: 7001
 ariadne_admin_port: 7101
 
+# The port of etcd's API, /metrics and /health, such as 2379. Empty for none.
+ariadne_etcd_port: ""
+# How long that API keeps old versions of keys, such as 1h. Empty: until a client compacts them.
+ariadne_etcd_retention: ""
+
+# TLS with client certificates on every port.
+ariadne_tls: false
+# The certificates on the control machine. Missing ones are created.
+ariadne_tls_directory: "{{ inventory_dir }}/tls"
+# With TLS: the common names that may change members, comma-separated. The control machine uses the
+# certificate of the first.
+ariadne_administrators: admin
+
+# When each node exports the chain, as a systemd calendar event such as daily. Empty for never.
+ariadne_backup_calendar: ""
+ariadne_backup_directory: /var/backups/ariadne
+# How many backups of the current cluster each node keeps.
+ariadne_backup_count: 7
+
 # Blocks that a node applies between two snapshots.
 ariadne_snapshot_blocks: 10000
 

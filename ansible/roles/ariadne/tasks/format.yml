@@ -31,11 +31,40 @@
       {{ groups['nodes'] | difference(ansible_play_hosts) | join(', ') }}
     quiet: true
 
+# The copy stays until all nodes are formatted, so that site.yml completes an interrupted restore
+# instead of leaving some nodes empty.
+- name: Copy the backup to restore
+  ansible.builtin.copy:
+    src: "{{ restore_verified }}"
+    dest: /var/lib/ariadne/restore.chain
+    group: ariadne
+    mode: "0640"
+  diff: false
+  when: restore_verified is defined
+
+- name: Look for a backup to restore
+  ansible.builtin.stat:
+    path: /var/lib/ariadne/restore.chain
+  register: format_backup
+
+- name: Require the same backup on all nodes, or none
+  ansible.builtin.assert:
+    that: >-
+      format_backup.stat.checksum | default('')
+      == hostvars[ansible_play_hosts[0]].format_backup.stat.checksum | default('')
+    fail_msg: a restore was interrupted while it copied the backup; run restore.yml again
+    quiet: true
+  when: format_others | length == 0
+
 - name: Format the data directory
   ansible.builtin.command:
-    cmd: /opt/ariadne/current/bin/ariadne-node format --config /etc/ariadne/node.properties
+    cmd: >-
+      /opt/ariadne/current/bin/ariadne-node format --config /etc/ariadne/node.properties
+      {{ '--restore /var/lib/ariadne/restore.chain' if format_backup.stat.exists else '' }}
     # An interrupted format leaves a directory without this file, and can be repeated.
     creates: /var/lib/ariadne/data/identity.properties
+  environment:
+    ARIADNE_HEAP: "{{ ariadne_heap }}"
   become: true
   become_user: ariadne
   # A node that rejoins formats its directory itself, with the id that the other nodes give it.
@@ -50,3 +79,9 @@
     mode: "0644"
     access_time: preserve
     modification_time: preserve
+
+- name: Remove the copy of the backup
+  ansible.builtin.file:
+    path: /var/lib/ariadne/restore.chain
+    state: absent
+  when: format_backup.stat.exists

@@ -1,35 +1,31 @@
 ---
-# Without this, no node would lead for the time of an election time-out.
+# Without this, no node would lead for the time of an election time-out. If a step fails, the others
+# elect a leader after this node has stopped.
 - name: Check whether this node is the leader
-  ansible.builtin.uri:
-    url: "{{ ariadne_item_admin }}/status"
-    return_content: true
-  loop: ["{{ inventory_hostname }}"]
-  delegate_to: "{{ item }}"  # Only the machine itself may use its console.
+  ansible.builtin.command:
+    cmd: "{{ ariadne_console }} {{ inventory_hostname }} print status"
   register: hand_over_status
+  changed_when: false
   failed_when: false
 
-- name: Ask the next node to campaign
-  ansible.builtin.uri:
-    url: "{{ ariadne_item_admin }}/nominate"
-    method: POST
-    headers: {Ariadne-Console: "1"}
-  loop: ["{{ groups['nodes'][(groups['nodes'].index(inventory_hostname) + 1) % groups['nodes'] | length] }}"]
-  delegate_to: "{{ item }}"  # Only the machine itself may use its console.
-  register: hand_over_nominated
-  # If this fails, the others elect a leader after this node has stopped.
-  failed_when: false
-  when: hand_over_status.results[0].content | default("") is search("(?m)^leads +(?!0[.]0[.]0)[0-9]")
+- name: Transfer leadership
+  when: hand_over_status.stdout is search("(?m)^leads +(?!0[.]0[.]0)[0-9]")
+  block:
+    - name: Ask the next node to campaign
+      ansible.builtin.command:
+        cmd: "{{ ariadne_console }} {{ item }} nominate"
+      loop: ["{{ groups['nodes'][(groups['nodes'].index(inventory_hostname) + 1) % groups['nodes'] | length] }}"]
+      delegate_to: "{{ item }}"  # Only the machine itself may use its console.
+      register: hand_over_nominated
+      changed_when: hand_over_nominated.rc == 0
+      failed_when: false
 
-- name: Wait until this node has stepped down
-  ansible.builtin.uri:
-    url: "{{ ariadne_item_admin }}/status"
-    return_content: true
-  loop: ["{{ inventory_hostname }}"]
-  delegate_to: "{{ item }}"  # Only the machine itself may use its console.
-  register: hand_over_done
-  retries: 5
-  delay: 1
-  until: hand_over_done.content | default('') is search('(?m)^leads +0.0.0')
-  failed_when: false
-  when: hand_over_status.results[0].content | default("") is search("(?m)^leads +(?!0[.]0[.]0)[0-9]")
+    - name: Wait until this node has stepped down
+      ansible.builtin.command:
+        cmd: "{{ ariadne_console }} {{ inventory_hostname }} print status"
+      register: hand_over_done
+      retries: 5
+      delay: 1
+      until: hand_over_done.stdout is search('(?m)^leads +0.0.0')
+      changed_when: false
+      failed_when: false

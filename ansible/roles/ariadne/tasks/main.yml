@@ -1,4 +1,7 @@
 ---
+- name: Check the settings
+  ansible.builtin.import_tasks: settings.yml
+
 # With "serial", run_once would run for each node, and could change the release during an upgrade.
 - name: Build the default archive
   ansible.builtin.import_tasks: build.yml
@@ -57,6 +60,10 @@
     state: absent
   when: ariadne_mutant | length == 0
 
+- name: Install the certificates
+  ansible.builtin.include_tasks: tls.yml
+  when: ariadne_tls | bool
+
 - name: Write the node and client config files
   ansible.builtin.template:
     src: "{{ item }}.j2"
@@ -93,3 +100,6 @@
     enabled: true
     state: started
     daemon_reload: true
+
+- name: Schedule the backups
+  ansible.builtin.import_tasks: backup.yml

@@ -21,6 +21,9 @@ ariadne_packages:
 ariadne_built_archive: >-
   {{ ariadne_source }}/node-java/node/target/ariadne-node-{{ ariadne_version }}.tar.gz
 
-# In a loop over nodes: the address of the console of the node `item`.
-ariadne_item_address: "{{ hostvars[item].ariadne_address | default(hostvars[item].ansible_host) | default(item) }}"
-ariadne_item_admin: "http://{{ ariadne_item_address }}:{{ hostvars[item].ariadne_admin_port | default(ariadne_admin_port) }}"
+# An inventory may give a list or a comma-separated text.
+ariadne_administrator_names: >-
+  {{ ([ariadne_administrators] | flatten | join(',')).split(',') | map('trim') | select | list }}
+ariadne_client_name: "{{ ariadne_administrator_names | first | default('client') }}"
+
+ariadne_console: /opt/ariadne/current/bin/ariadne-node console --cluster-file /etc/ariadne/cluster.properties

@@ -1,0 +1,25 @@
+---
+# Rejects settings that would take the cluster down, before any change.
+- name: Check whether the node uses TLS now
+  ansible.builtin.command:
+    cmd: grep -qs ^tls.cert= /etc/ariadne/node.properties
+  register: settings_tls
+  check_mode: false
+  changed_when: false
+  failed_when: false
+
+- name: Refuse to switch TLS one node at a time
+  ansible.builtin.assert:
+    that: (settings_tls.rc == 0) == (ariadne_tls | bool)
+    fail_msg: nodes with and without TLS can't connect; use site.yml to change ariadne_tls
+    quiet: true
+  when: ariadne_one_at_a_time | bool
+
+- name: Refuse to replace the CA of a cluster by accident
+  ansible.builtin.assert:
+    that: (ariadne_tls_directory ~ '/ca.pem') is file
+    fail_msg: >-
+      the nodes use TLS, but {{ ariadne_tls_directory }}/ca.pem is missing; copy that directory from
+      the machine that deployed them, or create a new CA there with make-certificate
+    quiet: true
+  when: settings_tls.rc == 0 and ariadne_tls | bool
