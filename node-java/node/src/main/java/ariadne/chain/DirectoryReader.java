@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /**
  * Reads a data directory without a lock or a write. It may be a copy or read-only, and a node may
  * be running on it: the reader sees it as it was when it was opened. Blocks are streamed; the index
- * takes eight bytes a height. Single-threaded, and every method blocks on the disk.
+ * keeps one position for every 1,024 of them. Single-threaded, and every method blocks on the disk.
  */
 public final class DirectoryReader implements AutoCloseable {
   /** The node's directory within the {@code --data-dir} of {@code ariadne etcd}. */

@@ -178,6 +178,16 @@ final class LogScan {
     }
   }
 
+  /**
+   * A reader may scan an archive of any length, so it does not keep the position of every block.
+   */
+  void onAppended(long height) {
+    if (fileSystem instanceof PinnedFiles && !log.isDamaged()) {
+      segments.discardBuffer(); // It may have read ahead of a running node.
+      log.index.shrink(height, segments::find);
+    }
+  }
+
   /** Hash of the block at a height; null when it is not known. */
   Hash hash(long height) throws ChainException {
     ScannedLog.LostTip lost = log.lostTips.get(height);

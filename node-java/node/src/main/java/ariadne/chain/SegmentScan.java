@@ -185,7 +185,11 @@ final class SegmentScan {
     }
     Hash parent = view.parent();
     String problem = log.hasOpenGap() ? endAt(view.height - 1, parent) : null;
-    return problem == null ? log.append(view.height, parent, view.hash, base + offset) : problem;
+    problem = problem == null ? log.append(view.height, parent, view.hash, base + offset) : problem;
+    if (problem == null) {
+      scan.onAppended(view.height);
+    }
+    return problem;
   }
 
   /**

@@ -127,6 +127,29 @@ final class Segments implements AutoCloseable {
     }
   }
 
+  /** The position of the first record of this block at or after a record, in an undamaged log. */
+  long find(long height, long from) {
+    long position = from;
+    try {
+      while (true) {
+        open(numberAt(position));
+        long base = base(openNumber);
+        position = Math.max(position, base + LogLayout.START_BYTES);
+        if (position == segmentEnd(openNumber) && openNumber < last()) {
+          continue; // The segment has no records.
+        } else if (!view.readHeader(buffer, position - base, openEnd())) {
+          throw new IOException("a record is no longer readable");
+        } else if (view.type == LogLayout.BLOCK && view.height == height) {
+          return position;
+        }
+        position += view.sizeBytes();
+      }
+    } catch (IOException e) {
+      int number = numberAt(position);
+      throw new UnreadableBlockException(readFailure(number, position - base(number), e));
+    }
+  }
+
   /** Hash in the header of a block's record; null when the header can't be read. */
   Hash hash(long height, long position) throws ChainException {
     int number = numberAt(position);

@@ -245,4 +245,25 @@ class DirectoryReaderTest {
     assertThat(last).isGreaterThanOrEqualTo(before);
     assertThat(blocks).isEqualTo(decided.subList(archives ? 0 : last - blocks.size(), last));
   }
+
+  /** The reader drops most positions of a long log, and finds them again across segments. */
+  @Test
+  void aLongLogIsReadBack() throws Exception {
+    for (int last : List.of(2046, 4095, 7000)) {
+      while (store.tip() < last) {
+        long height = store.tip() + 1;
+        decided.add(block(height, store.hash(height - 1), "short"));
+        store.write(
+            List.of(
+                new LogRecord.BlockAppended(decided.getLast()),
+                new LogRecord.HeightDecided(height)));
+        store.force();
+      }
+      store.write(
+          List.of(new LogRecord.BlockAppended(block(last + 1L, store.hash(last), "undecided"))));
+      store.write(List.of(new LogRecord.ChainTruncated(last)));
+      append(10);
+    }
+    assertThat(read()).isEqualTo(decided);
+  }
 }
