@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.HeightRange;
+import ariadne.chain.NewerStateException;
 import ariadne.chain.Sha256Hasher;
 import ariadne.command.Main;
 import ariadne.paxos.Block;
@@ -112,11 +113,11 @@ public final class ExportedChain implements ChainSource {
         require(Arrays.equals(checksum, take(checksum.length)), "its checksum is wrong");
         require(in.read() < 0, "data follows its end");
       } catch (IOException e) {
-        if (!(e.getCause() instanceof WireException)) {
+        if (!(e.getCause() instanceof WireException || e instanceof NewerStateException)) {
           throw e;
         }
         throw new ChainException(
-            file + " is damaged after height " + last.height() + ": " + e.getMessage(), e);
+            file + " is invalid after height " + last.height() + ": " + e.getMessage(), e);
       }
     }
 

@@ -201,10 +201,7 @@ public final class ChainCommand implements Subcommand {
       if (against != null) {
         anchor =
             BlockId.parse(against.strip())
-                .orElseThrow(
-                    () ->
-                        new BadInput(
-                            "--against needs HEIGHT:HASH with 64 hex digits, as chain head prints it"));
+                .orElseThrow(() -> new BadInput("--against needs HEIGHT:HASH with 64 hex digits"));
       }
     }
 

@@ -91,7 +91,9 @@ final class ClusterSession implements Closeable {
             members instanceof Outcome.Ok<ClientResponse.MemberList> ok
                 ? List.copyOf(MemberEndpoints.of(ok.value(), nodes).values())
                 : nodes,
-            node -> network.client(ClientSettings.standard(cluster.cluster(), List.of(node))),
+            node ->
+                network.client(
+                    ClientSettings.standard(cluster.cluster(), List.of(node)).withoutRetries()),
             warnings);
     if (!(members instanceof Outcome.Ok)) {
       warnings.accept("no quorum responded, so the newest blocks may be missing");

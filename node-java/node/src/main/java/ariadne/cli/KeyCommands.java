@@ -43,7 +43,8 @@ abstract class KeyCommands extends ClusterCommand {
         names = "--receipt",
         paramLabel = "FILE",
         description =
-            "Save a receipt that a quorum has signed. Exit code 3 means that the write succeeded but has no receipt.")
+            "Save a receipt that a quorum has signed. Exit code 3 means that the write"
+                + " succeeded but has no receipt.")
     private Path receipt;
 
     @Override

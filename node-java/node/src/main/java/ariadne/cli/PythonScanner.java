@@ -14,7 +14,8 @@ final class PythonScanner {
   private static final Pattern QUOTE = Pattern.compile("(?i)(u|rb?|br?|)('{3}|\"{3}|'|\")");
   private static final Pattern CODE = Pattern.compile("([0-7]{1,3})|x\\p{XDigit}{2}");
   private static final Pattern UNICODE =
-      Pattern.compile("N\\{([^}]+)}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}");
+      Pattern.compile(
+          "N\\{(?! )([^}]+)(?<! )}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}");
   private static final Pattern NUMBER =
       Pattern.compile(
           "(?i)0([box])([\\da-f_]+)|(?=\\.?\\d)[\\d_]*(?:\\.[\\d_]*)?(?:e[+-]?[\\d_]+)?(?=(j)?)");

@@ -10,9 +10,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** The output and the exit code of a command. */
-record CommandOutput(int code, String out, String err) {
+public record CommandOutput(int code, String out, String err) {
   /** Runs a command in this process. */
-  static CommandOutput of(String... args) {
+  public static CommandOutput of(String... args) {
     return withInput("", args);
   }
 

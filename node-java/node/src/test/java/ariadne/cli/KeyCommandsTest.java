@@ -348,4 +348,26 @@ class KeyCommandsTest {
     assertThat(output.out()).contains("refused").endsWith("\n1\n");
     assertThat(output.code()).isEqualTo(1);
   }
+
+  @Test
+  void pythonLiteralsKeepTheirQuotesAndTypes() {
+    assertThat(
+            shell(
+                "put {'a': 1, 'b': 2} {'phone': '111'}\ncas 1 --absent '1'\nget '1'\nget 1\n",
+                "--python"))
+        .isEqualTo("ok\nok\nthere is no '1'\n'1'\n");
+    assertPrints("{'phone': '111'}\n", "get", "--python", "{'b':2,'a':1}");
+    output("get", "--python", "{a:1}").assertBadInput("your shell removes");
+    output("get", "--python", "--json", "1").assertBadInput("not both");
+  }
+
+  @Test
+  void withoutTheOptionAPythonLiteralGetsAHint() {
+    CommandOutput output =
+        CommandOutput.withInput("put k {'a':'1'}\nget k\n", "client", "--cluster-file", file);
+    assertThat(output.out()).isEqualTo("ok\n{a:1}\n");
+    assertThat(output.err()).containsOnlyOnce("add --python");
+    assertThat(output("put", "k", "{'a':1}").err()).contains("add --python");
+    assertPrints("{'a':1}\n", "get", "k");
+  }
 }

@@ -1,0 +1,149 @@
+package ariadne.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ariadne.chain.ChainException;
+import ariadne.chain.HeightRange;
+import ariadne.chain.Sha256Hasher;
+import ariadne.kv.Bytes;
+import ariadne.kv.Command;
+import ariadne.kv.Position;
+import ariadne.kv.SessionLimits;
+import ariadne.kv.SessionOpening;
+import ariadne.kv.Store;
+import ariadne.kv.Transaction;
+import ariadne.paxos.Block;
+import ariadne.paxos.Hash;
+import ariadne.repair.RestoreBlock;
+import ariadne.wire.StateWriter;
+import ariadne.wire.TransactionCodec;
+import ariadne.wire.WireLimits;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class ExportedChainTest {
+  private static final String CLUSTER = "recorded";
+  @TempDir private Path dir;
+
+  private final Store store = new Store(SessionLimits.DEFAULT);
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private ExportWriter writer;
+  private BlockId head = BlockId.genesis(CLUSTER);
+
+  @BeforeEach
+  void begin() throws IOException {
+    writer = new ExportWriter(bytes, CLUSTER);
+  }
+
+  private Block nextBlock() {
+    long height = head.height() + 1;
+    Bytes text = Bytes.of(("key" + height).getBytes(UTF_8));
+    Transaction put =
+        new Transaction(7, height, height, new Command.Put(text, text), new SessionOpening(0));
+    store.apply(new Position(height, 0), put);
+    Block block =
+        new Sha256Hasher()
+            .block(
+                height,
+                head.hash(),
+                List.of(new TransactionCodec(WireLimits.STANDARD).encode(put)));
+    head = BlockId.of(block);
+    return block;
+  }
+
+  private void writeSnapshot() throws IOException {
+    ByteArrayOutputStream state = new ByteArrayOutputStream();
+    new StateWriter(store.image()).forEachRemaining(state::writeBytes);
+    writer.onSnapshot(head, new ByteArrayInputStream(state.toByteArray()));
+  }
+
+  private ChainReplay replay(byte[] export) throws Exception {
+    return ChainReplay.of(new ExportedChain(Files.write(dir.resolve("export"), export)));
+  }
+
+  private void assertRejected(String message) throws IOException {
+    writer.finish(head);
+    assertThatThrownBy(() -> replay(bytes.toByteArray())).hasMessageContaining(message);
+  }
+
+  private byte[] recording() throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("export-1")) {
+      return in.readAllBytes();
+    }
+  }
+
+  @Test
+  void format1IsReadAndWritten() throws Exception {
+    writer.onBlock(nextBlock());
+    nextBlock();
+    writeSnapshot();
+    writer.onBlock(nextBlock());
+    writer.finish(head);
+    assertThat(bytes.toByteArray()).isEqualTo(recording());
+    assertThat(replay(recording()).store().keys()).isEqualTo(3);
+    assertThat(replay(recording()).coverage().gaps()).containsExactly(new HeightRange(2, 2));
+  }
+
+  @Test
+  void everyTruncationAndEveryChangedByteIsRejected() throws Exception {
+    long seed = Long.getLong("ariadne.seed", System.nanoTime());
+    System.out.println("ExportedChainTest: replay with -Dariadne.seed=" + seed);
+    Random random = new Random(seed);
+    byte[] export = recording();
+    for (int i = 0; i < export.length; i++) {
+      byte[] changed = export.clone();
+      changed[i] ^= (byte) random.nextInt(1, 256);
+      for (byte[] damaged : List.of(changed, Arrays.copyOf(export, i))) {
+        assertThatThrownBy(() -> replay(damaged), "byte %d", i).isInstanceOf(ChainException.class);
+      }
+    }
+    assertThatThrownBy(() -> replay(Arrays.copyOf(export, export.length + 1)))
+        .hasMessageContaining("data follows");
+  }
+
+  @Test
+  void aSnapshotCannotOverrideBlocks() throws Exception {
+    writer.onBlock(nextBlock());
+    writeSnapshot();
+    assertRejected("follows no gap");
+  }
+
+  @Test
+  void aGapNeedsASnapshot() throws Exception {
+    nextBlock();
+    writer.onBlock(nextBlock());
+    assertRejected("a snapshot is missing");
+  }
+
+  @Test
+  void aBlockMustNameItsParent() throws Exception {
+    writer.onBlock(nextBlock());
+    head = new BlockId(1, Hash.ZERO);
+    writer.onBlock(nextBlock());
+    assertRejected("the chain is broken");
+  }
+
+  @Test
+  void aRestoredStateMustMatchItsBlock() throws Exception {
+    Block restore = RestoreBlock.of(CLUSTER, store.image());
+    writer.onBlock(restore);
+    nextBlock();
+    head = BlockId.of(restore);
+    writeSnapshot();
+    assertRejected("does not match block 1");
+  }
+}

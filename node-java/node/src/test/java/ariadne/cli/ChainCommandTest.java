@@ -1,0 +1,131 @@
+package ariadne.cli;
+
+import static ariadne.server.StateMachineCluster.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.audit.ChainReplay;
+import ariadne.audit.ExportedChain;
+import ariadne.client.AriadneClient;
+import ariadne.kv.KeyRange;
+import ariadne.kv.KeyValue;
+import ariadne.kv.Txn;
+import ariadne.kv.TxnOperation;
+import ariadne.repair.InitialState;
+import ariadne.server.HistoryFixture;
+import ariadne.server.MemoryCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The chain commands on data directories and exports. */
+@Timeout(60)
+class ChainCommandTest extends HistoryFixture {
+  private static CommandOutput chain(Object... words) {
+    return CommandOutput.of(
+        Stream.concat(Stream.of("chain"), Stream.of(words).map(Object::toString))
+            .toArray(String[]::new));
+  }
+
+  private static String expect(int code, Object... words) {
+    CommandOutput output = chain(words);
+    assertThat(output.code()).as("%s", output).isEqualTo(code);
+    return output.out() + output.err();
+  }
+
+  private Path data() throws Exception {
+    cluster.settled();
+    cluster.restartAll(); // Writes the decided height.
+    return cluster.config("n1", 0).data();
+  }
+
+  private AriadneClient client() {
+    return cluster.client(MemoryCluster.settings(ALL));
+  }
+
+  @Test
+  void historyShowsOutcomesAndIndirectDeletes() throws Exception {
+    AriadneClient client = client();
+    cluster.ok(client.put(bytes("ab"), bytes("\033[2J\n" + Character.toString(0x202e))));
+    long failed = cluster.ok(client.cas(bytes("ab"), bytes("4"), bytes("6"))).position().height();
+    cluster.ok(client.put(bytes("other"), bytes("secret")));
+    cluster.ok(
+        client.txn(Txn.of(new TxnOperation.RangeDelete(KeyRange.startingWith(bytes("a")), false))));
+    cluster.ok(client.grantLease(7, 2));
+    cluster.ok(client.txn(Txn.of(new TxnOperation.KeyPut(bytes("ab"), bytes("leased"), 7, false))));
+    cluster.rounds(300);
+    addMember("n4", 4);
+    Path data = data();
+    String history = expect(0, "history", "ab", data);
+    assertThat(history)
+        .containsSubsequence(
+            "put ab $'\\x1b[2J\\n\\xe2\\x80\\xae'",
+            "cas ab 4 -> 6 (failed: the key had another value)\n",
+            "{delete a..b}  => (absent)",
+            "=> leased",
+            "lease 7 has expired",
+            "=> (absent)",
+            "read blocks 1 to")
+        .doesNotContain("secret");
+    Path export = dir.resolve("export");
+    expect(0, "export", export, data);
+    assertThat(chain("history", "ab", export).out()).isEqualTo(chain("history", "ab", data).out());
+    assertThat(expect(0, "history", "ab", export, "--output=json"))
+        .contains("\"rangeEnd\":\"b\"", "\"after\":\"leased\"", "\"gaps\":[]");
+    assertThat(expect(0, "show", failed, export, "--output=json"))
+        .contains("\"outcome\":\"mismatch\"");
+    assertThat(expect(1, "show", 999, data)).contains("there is no block 999");
+    expect(0, "verify", export, "--against", chain("head", data).out());
+    assertThat(expect(1, "verify", export, "--against", "2:" + "0".repeat(64)))
+        .contains("the history differs");
+    assertThat(expect(1, "verify", export, "--against", "999:" + "0".repeat(64)))
+        .contains("the chain ends");
+    chain("verify", export, "--against", "2:abc").assertBadInput("HEIGHT:HASH");
+    chain("verify", dir).assertBadInput("not a data directory");
+    chain("export", Files.writeString(dir.resolve("notes"), "mine"), data)
+        .assertBadInput("not overwritten");
+    chain("export", dir, data).assertBadInput("not a regular file");
+  }
+
+  @Test
+  void aDroppedLogIsAGapUnlessAnEarlierExportHasIt() throws Exception {
+    put(1, 70);
+    Path whole = dir.resolve("whole");
+    expect(0, "export", whole, data());
+    cluster.settings.put("log", "drop");
+    cluster.restartAll();
+    put(71, 74);
+    for (int i = 0; i < 30; i++) {
+      cluster.ok(client().put(bytes("small"), bytes("" + i)));
+    }
+    Path data = data();
+    Path partial = dir.resolve("partial");
+    assertThat(expect(1, "export", partial, data)).contains("lacks blocks 1 to");
+    expect(1, "verify", partial);
+    expect(0, "verify", partial, "--allow-gaps");
+    assertThat(expect(1, "show", 2, data)).contains("in a gap");
+    assertThat(expect(1, "history", "small", partial))
+        .containsSubsequence("(outcome unknown)", "snapshot  => ", "=> 29");
+    assertThat(ChainReplay.of(new ExportedChain(partial)).store().stateHash())
+        .isEqualTo(cluster.nodes.get("n1").stateMachine.store.stateHash());
+    expect(0, "export", whole, partial);
+    assertThat(chain("head", whole).out()).isEqualTo(chain("head", data).out());
+  }
+
+  @Test
+  void aRestoredClusterVerifiesFromItsFirstBlock() throws Exception {
+    cluster.close();
+    InitialState state =
+        new InitialState(5, List.of(new KeyValue(bytes("a"), bytes("b"), 2, 5, 3, 0)), List.of());
+    cluster =
+        new MemoryCluster(Files.createDirectory(dir.resolve("restored")), 3, seed, state::format);
+    keepHistory();
+    put(1, 45);
+    Path export = dir.resolve("export");
+    assertThat(expect(0, "export", export, data())).contains("exported blocks 1 to");
+    assertThat(expect(0, "history", "a", export)).startsWith("1  snapshot  => b\n");
+    assertThat(expect(0, "show", 1, export)).contains("restored from a backup");
+  }
+}

@@ -1,0 +1,121 @@
+package ariadne.server;
+
+import static ariadne.server.StateMachineCluster.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ariadne.client.AriadneClient;
+import ariadne.client.CollectedKeys;
+import ariadne.client.ReceiptedWrite;
+import ariadne.kv.Bytes;
+import ariadne.kv.Command;
+import ariadne.kv.Result;
+import ariadne.kv.ResultKind;
+import ariadne.paxos.Hasher;
+import ariadne.receipt.Receipt;
+import ariadne.receipt.TrustedKeys;
+import ariadne.receipt.VerifierKey;
+import ariadne.wire.FrameCodec;
+import ariadne.wire.WireLimits;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class ReceiptSignerTest extends ThreeNodeFixture {
+  private static final Command PUT = new Command.Put(bytes("key"), bytes("secret"));
+  private AriadneClient client;
+  private TrustedKeys keys;
+
+  @BeforeEach
+  void fetchKeys() throws Exception {
+    client =
+        cluster.client(
+            MemoryCluster.settings(List.of("n1", "n2", "n3")).withMaxOutstandingWrites(4));
+    keys = cluster.ok(client.memberKeys()).trusted();
+  }
+
+  private Receipt receipt(Command command) throws Exception {
+    ReceiptedWrite write = cluster.ok(client.writeWithReceipt(command));
+    assertThat(write.whyMissing()).isEmpty();
+    return Receipt.parse(write.receipt().orElseThrow().text());
+  }
+
+  private Path keyFile(String node) {
+    return cluster.config(node, 0).data().resolve(SigningKeyFile.NAME);
+  }
+
+  @Test
+  void aReceiptStatesTheRequestAndItsOutcome() throws Exception {
+    assertThat(receipt(PUT).verify(keys)).hasSize(3);
+    byte[] binary = new byte[5000];
+    new Random(seed).nextBytes(binary);
+    for (Bytes expected : Arrays.asList(null, bytes(""), Bytes.of(binary))) {
+      Command cas = new Command.Cas(bytes("key"), expected, bytes("\noutcome ok\n"));
+      Receipt failed = receipt(cas);
+      assertThat(failed.statement().write().command()).isEqualTo(cas);
+      assertThat(failed.text()).contains("outcome mismatch").doesNotContain("secret", "outcome ok");
+    }
+    assertThat(receipt(new Command.Delete(bytes("none"))).statement().outcome())
+        .isEqualTo(ResultKind.NOT_FOUND);
+  }
+
+  @Test
+  void laterWritesOfTheSessionDoNotDiscardTheOutcome() throws Exception {
+    var first = client.writeWithReceipt(PUT);
+    var later = IntStream.range(0, 10).mapToObj(i -> client.write(PUT)).toList();
+    assertThat(cluster.ok(first).receipt()).isPresent();
+    cluster.ok(later.getLast());
+  }
+
+  @Test
+  void aLostKeyIsReplacedAndADamagedOneIsReported() throws Exception {
+    assertThat(Files.getPosixFilePermissions(keyFile("n1")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    Files.delete(keyFile("n1"));
+    Files.writeString(keyFile("n2"), "garbage");
+    cluster.restartAll();
+    Receipt receipt = receipt(PUT);
+    assertThatThrownBy(() -> receipt.verify(keys)).hasMessageContaining("1 of the required 2");
+    CollectedKeys current = cluster.ok(client.memberKeys());
+    assertThat(receipt.verify(current.trusted())).hasSize(2);
+    assertThat(current.missing()).singleElement().asString().contains("n2", "is damaged");
+
+    Files.writeString(keyFile("n1"), Files.readString(keyFile("n3")));
+    cluster.restartAll();
+    assertThat(cluster.ok(client.writeWithReceipt(PUT)).whyMissing()).contains("belongs to");
+  }
+
+  @Test
+  void theCurrentMembersSign() throws Exception {
+    addMember("n4", 4);
+    cluster.changed(cluster.remove("n1"));
+    cluster.rounds(5 * Node.ELECTION_TICKS);
+    cluster.stop("n2");
+    assertThat(receipt(PUT).verify(cluster.ok(client.memberKeys()).trusted()))
+        .extracting(VerifierKey::member)
+        .containsExactly("n3/3", "n4/4");
+  }
+
+  @Test
+  void nodesOfFrameVersion12ExecuteTheWriteWithoutAReceipt() throws Exception {
+    cluster.factory =
+        new NodeFactory() {
+          @Override
+          public FrameCodec frames(WireLimits limits, Hasher hasher) {
+            return super.frames(limits, hasher).ofVersion(12);
+          }
+        };
+    cluster.restartAll();
+    ReceiptedWrite write = cluster.ok(client.writeWithReceipt(PUT));
+    assertThat(write.executed().result()).isEqualTo(new Result.Done());
+    assertThat(write.whyMissing()).contains("runs an older release");
+  }
+}
