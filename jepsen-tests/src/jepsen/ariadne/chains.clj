@@ -18,14 +18,18 @@
                                          (database/endpoints cluster node))
                         "jepsen-lab" operation-millis (quot operation-millis 2)))
 
+(def ^:private status-client
+  "These clients stay connected, because a TLS handshake can take longer than a probe."
+  (memoize client))
+
 (defn status
   "The status of a node, a map of strings; nil if it does not answer."
   ([cluster node] (status cluster node 1000))
   ([cluster node timeout-millis]
-   (with-open [client ^AriadneClient (client cluster node timeout-millis)]
-     (let [outcome (AriadneClient/await (.status client))]
-       (when (instance? Outcome$Ok outcome)
-         (into {} (.entries ^ClientResponse$StatusReport (.value ^Outcome$Ok outcome))))))))
+   (let [client ^AriadneClient (status-client cluster node timeout-millis)
+         outcome (AriadneClient/await (.status client))]
+     (when (instance? Outcome$Ok outcome)
+       (into {} (.entries ^ClientResponse$StatusReport (.value ^Outcome$Ok outcome)))))))
 
 (def probe-millis "Short, because all other faults are prolonged while the nemesis waits." 300)
 
