@@ -71,11 +71,12 @@ final class ClusterSession implements Closeable {
     return cluster.members();
   }
 
+  /** The first TLS handshake of a JVM is slow, so it gets more time. */
   private AriadneClient clientOf(String node) {
     return network.client(
         ClientSettings.standard(
                 cluster.cluster(), List.of(Endpoint.parse(node, cluster.members().get(node))))
-            .withTimeouts(1500, 700));
+            .withTimeouts(cluster.certificates() == null ? 1500 : 4000, 700));
   }
 
   /** The chain of the current members, or without a quorum that of the cluster file's nodes. */

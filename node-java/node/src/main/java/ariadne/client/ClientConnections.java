@@ -16,6 +16,11 @@ interface ClientConnections {
    */
   void dial(int index, Endpoint endpoint);
 
+  /** Whether a connection that is not ready yet may still be busy with a TLS handshake. */
+  default boolean needsHandshakeTime(int endpoint) {
+    return false;
+  }
+
   void send(int endpoint, Frame frame);
 
   /** Sends a frame, then closes. No event of this connection follows. */

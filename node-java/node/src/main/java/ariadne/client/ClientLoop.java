@@ -23,6 +23,9 @@ import java.util.function.LongSupplier;
  * the transport in turns.
  */
 public final class ClientLoop {
+  /** A TLS handshake between JVMs that have just started can take seconds. */
+  private static final long TLS_HANDSHAKE_NANOS = 3_000_000_000L;
+
   private final FrameCodec codec;
   private final Dialer dialer;
   private final LongSupplier nanoClock;
@@ -136,6 +139,13 @@ public final class ClientLoop {
       Connection connection = dialer.dial(endpoint.socket(), this);
       connection.attach(index);
       connections.put(index, connection);
+    }
+
+    @Override
+    public boolean needsHandshakeTime(int endpoint) {
+      Connection connection = connections.get(endpoint);
+      return connection.isEncrypted()
+          && nanoClock.getAsLong() - connection.lastReadNanos() < TLS_HANDSHAKE_NANOS;
     }
 
     @Override

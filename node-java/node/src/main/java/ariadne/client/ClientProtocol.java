@@ -497,7 +497,11 @@ final class ClientProtocol {
    */
   private void closeIfSilent(Attempt attempt, String why) {
     EndpointState endpoint = endpoint(attempt);
-    if (endpoint.state != EndpointState.ConnectionState.DOWN
+    if (endpoint.state == EndpointState.ConnectionState.HELLO_SENT
+        && connections.needsHandshakeTime(endpoint.index)) {
+      // Starting over for each attempt would add load to a slow node, and might never finish.
+      endpoint.unsent.remove(attempt);
+    } else if (endpoint.state != EndpointState.ConnectionState.DOWN
         && endpoint.lastReadNanos <= attempt.startedNanos) {
       closeConnection(endpoint, FailureReason.UNREACHABLE, why);
     }

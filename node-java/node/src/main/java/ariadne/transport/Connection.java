@@ -32,6 +32,10 @@ public interface Connection {
    */
   long clientId();
 
+  default boolean isEncrypted() {
+    return false;
+  }
+
   /** The common name in the other side's verified certificate; empty without one. */
   default String certifiedName() {
     return "";

@@ -67,6 +67,11 @@ final class SocketConnection extends QueuedConnection {
   }
 
   @Override
+  public boolean isEncrypted() {
+    return tls != null;
+  }
+
+  @Override
   public String certifiedName() {
     return tls == null ? "" : tls.certifiedName();
   }
