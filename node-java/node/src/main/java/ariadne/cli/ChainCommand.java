@@ -6,7 +6,7 @@ import ariadne.audit.ChainCoverage;
 import ariadne.audit.ChainExport;
 import ariadne.audit.ChainSource;
 import ariadne.audit.ExportedChain;
-import ariadne.audit.KeyHistory;
+import ariadne.audit.KeyHistoryReader;
 import ariadne.audit.ReplayedBlock;
 import ariadne.chain.AtomicOutputFile;
 import ariadne.chain.ChainException;
@@ -122,7 +122,7 @@ public final class ChainCommand implements Subcommand {
         throws ChainException, IOException {
       return printer.printCoverage(
           "read",
-          KeyHistory.read(chain, syntax.bytes(key), printer::printEntry, progress),
+          KeyHistoryReader.read(chain, syntax.bytes(key), printer::printEntry, progress),
           allowGaps);
     }
   }

@@ -2,7 +2,7 @@ package ariadne.cli;
 
 import ariadne.audit.BlockId;
 import ariadne.audit.ChainCoverage;
-import ariadne.audit.KeyHistory;
+import ariadne.audit.KeyHistoryReader;
 import ariadne.audit.ReplayedBlock;
 import ariadne.audit.ReplayedTransaction;
 import ariadne.chain.HeightRange;
@@ -56,7 +56,7 @@ final class ChainPrinter {
     }
   }
 
-  void printEntry(KeyHistory.KeyHistoryEntry entry) {
+  void printEntry(KeyHistoryReader.KeyHistoryEntry entry) {
     ReplayedTransaction cause = entry.cause();
     Bytes value = entry.after() == null ? null : entry.after().value();
     if (!output.json()) {

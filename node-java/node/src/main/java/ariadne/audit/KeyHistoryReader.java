@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** Finds the writes of one key by replay: a search would miss range deletes and expired leases. */
-public final class KeyHistory implements ChainReplay.ReplayObserver {
+public final class KeyHistoryReader implements ChainReplay.ReplayObserver {
   /**
    * A transaction that changed the key or tried to, or the key's value in a snapshot.
    *
@@ -29,7 +29,7 @@ public final class KeyHistory implements ChainReplay.ReplayObserver {
   private final Consumer<KeyHistoryEntry> entries;
   private Position written = Position.NONE;
 
-  private KeyHistory(Bytes key, Consumer<KeyHistoryEntry> entries) {
+  private KeyHistoryReader(Bytes key, Consumer<KeyHistoryEntry> entries) {
     this.key = key;
     this.entries = entries;
   }
@@ -38,7 +38,7 @@ public final class KeyHistory implements ChainReplay.ReplayObserver {
   public static ChainCoverage read(
       ChainSource source, Bytes key, Consumer<KeyHistoryEntry> entries, LongConsumer progress)
       throws ChainException, IOException {
-    return ChainReplay.of(source, Long.MAX_VALUE, new KeyHistory(key, entries), progress)
+    return ChainReplay.of(source, Long.MAX_VALUE, new KeyHistoryReader(key, entries), progress)
         .coverage();
   }
 
