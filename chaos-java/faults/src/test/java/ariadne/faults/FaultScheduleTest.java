@@ -309,18 +309,9 @@ class FaultScheduleTest {
   void twoNodesGetEveryKindOfFault() {
     List<String> two = Nodes.named(2);
     for (String kind :
-        List.of(
-            "partition",
-            "kill",
-            "pause",
-            "clock",
-            "delay",
-            "loss",
-            "power",
-            "disk",
-            "corruption")) {
+        List.of("partition", "kill", "pause", "clock", "delay", "loss", "power", "disk")) {
       for (FaultPace pace : FaultPace.values()) {
-        if (pace == FaultPace.AIMED && !List.of("kill", "power", "corruption").contains(kind)) {
+        if (pace == FaultPace.AIMED && !List.of("kill", "power").contains(kind)) {
           continue; // That pace has no step for the others, and the lab refuses them.
         }
         assertThat(
@@ -328,7 +319,10 @@ class FaultScheduleTest {
             .as("%s, %s", kind, pace)
             .isNotEmpty()
             .allSatisfy(
-                fault -> assertThat(fault.resolve(two, List.of("n2")).nodes()).isSubsetOf(two));
+                fault ->
+                    assertThat(fault.resolve(two, List.of("n2")).nodes())
+                        .isNotEmpty()
+                        .isSubsetOf(two));
       }
     }
   }

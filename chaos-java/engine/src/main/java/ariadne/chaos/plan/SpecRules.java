@@ -38,6 +38,9 @@ public final class SpecRules {
     boolean isMaelstrom = test.target() instanceof MaelstromTarget;
     if (test.nodes() == 2 && !test.isOwnDatabase() && !isMaelstrom) {
       require(!test.sparesMajority(), "--nodes 2: no fault can spare a majority of two nodes");
+      require(
+          !kinds.contains(FaultKind.CORRUPTION),
+          "--nodes 2: corruption damages only a minority of the disks, so it needs 3 nodes");
     } else {
       requireNodes(test.nodes(), kinds, isMaelstrom);
     }

@@ -24,6 +24,7 @@ final class BadInputTest {
           test --nemesis partition:star      | unknown partition shape "star"; known are: one
           test --nemesis kill:bridge         | unknown kill shape "bridge"
           test --nodes 2                     | --nodes 2: 3 to 9
+          test --start x --nodes 2 --nemesis corruption | --nodes 2: corruption damages only
           test --nodes 10                    | --nodes 10: 3 to 9
           test --nodes x                     | --nodes': 'x' is not an integer
           test --workload tree               | unknown workload tree; there are: register, set
