@@ -1,20 +1,10 @@
 package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ariadne.chaos.api.ChaosLab;
-import ariadne.chaos.tested.TestedStore;
 import ariadne.command.Main;
-import ariadne.command.ShellQuotes;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,92 +12,15 @@ import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole crash tests of small programs: each bug is found as itself, and its fix passes. */
 @Tag("slow")
-final class CrashTestCommandTest {
-  private static final String OLD_OR_NEW = "grep -qx -e old -e new f";
-  private static final String DURABLE = "test $(cat f) -ge $LAB_ACKNOWLEDGED";
-  private static final String REPLACE = "echo $LAB_STARTED >t && sync t && mv t f";
-  private static final String QUORUM_STORE =
-      "--start=src/test/resources/ariadne/chaos/cli/quorum_store.py";
-
-  private static final String FAULTY_STORE =
-      "--start=exec src/test/resources/ariadne/chaos/cli/faulty_store.py";
-
-  @TempDir private Path store;
-
-  @BeforeEach
-  void needsDisks() {
-    ScheduledRun.assumeFaultyDisks();
-  }
-
-  private CommandOutput crashTest(String... options) {
-    List<String> words = new ArrayList<>(List.of("crash-test", "--store=" + store));
-    words.addAll(List.of(options));
-    return CommandOutput.of(words.toArray(String[]::new));
-  }
-
-  /**
-   * Ends a crash test when a worker reports a finding or so many states. A time limit would leave
-   * it to the load of the machine how far the test gets.
-   */
-  private CommandOutput crashTestUntil(int states, String... options) throws Exception {
-    String[] all =
-        Stream.concat(Stream.of(options), Stream.of("--time-limit=300")).toArray(String[]::new);
-    FutureTask<CommandOutput> test = new FutureTask<>(() -> crashTest(all));
-    Thread.ofPlatform().start(test);
-    Pattern count = Pattern.compile(":states,?\\s+:value (\\d+)");
-    for (; !test.isDone(); Thread.sleep(200)) {
-      for (Path report : workerReports()) {
-        try {
-          String text = Files.readString(report);
-          if (text.contains(":confirmed")
-              || text.contains(":seen-in-recording")
-              || text.contains(":stalls")
-              || count
-                  .matcher(text)
-                  .results()
-                  .anyMatch(it -> Integer.parseInt(it.group(1)) >= states)) {
-            Files.writeString(report.resolveSibling("stop"), "");
-            return test.get();
-          }
-        } catch (NoSuchFileException e) {
-          break; // The test has ended by itself.
-        }
-      }
-    }
-    return test.get();
-  }
-
-  private List<Path> workerReports() throws IOException {
-    try (Stream<Path> files = Files.walk(store, 4)) {
-      return files
-          .filter(file -> file.getFileName().toString().matches("worker\\d+[.]edn"))
-          .toList();
-    } catch (UncheckedIOException e) {
-      return List.of(); // A file went away during the walk.
-    }
-  }
-
-  private CommandOutput commands(String setup, String run, String check, String... more) {
-    return crashTest(
-        Stream.concat(
-                Stream.of("--setup=" + setup, "--run=" + run, "--check=" + check), Stream.of(more))
-            .toArray(String[]::new));
-  }
-
-  private static String text(CommandOutput output) {
-    return (output.out() + output.err()).replaceAll("\\s+", " ");
-  }
-
+final class CrashTestCommandTest extends CrashTestFixture {
   @Test
   void aFileThatIsRewrittenInPlaceIsFoundOnceAndReplayed() throws IOException {
     Path xml = store.resolve("junit.xml");
@@ -236,25 +149,6 @@ final class CrashTestCommandTest {
     assertThat(text(crashTest("--merge", merge.get(1), merge.get(1)))).contains("repeats a part");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "delete-not-synced, 1, That key had been deleted",
-    "skips-running-sync, 1, acknowledged writes are lost",
-    "moves-reads, 254, MOVED",
-    "moves-writes, 254, MOVED"
-  })
-  void theRecordedRunDeletesOverlapsAndNeedsAnswers(String bug, int exitCode, String words)
-      throws Exception {
-    CommandOutput output =
-        crashTestUntil(
-            100,
-            "--start=exec src/test/resources/ariadne/chaos/cli/log_store.py " + bug,
-            "--writes=10",
-            "--workers=1");
-    assertThat(text(output)).contains(words);
-    assertThat(output.exitCode()).as(text(output)).isEqualTo(exitCode);
-  }
-
   @Test
   void aProgramThatWaitsForSpaceIsTestedAfterTheWait() {
     String run =
@@ -325,221 +219,6 @@ final class CrashTestCommandTest {
   }
 
   @Test
-  void theCorrectExamplePassesAndLosesWritesWithoutItsFsync() throws Exception {
-    String start = ScheduledRun.CORRECT_STORE + ScheduledRun.NODE_OPTIONS;
-    CommandOutput correct = crashTestUntil(10, "--start=" + start, "--writes=6");
-    assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
-    Path buggy =
-        Files.writeString(
-            store.resolve("buggy.py"),
-            Files.readString(Path.of("../examples/sound.py"))
-                .replace("os.fsync(self.log.fileno())", "pass"));
-    CommandOutput found =
-        crashTestUntil(
-            100, "--start=python3 '" + buggy + "'" + ScheduledRun.NODE_OPTIONS, "--writes=6");
-    assertThat(text(found)).contains("operations, acknowledged writes are lost", "1 cause proved");
-  }
-
-  /** The correct example without its fsync, and with a client in Java. */
-  public static final class ExampleStore implements TestedStore {
-    @Override
-    public String start() {
-      String file = ShellQuotes.quote(Path.of("../examples/sound.py").toAbsolutePath().toString());
-      String edit = "s/os.fsync(self.log.fileno())/pass/";
-      return "python3 -c \"$(sed \"" + edit + "\" " + file + ")\"" + ScheduledRun.NODE_OPTIONS;
-    }
-
-    @Override
-    public StoreClient connect(String address) {
-      HttpClient http = HttpClient.newHttpClient();
-      return new StoreClient() {
-        @Override
-        public String read(String key) throws Exception {
-          HttpResponse<String> answer = send("GET", key, "");
-          return answer.statusCode() == 404 ? null : answer.body();
-        }
-
-        @Override
-        public void write(String key, String value) throws Exception {
-          send("PUT", key, value);
-        }
-
-        private HttpResponse<String> send(String method, String key, String body) throws Exception {
-          HttpRequest.Builder request =
-              HttpRequest.newBuilder(URI.create("http://" + address + "/" + key))
-                  .method(method, HttpRequest.BodyPublishers.ofString(body));
-          HttpResponse<String> answer =
-              http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-          if (answer.statusCode() >= 500) {
-            throw new IOException(answer.body());
-          }
-          return answer;
-        }
-      };
-    }
-  }
-
-  @Test
-  void junitGetsTheVerdictOfACrashTest() {
-    ChaosLab.CrashResult result =
-        ChaosLab.of(ExampleStore.class).store(store).seconds(20).options("--writes 3").crashTest();
-    assertThatThrownBy(result::assertCrashSafe)
-        .hasMessageContainingAll("acknowledged writes are lost", "index.html");
-  }
-
-  /** With all three nodes up, the one that has synced a write would hide the loss. */
-  @Test
-  void replicasThatAnswerBeforeTheirFsyncAreFound() throws Exception {
-    String start = QUORUM_STORE;
-    CommandOutput correct = crashTestUntil(6, start, "--nodes=3", "--writes=3");
-    assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
-    assertThat(text(correct)).doesNotContain("In a recorded run");
-    String bug = "--env=REPLICA_FSYNC=no";
-    CommandOutput found = crashTestUntil(100, start, bug, "--nodes=3", "--writes=3");
-    assertThat(text(found))
-        .containsPattern(
-            "proved After a power loss of all nodes .*n#/log, acknowledged writes are lost");
-    String replay = "--replay=" + store.resolve("latest/finding-1");
-    assertThat(crashTest(start, bug, "--nodes=3", replay).exitCode()).isEqualTo(Main.NOT_DONE);
-    assertThat(text(crashTest(start, bug, replay))).contains("needs --nodes 3");
-  }
-
-  @Test
-  void aLateNodeMustNotUndoAWriteOfTheOthers() throws IOException {
-    Path kept = Files.createDirectories(store.resolve("kept/state")).getParent();
-    Files.writeString(
-        kept.resolve("replay.edn"),
-        """
-        {:format 1, :workload {:large-values false, :transactions false},
-         :ledger {:sent 0, :uncertain []}, :owners [], :nodes 3}
-        """);
-    String replay = "--replay=" + kept;
-    assertThat(crashTest(QUORUM_STORE, "--nodes=3", replay).exitCode()).isEqualTo(Main.DONE);
-    assertThat(crashTest(QUORUM_STORE, "--env=JOIN=overrule", "--nodes=3", replay).exitCode())
-        .isEqualTo(Main.NOT_DONE);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"read", "write"})
-  void aPeerThatCrashesInARecoveryIsNeitherRestartedNorReportedAsATimeout(String request)
-      throws Exception {
-    CommandOutput output =
-        crashTestUntil(1, QUORUM_STORE, "--env=CRASH=" + request, "--nodes=3", "--writes=2");
-    assertThat(text(output)).containsPattern("does not start or exits: \"n\\d: replica crashed");
-  }
-
-  @Test
-  void aNodeThatCrashesOnlyWhileTheRunIsRecordedIsReported() throws Exception {
-    CommandOutput output =
-        crashTestUntil(
-            1, QUORUM_STORE, "--env=CRASH=failover", "--nodes=3", "--writes=6", "--workers=1");
-    assertThat(text(output))
-        .containsPattern("suspected In a recorded run during a failover.*\"n2: lost a peer")
-        .contains("part of the recording, as");
-    assertThat(store.resolve("latest/finding-1/output.log")).content().contains("lost a peer");
-  }
-
-  @Test
-  void aNodeThatCrashesOnAPeersDiskErrorIsReported() throws Exception {
-    CommandOutput output =
-        crashTestUntil(100, QUORUM_STORE, "--env=CRASH=error", "--nodes=3", "--writes=2");
-    assertThat(text(output))
-        .containsPattern("suspected In a recorded run.* on another node, .*a peer cannot write");
-  }
-
-  @Test
-  void aRefusedStartIsNoBugIfTheRepairProgramFixesIt() throws Exception {
-    String start =
-        "--start=cd $LAB_DATA; [ ! -e running ] || { echo error: unclean; exit 1; }; touch running;"
-            + " sync .; exec "
-            + Path.of("../examples/sound.py").toAbsolutePath()
-            + ScheduledRun.NODE_OPTIONS;
-    // Every control has the mark of an unclean stop, too, so nothing is proved.
-    assertThat(text(crashTestUntil(5, start, "--repair=true", "--writes=2", "--workers=1")))
-        .contains("does not start or exits: \"unclean\"", "Unknown.");
-    CommandOutput repaired =
-        crashTestUntil(2, start, "--repair=rm $LAB_DATA/running", "--writes=2", "--workers=1");
-    assertThat(text(repaired))
-        .contains("it started only after its repair program", "No bug was proved")
-        .doesNotContain("suspected");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "none, 1, The program recovers",
-    "exits, 1, does not start or exits",
-    "none, 2, acknowledged writes are lost",
-    "invents-values, 1, a value that nobody wrote",
-    "rejects-writes, 1, rejects writes",
-    "never-saves, 1, the next kill loses or changes the key probe"
-  })
-  void eachConditionOfARecoveryIsChecked(String bug, int writes, String sentence) throws Exception {
-    Path state = Files.createDirectories(store.resolve("kept/state"));
-    Files.writeString(state.resolve("once1"), "1");
-    Files.writeString(
-        state.resolveSibling("replay.edn"),
-        """
-    {:format 1, :workload {:large-values false, :transactions false},
-     :ledger {:sent %d, :uncertain []}, :owners []}
-    """
-            .formatted(writes));
-    // A replay prints from a process of its own.
-    List<String> words =
-        List.of(
-            "crash-test",
-            FAULTY_STORE,
-            "--env=BUG=" + bug,
-            "--start-seconds=8",
-            "--replay=" + state.getParent());
-    Path output = store.resolve("output");
-    LabLauncher.child(words)
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile())
-        .start()
-        .waitFor();
-    assertThat(output).content().containsIgnoringWhitespaces(sentence);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "forgets-once, In a recorded run.* acknowledged writes are lost",
-    "segfault-on-stop, In a recorded run during a clean stop.*SIGSEGV",
-    "segfault-on-error, In a recorded run.* after a failed .*SIGSEGV",
-    "read-only-on-error, After a failed .* for 8 s. That breaks needs-restart=never"
-  })
-  void anObservedFailureNeedsNoStateThatRepeatsIt(String bug, String pattern) throws Exception {
-    CommandOutput output =
-        crashTestUntil(
-            100,
-            FAULTY_STORE,
-            "--env=BUG=" + bug,
-            "--env=MARK=" + store.resolve("mark"),
-            "--needs-restart=never",
-            "--start-seconds=8",
-            "--writes=2",
-            "--workers=1");
-    assertThat(text(output)).containsPattern("proved " + pattern);
-    assertThat(output.exitCode()).isEqualTo(Main.NOT_DONE);
-  }
-
-  @Test
-  void aDeclaredQuorumMustSurviveAFailover() throws Exception {
-    CommandOutput output =
-        crashTestUntil(
-            1,
-            QUORUM_STORE,
-            "--env=NEEDS=all",
-            "--quorum=majority",
-            "--needs-restart=never",
-            "--start-seconds=8",
-            "--nodes=3",
-            "--writes=2",
-            "--workers=1");
-    assertThat(text(output))
-        .containsPattern("proved In a recorded run during a failover.* no write succeeds for 8 s");
-  }
-
-  @Test
   void minCoverageFailsOnlyAPartialTest() throws Exception {
     String run = REPLACE + " && sync .";
     Path xml = store.resolve("junit.xml");
@@ -551,11 +230,5 @@ final class CrashTestCommandTest {
         crashTestUntil(1, FAULTY_STORE, "--min-coverage=100", "--writes=2", "--workers=1");
     assertThat(text(partial)).contains("requires 100 % of the groups", "Partial coverage");
     assertThat(partial.exitCode()).isEqualTo(Main.UNKNOWN);
-  }
-
-  @Test
-  void chaosLabPassesItsMinCoverageOn() {
-    assertThatThrownBy(ChaosLab.of(ExampleStore.class).store(store).minCoverage(101)::crashTest)
-        .hasMessage("--min-coverage 101.0: 0 to 100");
   }
 }

@@ -1,0 +1,91 @@
+package ariadne.chaos.cli;
+
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs whole crash tests in a temporary store. */
+abstract class CrashTestFixture {
+  static final String OLD_OR_NEW = "grep -qx -e old -e new f";
+  static final String DURABLE = "test $(cat f) -ge $LAB_ACKNOWLEDGED";
+  static final String REPLACE = "echo $LAB_STARTED >t && sync t && mv t f";
+
+  static final String FAULTY_STORE =
+      "--start=exec src/test/resources/ariadne/chaos/cli/faulty_store.py";
+
+  @TempDir Path store;
+
+  @BeforeEach
+  void needsDisks() {
+    ScheduledRun.assumeFaultyDisks();
+  }
+
+  CommandOutput crashTest(String... options) {
+    List<String> words = new ArrayList<>(List.of("crash-test", "--store=" + store));
+    words.addAll(List.of(options));
+    return CommandOutput.of(words.toArray(String[]::new));
+  }
+
+  /**
+   * Ends a crash test when a worker reports a finding or so many states. A time limit would leave
+   * it to the load of the machine how far the test gets.
+   */
+  CommandOutput crashTestUntil(int states, String... options) throws Exception {
+    String[] all =
+        Stream.concat(Stream.of(options), Stream.of("--time-limit=300")).toArray(String[]::new);
+    FutureTask<CommandOutput> test = new FutureTask<>(() -> crashTest(all));
+    Thread.ofPlatform().start(test);
+    Pattern count = Pattern.compile(":states,?\\s+:value (\\d+)");
+    for (; !test.isDone(); Thread.sleep(200)) {
+      for (Path report : workerReports()) {
+        try {
+          String text = Files.readString(report);
+          if (text.contains(":confirmed")
+              || text.contains(":seen-in-recording")
+              || text.contains(":stalls")
+              || count
+                  .matcher(text)
+                  .results()
+                  .anyMatch(it -> Integer.parseInt(it.group(1)) >= states)) {
+            Files.writeString(report.resolveSibling("stop"), "");
+            return test.get();
+          }
+        } catch (NoSuchFileException e) {
+          break; // The test has ended by itself.
+        }
+      }
+    }
+    return test.get();
+  }
+
+  List<Path> workerReports() throws IOException {
+    try (Stream<Path> files = Files.walk(store, 4)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("worker\\d+[.]edn"))
+          .toList();
+    } catch (UncheckedIOException e) {
+      return List.of(); // A file went away during the walk.
+    }
+  }
+
+  CommandOutput commands(String setup, String run, String check, String... more) {
+    return crashTest(
+        Stream.concat(
+                Stream.of("--setup=" + setup, "--run=" + run, "--check=" + check), Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  static String text(CommandOutput output) {
+    return (output.out() + output.err()).replaceAll("\\s+", " ");
+  }
+}
