@@ -98,9 +98,12 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
   }
 
   @Test
-  void junitGetsTheVerdictOfACrashTest() {
+  void junitGetsTheVerdictOfACrashTest() throws Exception {
     ChaosLab.CrashResult result =
-        ChaosLab.of(ExampleStore.class).store(store).seconds(20).options("--writes 3").crashTest();
+        until(
+            100,
+            ChaosLab.of(ExampleStore.class).store(store).seconds(300).options("--writes 3")
+                ::crashTest);
     assertThatThrownBy(result::assertCrashSafe)
         .hasMessageContainingAll("acknowledged writes are lost", "index.html");
   }

@@ -1,6 +1,5 @@
 package ariadne.chaos.cli;
 
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,7 +43,11 @@ abstract class CrashTestFixture {
   CommandOutput crashTestUntil(int states, String... options) throws Exception {
     String[] all =
         Stream.concat(Stream.of(options), Stream.of("--time-limit=300")).toArray(String[]::new);
-    FutureTask<CommandOutput> test = new FutureTask<>(() -> crashTest(all));
+    return until(states, () -> crashTest(all));
+  }
+
+  <T> T until(int states, Callable<T> crashTest) throws Exception {
+    FutureTask<T> test = new FutureTask<>(crashTest);
     Thread.ofPlatform().start(test);
     Pattern count = Pattern.compile(":states,?\\s+:value (\\d+)");
     for (; !test.isDone(); Thread.sleep(200)) {
