@@ -24,7 +24,6 @@ final class BadInputTest {
           test --nemesis partition:star      | unknown partition shape "star"; known are: one
           test --nemesis kill:bridge         | unknown kill shape "bridge"
           test --nodes 2                     | --nodes 2: 3 to 9
-          test --start x --nodes 2 --nemesis corruption | --nodes 2: corruption damages only
           test --nodes 10                    | --nodes 10: 3 to 9
           test --nodes x                     | --nodes': 'x' is not an integer
           test --workload tree               | unknown workload tree; there are: register, set
@@ -90,6 +89,7 @@ final class BadInputTest {
           crash-test --run x --check y --start z | --run and --check replace --target
           crash-test --run x --check y --port 1  | --port belongs to --start
           crash-test --start x --nodes 2     | --nodes 2: 1, or 3 to 9
+          test --start x --nodes 2 --nemesis corruption | --nodes 2: corruption damages only
           crash-test --start x --mutant y    | is a bug of Ariadne's own database
           crash-test --repair x              | --repair belongs to --start
           crash-test --run x --check y --nodes 3 | --run tests one program
