@@ -110,6 +110,7 @@ final class TestCommandEndToEndTest {
       List<ProcessHandle> processes = awaitPause(test, reader);
       interrupt(test);
       awaitLine(reader, "Ctrl-C");
+      TimeUnit.MILLISECONDS.sleep(300); // Two signals within 250 ms count as one.
       interrupt(test);
       assertThat(test.waitFor(60, TimeUnit.SECONDS)).as("it ends").isTrue();
       assertThat(test.exitValue()).as("no verdict").isEqualTo(130);
