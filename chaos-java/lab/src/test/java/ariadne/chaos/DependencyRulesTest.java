@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
 import ariadne.command.Launcher;
+import ariadne.command.ProcessTrees;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -43,6 +44,7 @@ final class DependencyRulesTest {
           BadInput.class.getName(),
           FileTrees.class.getName(),
           Launcher.class.getName(),
+          ProcessTrees.class.getName(),
           ShellQuotes.class.getName(),
           TextFile.class.getName());
 

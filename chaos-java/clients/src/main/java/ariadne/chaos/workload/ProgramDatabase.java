@@ -5,6 +5,7 @@ import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.command.BadInput;
+import ariadne.command.ProcessTrees;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -384,7 +385,7 @@ public final class ProgramDatabase implements Database {
   @Override
   public void close() {
     if (process != null) {
-      end(process);
+      ProcessTrees.kill(process);
       RUNNING.remove(process);
       process = null;
     }
@@ -394,11 +395,6 @@ public final class ProgramDatabase implements Database {
     synchronized (RUNNING) {
       isExiting = true;
     }
-    RUNNING.forEach(ProgramDatabase::end);
-  }
-
-  private static void end(Process program) {
-    program.descendants().forEach(ProcessHandle::destroyForcibly);
-    program.destroyForcibly();
+    RUNNING.forEach(ProcessTrees::kill);
   }
 }

@@ -13,6 +13,7 @@ import ariadne.chaos.workload.BreakableClient;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
+import ariadne.command.ProcessTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -274,8 +275,7 @@ public final class AnyCluster implements ClusterUnderTest {
     try {
       return process.waitFor(seconds, TimeUnit.SECONDS) ? process.exitValue() : -1;
     } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+      ProcessTrees.kill(process);
     }
   }
 

@@ -1,5 +1,6 @@
 package ariadne.chaos.lab;
 
+import ariadne.command.ProcessTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -115,8 +116,7 @@ public final class SystemTool {
       throw new LabException("interrupted while waiting for process " + process.pid(), e);
     } finally {
       if (process.isAlive()) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        ProcessTrees.kill(process);
       }
     }
   }
