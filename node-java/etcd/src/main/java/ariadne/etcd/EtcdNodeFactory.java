@@ -47,7 +47,7 @@ final class EtcdNodeFactory extends NodeFactory {
 
   /** Runs the node with its front end until it stops, and returns the exit code. */
   int run(NodeClock clock) {
-    // It would take a stack trace of every 128th buffer, to find mistakes in Netty's use.
+    // Netty's leak detector would take a stack trace of every 128th buffer.
     ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     // These libraries log details of each start, and warn about a second port for metrics.
     Level level = LogManager.getRootLogger().getLevel();

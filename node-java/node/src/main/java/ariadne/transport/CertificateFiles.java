@@ -78,7 +78,7 @@ public record CertificateFiles(Path certificate, Path key, Path authority) {
       signature.initVerify(certified);
       pair = signature.verify(signed);
     } catch (InvalidKeyException | SignatureException e) {
-      // Of another kind.
+      // The key and the certificate use different algorithms.
     }
     if (!pair) {
       throw new GeneralSecurityException(key + " is not the key of " + certificate);

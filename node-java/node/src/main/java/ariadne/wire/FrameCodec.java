@@ -26,7 +26,7 @@ public final class FrameCodec {
   /** Before it, {@link Frame.MemberState} does not say where the member is. */
   private static final int ADDRESS_VERSION = 12;
 
-  /** It added the requests for receipts. */
+  /** The first frame version with requests for receipts. */
   private static final int RECEIPT_VERSION = 13;
 
   private static final int MAGIC = 0x41726961;
