@@ -43,6 +43,12 @@ final class CommandSubject implements CrashSubject {
 
   private int lastExitCode;
 
+  /** Null while no states are screened. */
+  private RepeatedCheck screening;
+
+  /** Starts a command on the recording disk. An ordinary directory has no syncs to forward. */
+  private final List<String> recordingLauncher = new ArrayList<>(launcher);
+
   /**
    * @param limitMillis how long a command may take
    */
@@ -50,6 +56,7 @@ final class CommandSubject implements CrashSubject {
     this.commands = commands;
     this.workspace = workspace;
     this.limitMillis = limitMillis;
+    recordingLauncher.addAll(SyncForwarder.launcher(workspace.data));
   }
 
   @Override
@@ -60,7 +67,7 @@ final class CommandSubject implements CrashSubject {
   /** Runs {@code --setup} in an empty directory. */
   void setUp(Path empty) throws IOException, InterruptedException {
     workspace.attach(empty);
-    run(command(commands.setup(), WriteLedger.EMPTY), limitMillis);
+    run(command(recordingLauncher, commands.setup(), WriteLedger.EMPTY), limitMillis);
     requireSuccess("--setup", "");
   }
 
@@ -93,9 +100,8 @@ final class CommandSubject implements CrashSubject {
     return LogReason.of(new NodeLog(log()).since(0), pid -> false);
   }
 
-  private ProcessBuilder command(String command, WriteLedger ledger) {
-    List<String> words = new ArrayList<>(launcher);
-    words.addAll(SyncForwarder.launcher(workspace.data));
+  private ProcessBuilder command(List<String> prefix, String command, WriteLedger ledger) {
+    List<String> words = new ArrayList<>(prefix);
     words.addAll(List.of("/bin/sh", "-c", command));
     ProcessBuilder builder =
         new ProcessBuilder(words)
@@ -131,25 +137,40 @@ final class CommandSubject implements CrashSubject {
 
   @Override
   public void start(Path data, boolean isFirst, Scrutiny scrutiny) throws IOException {
+    release(); // Else a later check could get a PID that this run leaves in a lock file.
     workspace.attach(data);
   }
 
   @Override
   public void verify(WriteLedger ledger, Scrutiny scrutiny)
       throws SubjectFailure, IOException, InterruptedException {
-    check(ledger, limitMillis);
+    long began = System.nanoTime();
+    judge(run(check(recordingLauncher, ledger), limitMillis), began, limitMillis);
   }
 
-  private void check(WriteLedger ledger, long millis)
-      throws SubjectFailure, IOException, InterruptedException {
-    long began = System.nanoTime();
-    ProcessBuilder check = command(commands.check(), ledger);
-    check
-        .environment()
-        .put(
-            "LAB_OUTPUT",
-            PrintedOutput.copy(ledger.output(), workspace.lab.resolve("output")).file());
-    int exitCode = run(check, millis);
+  /** Writes {@code LAB_OUTPUT}, and returns the command that reads it. */
+  private ProcessBuilder check(List<String> prefix, WriteLedger ledger) throws IOException {
+    ProcessBuilder check = command(prefix, commands.check(), ledger);
+    PrintedOutput output = PrintedOutput.copy(ledger.output(), workspace.lab.resolve("output"));
+    check.environment().put("LAB_OUTPUT", output.file());
+    return check;
+  }
+
+  private int screen(Path directory, WriteLedger ledger, long millis)
+      throws IOException, InterruptedException {
+    ProcessBuilder check = check(List.of(), ledger);
+    if (screening == null || !screening.canCheck(directory)) {
+      release();
+      screening = new RepeatedCheck(check, launcher, directory);
+    }
+    int exitCode = screening.run(ledger, millis).orElse(TIMED_OUT);
+    if (exitCode == TIMED_OUT) {
+      kill();
+    }
+    return exitCode;
+  }
+
+  private void judge(int exitCode, long began, long millis) throws SubjectFailure, IOException {
     if (exitCode == TIMED_OUT) {
       throw new SubjectFailure(SymptomKind.CHECK_HANGS, "", millis / 1000);
     } else if (exitCode != 0) {
@@ -162,7 +183,7 @@ final class CommandSubject implements CrashSubject {
   @Override
   public WriteOutcome write(WriteLedger ledger) throws IOException, InterruptedException {
     ProcessBuilder run =
-        command(commands.run(), ledger.plus(false))
+        command(recordingLauncher, commands.run(), ledger.plus(false))
             .redirectErrorStream(false)
             .redirectError(log().toFile())
             .redirectOutput(
@@ -184,11 +205,17 @@ final class CommandSubject implements CrashSubject {
 
   @Override
   public void kill() {
+    release();
     ProcessFamily.killAll(test);
   }
 
   @Override
-  public void release() {}
+  public void release() {
+    if (screening != null) {
+      screening.close();
+      screening = null;
+    }
+  }
 
   @Override
   public RecoveredState recover(StateSource state, WriteLedger ledger, Scrutiny scrutiny)
@@ -196,12 +223,16 @@ final class CommandSubject implements CrashSubject {
     Path directory = workspace.refill(state);
     workspace.attach(directory);
     Workspace.FileListing before = Workspace.FileListing.of(directory);
-    long screening = Math.max(LEAST_PATIENCE_MILLIS, PATIENCE_IN_CHECKS * slowestCheckMillis);
-    check(
-        ledger,
-        scrutiny != Scrutiny.SCREEN || slowestCheckMillis < 0
-            ? limitMillis
-            : Math.min(screening, limitMillis));
+    long patience = Math.max(LEAST_PATIENCE_MILLIS, PATIENCE_IN_CHECKS * slowestCheckMillis);
+    boolean screens = scrutiny == Scrutiny.SCREEN;
+    long millis =
+        screens && slowestCheckMillis >= 0 ? Math.min(patience, limitMillis) : limitMillis;
+    long began = System.nanoTime();
+    int exitCode =
+        screens && !launcher.isEmpty()
+            ? screen(directory, ledger, millis)
+            : run(check(launcher, ledger), millis);
+    judge(exitCode, began, millis);
     return new RecoveredState(before.changes(workspace.roles()), false, ledger::equals);
   }
 

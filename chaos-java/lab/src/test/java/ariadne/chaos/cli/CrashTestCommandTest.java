@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.command.Main;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +133,25 @@ final class CrashTestCommandTest extends CrashTestFixture {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "exec 9>$NOTE; flock -n 9 || exit; sleep 600 &",
+    "mkdir -p $NOTE && test ! -e $NOTE/f && mount -t tmpfs t $NOTE && touch $NOTE/f"
+  })
+  void aCheckLeavesNoProcessOrMountForTheNext(String check) {
+    String note = "--env=NOTE=" + store.resolve("note");
+    assertThat(text(commands("echo 0 >f", REPLACE, check, "--workers=1", note)))
+        .contains("Valid.")
+        .doesNotContain("suspected", "allowed");
+  }
+
+  @Test
+  void aCheckThatHangsFailsOnlyItsOwnState() {
+    String check = "test -e f || sleep 600";
+    assertThat(text(commands("touch f", "rm f; touch f", check, "--start-seconds=3")))
+        .contains("proved After a kill right after the deletion of f", "1 cause proved");
+  }
+
   @Test
   void partsAreResumedAndMerged() throws IOException {
     List<String> merge = new ArrayList<>(List.of("--merge"));
@@ -174,19 +192,16 @@ final class CrashTestCommandTest extends CrashTestFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"echo new >f, :confirmed, true", "echo new >t && sync t && mv t f, :states, false"})
-  void aWorkerThatDiesHidesNoProvedBugAndLetsNothingPass(String run, String reported, boolean isBug)
+  @CsvSource({"echo new >f, true", "echo new >t && sync t && mv t f, false"})
+  void aWorkerThatDiesHidesNoProvedBugAndLetsNothingPass(String run, boolean isBug)
       throws Exception {
     List<ProcessHandle> others = ProcessHandle.current().children().toList();
     String[] options = {"--workers=1", "--writes=50", "--time-limit=300"};
     FutureTask<CommandOutput> test =
         new FutureTask<>(() -> commands("echo old >f", run, "sleep 0.1; " + OLD_OR_NEW, options));
     Thread.ofPlatform().start(test);
-    while (!test.isDone()
-        && (workerReports().isEmpty()
-            || !Files.readString(workerReports().getFirst()).contains(reported))) {
-      Thread.sleep(50);
-    }
+    assertThat(awaitReport(test, it -> isBug ? it.contains(":confirmed") : judgedStates(it) > 0))
+        .isPresent();
     ProcessHandle.current()
         .children()
         .filter(it -> !others.contains(it))

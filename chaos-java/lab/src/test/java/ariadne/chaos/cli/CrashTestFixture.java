@@ -7,8 +7,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +25,8 @@ abstract class CrashTestFixture {
 
   static final String FAULTY_STORE =
       "--start=exec src/test/resources/ariadne/chaos/cli/faulty_store.py";
+
+  private static final Pattern STATES = Pattern.compile(":states,?\\s+:value (\\d+)");
 
   @TempDir Path store;
 
@@ -49,30 +54,49 @@ abstract class CrashTestFixture {
   <T> T until(int states, Callable<T> crashTest) throws Exception {
     FutureTask<T> test = new FutureTask<>(crashTest);
     Thread.ofPlatform().start(test);
-    Pattern count = Pattern.compile(":states,?\\s+:value (\\d+)");
-    for (; !test.isDone(); Thread.sleep(200)) {
-      for (Path report : workerReports()) {
-        try {
-          String text = Files.readString(report);
-          if (text.contains(":confirmed")
-              || text.contains(":seen-in-recording")
-              || text.contains(":stalls")
-              || count
-                  .matcher(text)
-                  .results()
-                  .anyMatch(it -> Integer.parseInt(it.group(1)) >= states)) {
-            Files.writeString(report.resolveSibling("stop"), "");
-            return test.get();
-          }
-        } catch (NoSuchFileException e) {
-          break; // The test has ended by itself.
-        }
+    Optional<Path> report =
+        awaitReport(
+            test,
+            text ->
+                Stream.of(":confirmed", ":seen-in-recording", ":stalls").anyMatch(text::contains)
+                    || judgedStates(text) >= states);
+    try {
+      if (report.isPresent()) {
+        Files.writeString(report.get().resolveSibling("stop"), "");
       }
+    } catch (NoSuchFileException e) {
+      // The test has ended by itself.
     }
     return test.get();
   }
 
-  List<Path> workerReports() throws IOException {
+  static int judgedStates(String report) {
+    return STATES
+        .matcher(report)
+        .results()
+        .mapToInt(it -> Integer.parseInt(it.group(1)))
+        .max()
+        .orElse(0);
+  }
+
+  /** Waits for a worker's report with such a text. Empty if the test ends first. */
+  Optional<Path> awaitReport(Future<?> test, Predicate<String> isAwaited)
+      throws IOException, InterruptedException {
+    for (; !test.isDone(); Thread.sleep(200)) {
+      for (Path report : workerReports()) {
+        try {
+          if (isAwaited.test(Files.readString(report))) {
+            return Optional.of(report);
+          }
+        } catch (NoSuchFileException e) {
+          break; // The test is ending.
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Path> workerReports() throws IOException {
     try (Stream<Path> files = Files.walk(store, 4)) {
       return files
           .filter(file -> file.getFileName().toString().matches("worker\\d+[.]edn"))
