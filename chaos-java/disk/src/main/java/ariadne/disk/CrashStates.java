@@ -97,7 +97,7 @@ public final class CrashStates {
       case SIZE_WITHOUT_DATA -> dirty.isEmpty() ? List.of() : List.of(after(this::sizesFirst));
       case ONE_FILE_BEHIND -> dirty.size() < 2 ? List.of() : oneFileBehind(dirty);
       case PARTIAL_WRITEBACK -> dirty.isEmpty() ? List.of() : partial(dirty.getFirst());
-      case SOME_OVERWRITES -> dirty.isEmpty() ? List.of() : someOverwrites();
+      case SOME_OVERWRITES -> dirty.isEmpty() ? List.of() : someOverwrites(dirty.getFirst());
       case OVERWRITES_ONLY -> List.of(after(fork -> fork.cut(false, (file, block) -> true)));
       case ALL_WRITTEN -> List.of(journaled((file, block) -> true));
       case REORDERED_APPEND -> dirty.isEmpty() ? List.of() : reordered(dirty.getFirst());
@@ -165,14 +165,25 @@ public final class CrashStates {
     return images;
   }
 
-  /** A random half of them, and the other half. */
-  private List<DiskImage> someOverwrites() throws IOException {
+  /**
+   * A random half of the overwrites, the other half, and all but one in the middle. That last state
+   * gets past a recovery that checks only the header and the footer of a record.
+   */
+  private List<DiskImage> someOverwrites(RegularFile last) throws IOException {
     List<DiskImage> images = new ArrayList<>();
     for (boolean half : new boolean[] {true, false}) {
       SplittableRandom random = new SplittableRandom(moment);
       images.add(
           journaled(
               (file, block) -> file.bytes.isOverwrite(block) && random.nextBoolean() == half));
+    }
+    int[] blocks = last.bytes.unforced().stream().filter(last.bytes::isOverwrite).toArray();
+    if (blocks.length > 2) {
+      int hole = blocks[blocks.length / 2];
+      images.add(
+          journaled(
+              (file, block) ->
+                  file.bytes.isOverwrite(block) && (file.number != last.number || block != hole)));
     }
     return images;
   }

@@ -74,6 +74,7 @@ class CrashStatesTest {
     WrittenTrace trace = synced("db", "a".repeat(8 * BLOCK)).write("db", 0, "b".repeat(8 * BLOCK));
     assertThat(states(trace, false))
         .contains("UNSYNCED_LOST db=32768a", "PARTIAL_WRITEBACK db=4096b28672a")
+        .contains("SOME_OVERWRITES db=16384b4096a12288b")
         .anyMatch(state -> state.matches("SOME_OVERWRITES db=\\d+a\\d+b.*"));
   }
 
