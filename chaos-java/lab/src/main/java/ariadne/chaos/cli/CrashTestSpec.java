@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * A crash test for a child process to run.
  *
+ * @param target empty if the options name the program
  * @param options a user's options, as a shell reads them. They override the other components
  */
 public record CrashTestSpec(
@@ -23,7 +24,10 @@ public record CrashTestSpec(
                 "--time-limit=" + seconds,
                 "--min-coverage=" + minCoveragePercent));
     given.forEach(word -> words.removeIf(own -> own.startsWith(word.split("=", 2)[0] + "=")));
-    words.addAll(0, List.of("crash-test", "--target=" + target));
+    if (!target.isEmpty()) {
+      words.addFirst("--target=" + target);
+    }
+    words.addFirst("crash-test");
     words.addAll(given);
     return words;
   }

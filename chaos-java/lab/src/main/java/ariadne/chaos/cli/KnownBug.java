@@ -36,7 +36,7 @@ record KnownBug(
       Pattern.compile(
           "([0-2])\\s+([1-9]\\d?)\\s+(?:\\[(?<tags>[^]]*)]\\s+)?"
               + "(?:\"(?<phrases>[^\"-][^\"]*)\"\\s+)?"
-              + "(?<mode>crash-test|no-target|)\\s*(?<options>[^\\[\\s].*|)");
+              + "(?<alone>no-target)?\\s*(?<crash>crash-test)?\\s*(?<options>[^\\[\\s].*|)");
 
   /**
    * Reads the file of a database.
@@ -71,13 +71,13 @@ record KnownBug(
         .forEach(
             tag -> BadInput.require(FindingTags.exists(tag), file + "unknown tag \"" + tag + "\""));
     return new KnownBug(
-        parts.group("mode").equals("no-target") ? "" : target,
+        parts.group("alone") != null ? "" : target,
         comment,
         Integer.parseInt(parts.group(1)),
         Integer.parseInt(parts.group(2)),
         tags,
         alternatives(parts.group("phrases")),
-        parts.group("mode").equals("crash-test"),
+        parts.group("crash") != null,
         parts.group("options"));
   }
 
