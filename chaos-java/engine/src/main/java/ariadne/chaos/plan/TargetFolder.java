@@ -262,7 +262,8 @@ public record TargetFolder(Path path, Map<String, String> properties) {
 
   /** The file with that path; if there is none, the one in the folder of the database. */
   public Path file(Path file) {
-    return path == null || Files.exists(file) ? file : path.resolve(file);
+    boolean isFile = Files.exists(file) && !Files.isDirectory(file); // It may be a pipe.
+    return path == null || isFile ? file : path.resolve(file);
   }
 
   /** The command that runs a program of the folder; empty if there is no such program. */

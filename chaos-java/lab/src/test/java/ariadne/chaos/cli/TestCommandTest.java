@@ -58,9 +58,11 @@ final class TestCommandTest {
     for (String program : List.of("start", "client")) {
       assertThat(Files.createFile(folder.resolve(program)).toFile().setExecutable(true)).isTrue();
     }
-    Path schedule = Files.writeString(folder.resolve("faults"), "ariadne schedule 1\n1 kill n1");
-    TestSpec plan = parse(List.of("--target", folder.toString(), "--schedule", "faults"));
-    assertThat(plan.schedule()).isEqualTo(schedule.toString());
+    for (String name : List.of("faults", "src")) { // The working directory has a directory src.
+      Path schedule = Files.writeString(folder.resolve(name), "ariadne schedule 1\n1 kill n1");
+      TestSpec plan = parse(List.of("--target", folder.toString(), "--schedule", name));
+      assertThat(plan.schedule()).isEqualTo(schedule.toString());
+    }
   }
 
   /** The tables of the databases that come with the lab, with their schedules and properties. */
