@@ -38,6 +38,9 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
     private final List<RecordedWrite> writes = new ArrayList<>();
     private final Set<Object> found = new HashSet<>();
 
+    /** The values of failed writes, except nil: an absent key may just as well be lost. */
+    private final Set<Object> rejected = new HashSet<>();
+
     /** Those that left a queue. */
     private final Set<Object> taken = new HashSet<>();
 
@@ -57,6 +60,9 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
 
     /** Those that should have been found. */
     List<RecordedWrite> lost() {
+      if (!hasElements && found.stream().anyMatch(this::isOnlyRejected)) {
+        return List.of(); // A failed write has replaced them, which is another anomaly.
+      }
       // Another write may have replaced the value of a register, but not one that came before.
       long since =
           hasElements
@@ -71,6 +77,10 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
           .filter(write -> write.invokeNanos > since)
           .skip(unansweredDequeues)
           .toList();
+    }
+
+    private boolean isOnlyRejected(Object value) {
+      return rejected.contains(value) && writes.stream().noneMatch(it -> value.equals(it.value));
     }
 
     List<RecordedWrite> acknowledged() {
@@ -127,6 +137,8 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
                   written(invocation),
                   invocation.timeNanos(),
                   op.type() == OpType.OK ? op.timeNanos() : Long.MAX_VALUE));
+        } else if (written(invocation) != null) {
+          key.rejected.add(written(invocation));
         }
       } else if (READS.contains(op.f()) && op.type() == OpType.INVOKE) {
         if (op.timeNanos() >= finalReadsNanos) {

@@ -60,6 +60,18 @@ final class LostWritesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"5, 5, 0", "5, 3, 1", "3, 3, 1", "5, 6, 2", " , , 2"})
+  void aFailedWriteThatTookEffectIsNoLoss(Long rejected, Long found, int lost) {
+    write(3, 1, 2, true);
+    write(4, 10, 20, true);
+    Op failed = Op.invoke(3, "write", 7L, rejected, 30);
+    ops.add(failed);
+    ops.add(failed.fail("rejected", 31));
+    read(7, found, 100);
+    assertThat(LostWrites.of(ops, 100).lostNanos()).hasSize(lost);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "30, true, , ''",
     "30, false, , ''",
