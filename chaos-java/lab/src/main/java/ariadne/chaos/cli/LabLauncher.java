@@ -161,23 +161,29 @@ final class LabLauncher {
     return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
   }
 
-  /** A JVM without a terminal. It inherits only the heap: this one may be a user's test runner. */
+  /**
+   * A JVM without a terminal. It inherits only the heap and the choice of compiler: this one may be
+   * a user's test runner.
+   */
   static ProcessBuilder child(List<String> arguments) {
+    List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
     String heap =
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        inherited.stream()
             .filter(option -> option.startsWith("-Xmx"))
             .reduce((first, last) -> last)
             .filter(option -> Runtime.getRuntime().maxMemory() > MIN_CHILD_HEAP_BYTES)
             .orElse("-Xmx" + MIN_CHILD_HEAP_BYTES);
-    return jvm(
-        List.of(
-            heap,
-            "-XX:+UseSerialGC",
-            "--enable-native-access=ALL-UNNAMED",
-            "-Dariadne.home=" + System.getProperty("ariadne.home", "."),
-            "-Dariadne.terminal=false",
-            "-Dstdout.encoding=UTF-8"), // The store may have any name.
-        arguments);
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                heap,
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dariadne.home=" + System.getProperty("ariadne.home", "."),
+                "-Dariadne.terminal=false",
+                "-Dstdout.encoding=UTF-8")); // The store may have any name.
+    inherited.stream().filter(it -> it.startsWith("-XX:TieredStopAtLevel=")).forEach(options::add);
+    return jvm(options, arguments);
   }
 
   private static ProcessBuilder jvm(List<String> jvmOptions, List<String> arguments) {

@@ -3,6 +3,7 @@ package ariadne.chaos.hunt;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ShrinkGoal;
+import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Breaks one cluster after the other, several at a time, until its time is over. A failure ends a
- * cluster and not the hunt. The first clusters go through all faults one at a time; after that, the
- * first failure of each cause is shrunk meanwhile.
+ * cluster and not the hunt. The first clusters go through all faults one at a time. Later, the
+ * first failure of each cause is minimized beside the search.
  */
 public final class Hunt {
   /** Clusters live for some minutes, so that their start costs little. */
@@ -38,6 +39,13 @@ public final class Hunt {
 
   /** Each cluster has so many seeds. */
   private static final long SEEDS = 1_000;
+
+  /**
+   * Minimization waits for this many rounds, or for the last quarter of the time. It takes as long
+   * as ten rounds, and the first rounds are the most likely to find something new. A suspicion does
+   * not wait, since only its repetitions can confirm it.
+   */
+  static final int SEARCH_ROUNDS = 20;
 
   /** With more at a time, each would take too long. */
   private static final int MOST_SHRINKING = 2;
@@ -183,7 +191,7 @@ public final class Hunt {
     ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
     try {
       while (!stopped && problem == null && System.nanoTime() - endNanos < 0) {
-        startTasks(tasks, count, endNanos);
+        startTasks(tasks, count, seconds, endNanos);
         TimeUnit.MILLISECONDS.sleep(pollMillis);
         noteProgress();
         listener.status(
@@ -202,12 +210,17 @@ public final class Hunt {
     return journal.record();
   }
 
-  private synchronized void startTasks(ExecutorService tasks, ClusterCount count, long endNanos) {
+  private synchronized void startTasks(
+      ExecutorService tasks, ClusterCount count, long seconds, long endNanos) {
+    long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - System.nanoTime());
+    boolean hasSearched =
+        journal.record().numbers().rounds() >= SEARCH_ROUNDS || 4 * leftSeconds < seconds;
     int most = count.now(places.taken());
     int mostShrinking = Math.min(MOST_SHRINKING, Math.max(1, most / 2));
     for (HuntCause cause : journal.record().causes()) {
       String group = cause.first().group();
       if (surveyed >= surveyRounds
+          && (hasSearched || cause.standing() == Standing.SUSPECTED)
           && shrinking.size() < mostShrinking
           && !shrinking.containsKey(group)
           && !givenUp.contains(group)
@@ -216,7 +229,6 @@ public final class Hunt {
         tasks.execute(() -> shrink(cause.simplest()));
       }
     }
-    long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - System.nanoTime());
     int rounds = (int) Math.min(ROUNDS, Math.max(1, leftSeconds / plan.seconds()));
     if (places.share(most)) {
       // A cluster that finished no round is not counted in the journal.

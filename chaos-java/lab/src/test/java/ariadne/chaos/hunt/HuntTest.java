@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -162,6 +163,10 @@ final class HuntTest {
 
   /** Hunts until so many clusters have ended. */
   private HuntRecord hunt(int clusters, HuntLab lab) throws Exception {
+    return hunt(clusters, 60, lab);
+  }
+
+  private HuntRecord hunt(int clusters, int seconds, HuntLab lab) throws Exception {
     AtomicInteger begun = new AtomicInteger();
     AtomicReference<Hunt> hunt = new AtomicReference<>();
     HuntLab counting =
@@ -199,7 +204,7 @@ final class HuntTest {
     Hunt.HuntPlan plan =
         new Hunt.HuntPlan("mykv", store, FAULTS, "any", List.of("set", "queue"), 30, 1, 1, 1, 1);
     hunt.set(new Hunt(plan, counting, listener, 20));
-    return hunt.get().run(60);
+    return hunt.get().run(seconds);
   }
 
   private static TestOutput output(ByteArrayOutputStream text) {
@@ -212,7 +217,7 @@ final class HuntTest {
 
   @Test
   void aCauseThatHidesBehindAnotherOneIsFoundToo() throws Exception {
-    HuntRecord record = hunt(36, new FaultyLab());
+    HuntRecord record = hunt(Hunt.SEARCH_ROUNDS + 32, new FaultyLab());
     assertThat(names(record))
         .containsExactly(AWAY, "acknowledged writes are gone", "stale read"); // Power kills, too.
     assertThat(record.causes()).allMatch(cause -> cause.shrunk().faults().with() == 9);
@@ -223,6 +228,38 @@ final class HuntTest {
           .allMatch(cluster -> Files.exists(cluster.resolve("test/results.edn")))
           .hasSizeLessThan((int) record.numbers().clusters());
     }
+  }
+
+  @Test
+  void minimizationWaitsForTheFirstRounds() throws Exception {
+    HuntRecord early = hunt(Hunt.SEARCH_ROUNDS / 2, new FaultyLab());
+    assertThat(early.causes()).isNotEmpty().allMatch(cause -> cause.shrunk() == null);
+    assertThat(hunt(Hunt.SEARCH_ROUNDS, new FaultyLab()).causes())
+        .anyMatch(cause -> cause.shrunk() != null);
+  }
+
+  @Test
+  void aShortHuntMinimizesBeforeItEnds() throws Exception {
+    AtomicInteger begun = new AtomicInteger();
+    CountDownLatch never = new CountDownLatch(1);
+    FaultyLab faulty = new FaultyLab();
+    HuntLab slow =
+        new HuntLab() {
+          @Override
+          public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
+            if (begun.incrementAndGet() > 4) {
+              never.await();
+            }
+            return faulty.run(cluster);
+          }
+
+          @Override
+          public MinimalFaults shrink(
+              Path directory, int finding, Path output, ShrinkingTurns turns) throws IOException {
+            return faulty.shrink(directory, finding, output, turns);
+          }
+        };
+    assertThat(hunt(5, 3, slow).causes()).isNotEmpty().allMatch(cause -> cause.shrunk() != null);
   }
 
   @Test
@@ -374,7 +411,7 @@ final class HuntTest {
   void aFaultWithoutEffectMakesNoSecondCause() throws Exception {
     HuntRecord record =
         hunt(
-            15,
+            Hunt.SEARCH_ROUNDS + 11,
             new FaultyLab() {
               @Override
               String cause(List<String> faults) {
@@ -398,7 +435,7 @@ final class HuntTest {
   void whatCanNotBeShrunkDoesNotStopTheHunt() throws Exception {
     HuntRecord record =
         hunt(
-            18,
+            Hunt.SEARCH_ROUNDS + 14,
             new FaultyLab() {
               @Override
               public MinimalFaults shrink(
@@ -531,7 +568,7 @@ final class HuntTest {
   void eachFindingOfARoundIsKeptAndMinimized() throws Exception {
     HuntRecord record =
         hunt(
-            12,
+            Hunt.SEARCH_ROUNDS + 8,
             new FaultyLab() {
               @Override
               public Path run(HuntedCluster cluster) throws IOException {
@@ -550,7 +587,7 @@ final class HuntTest {
             });
     assertThat(names(record)).containsExactly("outage", "stale read");
     assertThat(record.causes())
-        .allMatch(cause -> cause.failures().size() == 12)
+        .allMatch(cause -> cause.failures().size() == Hunt.SEARCH_ROUNDS + 8)
         .extracting(cause -> cause.shrunk().program())
         .containsExactlyInAnyOrder("clusters/1/test/shrunk/run", "clusters/1/test/shrunk-2/run");
   }
