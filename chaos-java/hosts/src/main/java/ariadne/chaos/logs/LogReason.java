@@ -56,7 +56,7 @@ public final class LogReason {
   /** An exception with its name, as Java, Python and JavaScript print it. */
   private static final Pattern EXCEPTION =
       Pattern.compile(
-          "(?:Uncaught )?((?:[\\w$]+\\.)*[A-Z][\\w$]*(?:Exception|Error|Exit)(?::.*)?)");
+          "(?:Uncaught )?((?:[\\w$]+\\.)*+[A-Z][\\w$]*(?:Exception|Error|Exit)(?::.*)?)");
 
   private static final String CAUSE = "Caused by: ";
   private static final String TRACEBACK = "Traceback (most recent call last):";
@@ -71,8 +71,10 @@ public final class LogReason {
           "\\{.*\"(?:level|severity|s)\":\\s*\"(?i:fatal|panic|dpanic|critical|F)\".*\\}");
   private static final Pattern JSON_ERROR =
       Pattern.compile("\\{.*\"(?:level|severity|s)\":\\s*\"(?i:error|E)\".*\\}");
+
+  /** Repeated groups must be possessive, or the matcher recurses for each repetition. */
   private static final Pattern JSON_TEXT =
-      Pattern.compile("\"(?:msg|message|error|err)\":\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
+      Pattern.compile("\"(?:msg|message|error|err)\":\\s*\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
   /** Of Redis, which has one mark for warnings and for its last words. */
   private static final Pattern REDIS = Pattern.compile("\\d+:[CSM] .{10,40}? # (.+)");

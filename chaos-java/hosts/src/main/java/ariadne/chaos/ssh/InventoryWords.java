@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 final class InventoryWords {
   /** A text as Python writes it. */
   private static final Pattern PYTHON_TEXT =
-      Pattern.compile("'((?:[^'\\\\]|\\\\[^xuUN])*)'|\"((?:[^\"\\\\]|\\\\[^xuUN])*)\"");
+      Pattern.compile("'((?:[^'\\\\]|\\\\[^xuUN])*+)'|\"((?:[^\"\\\\]|\\\\[^xuUN])*+)\"");
 
-  private static final Pattern PYTHON_NUMBER = Pattern.compile("[+-]?(0+|[1-9]\\d*(?:_\\d+)*)");
+  private static final Pattern PYTHON_NUMBER = Pattern.compile("[+-]?(0+|[1-9]\\d*(?:_\\d+)*+)");
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3]?[0-7]{1,2}|.)");
   private static final Pattern COMMENT = Pattern.compile("\\s*(?:#.*)?");
 

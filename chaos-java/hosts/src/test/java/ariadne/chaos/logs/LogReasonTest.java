@@ -156,6 +156,14 @@ final class LogReasonTest {
 
   /** Whoever hangs may have logged nothing but good news. */
   @Test
+  void aLongLineDoesNotOverflowTheStack() {
+    String message = "corrupt block: " + "0a \\n".repeat(5_000);
+    assertThat(LogReason.of(List.of("{\"s\":\"E\",\"msg\":\"" + message + "\"}"), pid -> false))
+        .startsWith("corrupt block: 0a");
+    assertThat(LogReason.of(List.of("a.".repeat(10_000)), pid -> false)).startsWith("a.a.");
+  }
+
+  @Test
   void theLastLineIsNoFailure() {
     List<String> log = List.of("n1 starts", "n1 reads its log");
     assertThat(LogReason.ofFailure(log, pid -> false)).isEmpty();

@@ -26,7 +26,7 @@ public final class FindingGroup {
 
   /** Numbers, addresses, hashes and quoted data. */
   private static final Pattern VARIABLE =
-      Pattern.compile("\\b0x[\\da-f]+\\b|\\b[\\da-f-]{16,}\\b|\"[^\"]*\"|\\d+(?:[.,:]\\d+)*");
+      Pattern.compile("\\b0x[\\da-f]+\\b|\\b[\\da-f-]{16,}\\b|\"[^\"]*\"|\\d+(?:[.,:]\\d+)*+");
 
   private FindingGroup() {}
 

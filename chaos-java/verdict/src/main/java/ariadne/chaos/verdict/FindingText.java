@@ -222,13 +222,15 @@ public record FindingText(Evidence evidence, Contract contract) {
       case DOWN ->
           runs.isEmpty() ? "was down" : "exited with " + ending(runs.getLast()) + " at each start";
       case NOT_LISTENING -> "was running but accepted no connections";
-      case NO_ANSWER -> "did not answer a " + probe(shortfall.answer().orElseThrow());
-      case REJECTS -> "rejected a " + probe(shortfall.answer().orElseThrow());
+      case NO_ANSWER -> "did not answer " + probe(shortfall.answer().orElseThrow());
+      case REJECTS -> "rejected " + probe(shortfall.answer().orElseThrow());
     };
   }
 
   private static String probe(ProbeAnswer answer) {
-    return answer.operation() + (answer.text().isEmpty() ? "" : " (" + answer.text() + ")");
+    return (answer.operation().matches("[aeio].*") ? "an " : "a ")
+        + answer.operation()
+        + (answer.text().isEmpty() ? "" : " (" + answer.text() + ")");
   }
 
   private String activity(NodeActivity activity) {
