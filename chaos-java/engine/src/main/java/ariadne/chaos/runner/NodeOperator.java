@@ -99,12 +99,15 @@ final class NodeOperator {
 
   /** Gives up when the node accepts no write for as long as an election may take. */
   private boolean write(String node, String key, AtomicInteger left) throws InterruptedException {
-    String value = "1".repeat(folder.lagBytes());
     try (Database client = serving.cluster().open(serving.spareProcess(node))) {
-      while (left.get() > 0
-          && await(
-              electionSeconds(),
-              () -> left.get() <= 0 || client.put(key, value).status() == ReplyStatus.OK)) {
+      for (int i = 0; left.get() > 0; i++) {
+        // MySQL and others do not replicate a write that changes nothing.
+        String value = Integer.toString(1 + i % 2).repeat(folder.lagBytes());
+        if (!await(
+            electionSeconds(),
+            () -> left.get() <= 0 || client.put(key, value).status() == ReplyStatus.OK)) {
+          break;
+        }
         left.decrementAndGet();
       }
     }

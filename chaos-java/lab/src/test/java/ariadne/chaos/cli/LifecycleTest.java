@@ -71,12 +71,16 @@ final class LifecycleTest {
     program("leave", "[ $LAB_NODE = n3 ]");
     program("join", "");
     ScheduledRun run =
-        run("programs=leave,join\nlag-writes=40", 3, "0.2 lag n3 for 1\n1.5 replace n1", 3);
+        run("programs=leave,join\nlag-writes=200", 3, "0.2 lag n3 for 1\n1.5 replace n1", 3);
 
     assertThat(Files.readAllLines(calls()))
         .endsWith("leave n1 on n2", "leave n1 on n3", "join n1 on n2", "start on n1 yes");
     assertThat(Files.readAllLines(run.nodeLog())).filteredOn("files: ."::equals).hasSize(2);
-    assertThat(run.folder().resolve("n2/data/operations")).content().contains("lab-lag");
+    assertThat(run.folder().resolve("n2/data/operations"))
+        .content()
+        .as("the extra writes change their keys")
+        .containsPattern("lab-lag.*\"1\"")
+        .containsPattern("lab-lag.*\"2\"");
     assertThat(run.folder().resolve("n3/data/operations")).content().doesNotContain("lab-lag");
   }
 
