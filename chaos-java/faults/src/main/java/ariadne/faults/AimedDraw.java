@@ -11,7 +11,8 @@ import java.util.function.Function;
 /**
  * Draws sequences that are aimed at one node: weaken it, disturb its recovery, restart it, and make
  * it the leader. Damage to one replica is otherwise hidden by the healthy ones. Maintenance runs
- * before and after. A step is left out if none of its kinds was chosen.
+ * afterwards, and in half of the sequences also before: it can erase the state that a bug needs. A
+ * step is left out if none of its kinds was chosen.
  */
 public final class AimedDraw {
   /** The kinds that leave a node with something to recover from. */
@@ -61,7 +62,9 @@ public final class AimedDraw {
     long tick = durationMillis / count / TICKS;
     for (long i = 0; i < count; i++) {
       long start = i * TICKS * tick;
-      add(FaultKind.MAINTAIN, start + tick, tick);
+      if (random.nextBoolean()) {
+        add(FaultKind.MAINTAIN, start + tick, tick);
+      }
       chosen(WEAKENING)
           .or(() -> chosen(Set.of(FaultKind.KILL)))
           .ifPresent(kind -> weaken(kind, start + 3 * tick, tick));

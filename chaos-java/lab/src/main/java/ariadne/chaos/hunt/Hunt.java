@@ -3,7 +3,6 @@ package ariadne.chaos.hunt;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ShrinkGoal;
-import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
@@ -40,11 +39,7 @@ public final class Hunt {
   /** Each cluster has so many seeds. */
   private static final long SEEDS = 1_000;
 
-  /**
-   * Minimization waits for this many rounds, or for the last quarter of the time. It takes as long
-   * as ten rounds, and the first rounds are the most likely to find something new. A suspicion does
-   * not wait, since only its repetitions can confirm it.
-   */
+  /** The first rounds are the most likely to find something new. */
   static final int SEARCH_ROUNDS = 20;
 
   /** With more at a time, each would take too long. */
@@ -194,8 +189,8 @@ public final class Hunt {
         startTasks(tasks, count, seconds, endNanos);
         TimeUnit.MILLISECONDS.sleep(pollMillis);
         noteProgress();
-        listener.status(
-            places.taken(), journal.record().numbers(), journal.record().causes().size());
+        int causes = (int) journal.record().causes().stream().filter(HuntCause::failsTest).count();
+        listener.status(places.taken(), journal.record().numbers(), causes);
       }
     } finally {
       stopped = true;
@@ -213,14 +208,12 @@ public final class Hunt {
   private synchronized void startTasks(
       ExecutorService tasks, ClusterCount count, long seconds, long endNanos) {
     long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - System.nanoTime());
-    boolean hasSearched =
-        journal.record().numbers().rounds() >= SEARCH_ROUNDS || 4 * leftSeconds < seconds;
     int most = count.now(places.taken());
     int mostShrinking = Math.min(MOST_SHRINKING, Math.max(1, most / 2));
     for (HuntCause cause : journal.record().causes()) {
       String group = cause.first().group();
       if (surveyed >= surveyRounds
-          && (hasSearched || cause.standing() == Standing.SUSPECTED)
+          && isDue(cause, 4 * leftSeconds < seconds)
           && shrinking.size() < mostShrinking
           && !shrinking.containsKey(group)
           && !givenUp.contains(group)
@@ -240,6 +233,16 @@ public final class Hunt {
       running.put(number, new ClusterProgress(cluster, 0));
       tasks.execute(() -> hunt(number, cluster));
     }
+  }
+
+  /** Whether to minimize a cause now, which takes as long as about ten rounds. */
+  private boolean isDue(HuntCause cause, boolean isLastQuarter) {
+    boolean hasSearched = journal.record().numbers().rounds() >= SEARCH_ROUNDS;
+    return switch (cause.standing()) {
+      case SUSPECTED -> true; // Only its repetitions can confirm it.
+      case PROVED -> hasSearched || isLastQuarter;
+      case ALLOWED -> hasSearched;
+    };
   }
 
   private HuntLab.HuntedCluster nextCluster(long number, int rounds) {
@@ -266,7 +269,8 @@ public final class Hunt {
     }
     HuntRecord record = journal.record();
     List<String> missing = isSurveying ? List.of() : record.coverage().missing();
-    HuntDraw.Choice choice = draw.draw(new Random(seed), record.causes(), missing);
+    HuntDraw.Choice choice =
+        draw.draw(new Random(seed), record.causes(), missing, record.numbers().faults());
     return cluster(
         number, choice.faults(), FaultPace.DENSE, seed, Math.min(rounds, choice.maxRounds()));
   }

@@ -4,12 +4,15 @@ import ariadne.faults.AimedDraw;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses what a cluster meets: some of the faults that were asked for, since one kind can keep
@@ -43,8 +46,10 @@ final class HuntDraw {
    *
    * @param known causes that were found before
    * @param missing faults that have had no effect yet
+   * @param counts how many faults of each kind have had an effect
    */
-  Choice draw(Random random, List<HuntCause> known, List<String> missing) {
+  Choice draw(
+      Random random, List<HuntCause> known, List<String> missing, Map<String, Long> counts) {
     // Each kind gets one round. More would not help: many databases never read their disk.
     for (String fault : missing) {
       if (faults.stream().anyMatch(it -> FaultCoverage.kind(it).equals(FaultCoverage.kind(fault)))
@@ -65,8 +70,26 @@ final class HuntDraw {
           some(random, faults, set -> leadsTo(set, front) && set.size() > front.kinds().size());
     } else {
       chosen = some(random, faults, set -> known.stream().noneMatch(cause -> leadsTo(set, cause)));
+      // Not always: a kind that seldom has an effect stays the rarest for ever.
+      chosen = random.nextInt(3) > 0 ? withRarest(chosen, known, counts) : chosen;
     }
     return new Choice(chosen, Integer.MAX_VALUE);
+  }
+
+  /** A short hunt has so few clusters that chance alone would neglect some kinds. */
+  private List<String> withRarest(
+      List<String> chosen, List<HuntCause> known, Map<String, Long> counts) {
+    return faults.stream()
+        .filter(fault -> counts.containsKey(FaultCoverage.kind(fault)))
+        .sorted(Comparator.comparing(fault -> counts.get(FaultCoverage.kind(fault))))
+        .map(
+            fault ->
+                chosen.contains(fault)
+                    ? chosen
+                    : Stream.concat(Stream.of(fault), chosen.stream().skip(1)).toList())
+        .filter(set -> known.stream().noneMatch(cause -> leadsTo(set, cause)))
+        .findFirst()
+        .orElse(chosen);
   }
 
   private static String withOtherShapes(String fault, List<String> missing) {

@@ -6,6 +6,7 @@ import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.verdict.Standing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 final class HuntDrawTest {
   private static final List<String> FAULTS =
       List.of("partition", "kill", "pause", "clock", "power", "disk");
+  private static final Map<String, Long> COUNTS = Map.of("clock", 1L, "partition", 2L, "disk", 15L);
   private static final HuntFailure FAILURE =
       new HuntFailure(
           "gone",
@@ -35,13 +37,19 @@ final class HuntDrawTest {
     List<HuntCause> known = List.of(new HuntCause(FAILURE, shrunk, List.of(FAILURE)));
     Random random = new Random(1);
     return IntStream.range(0, 1000)
-        .filter(i -> draw.draw(random, known, List.of()).faults().containsAll(kinds))
+        .filter(i -> draw.draw(random, known, List.of(), COUNTS).faults().containsAll(kinds))
         .count();
   }
 
   @Test
   void clustersAreSparedAFailureThatIsNotShrunkYet() {
     assertThat(meeting(FAILURE.kinds(), null)).isZero();
+  }
+
+  @Test
+  void mostClustersGetTheRarestKindThatHasAnEffect() {
+    assertThat(meeting(Set.of("clock"), null)).isBetween(700L, 850L);
+    assertThat(meeting(Set.of("kill"), null)).isBetween(100L, 400L);
   }
 
   @Test
@@ -55,7 +63,8 @@ final class HuntDrawTest {
   @Test
   void missingDiskErrorsShareOneRound() {
     assertThat(
-            new HuntDraw(FAULTS).draw(new Random(1), List.of(), List.of("disk:full", "disk:slow")))
+            new HuntDraw(FAULTS)
+                .draw(new Random(1), List.of(), List.of("disk:full", "disk:slow"), COUNTS))
         .isEqualTo(new HuntDraw.Choice(List.of("disk:full+slow"), 1));
   }
 

@@ -40,6 +40,7 @@ final class HuntTest {
   private static final String AWAY = "a node did not start again";
 
   @TempDir Path store;
+  private int shownCauses;
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
   private final List<String> told = Collections.synchronizedList(new ArrayList<>());
@@ -196,6 +197,7 @@ final class HuntTest {
 
           @Override
           public void status(int running, HuntNumbers numbers, int causes) {
+            shownCauses = causes;
             if (numbers.rounds() > 0) {
               firstRound.complete(null);
             }
@@ -222,6 +224,7 @@ final class HuntTest {
         .containsExactly(AWAY, "acknowledged writes are gone", "stale read"); // Power kills, too.
     assertThat(record.causes()).allMatch(cause -> cause.shrunk().faults().with() == 9);
     assertThat(told).filteredOn(text -> text.startsWith("new: ")).hasSize(3);
+    assertThat(shownCauses).isEqualTo(3);
     assertThat(record.numbers().met()).isEqualTo(record.numbers().rounds());
     try (Stream<Path> clusters = Files.list(store.resolve("clusters"))) {
       assertThat(clusters) // Only failures keep their files.
@@ -238,11 +241,18 @@ final class HuntTest {
         .anyMatch(cause -> cause.shrunk() != null);
   }
 
-  @Test
-  void aShortHuntMinimizesBeforeItEnds() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"proved, true", "allowed, false"})
+  void aShortHuntMinimizesOnlyItsCauses(String standing, boolean isMinimized) throws Exception {
     AtomicInteger begun = new AtomicInteger();
     CountDownLatch never = new CountDownLatch(1);
-    FaultyLab faulty = new FaultyLab();
+    FaultyLab faulty =
+        new FaultyLab() {
+          @Override
+          String standing() {
+            return standing;
+          }
+        };
     HuntLab slow =
         new HuntLab() {
           @Override
@@ -259,7 +269,9 @@ final class HuntTest {
             return faulty.shrink(directory, finding, output, turns);
           }
         };
-    assertThat(hunt(5, 3, slow).causes()).isNotEmpty().allMatch(cause -> cause.shrunk() != null);
+    assertThat(hunt(5, 3, slow).causes())
+        .isNotEmpty()
+        .allMatch(cause -> (cause.shrunk() != null) == isMinimized);
   }
 
   @Test
@@ -481,6 +493,7 @@ final class HuntTest {
     assertThat(summary(record))
         .startsWith("0 Nothing found")
         .contains("Possibly intended behaviour:");
+    assertThat(shownCauses).isZero();
     assertThat(record.causes()).singleElement().satisfies(it -> assertThat(it.shrunk()).isNull());
   }
 
