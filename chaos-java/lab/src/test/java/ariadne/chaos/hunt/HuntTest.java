@@ -74,7 +74,7 @@ final class HuntTest {
       Map<Object, Object> found = new LinkedHashMap<>();
       found.put(
           Keyword.of("valid?"),
-          cause.isEmpty() || standing().equals("proved")
+          cause.isEmpty() || !standing().equals("suspected")
               ? (Object) cause.isEmpty()
               : Keyword.of("unknown"));
       found.put(Keyword.of("summary"), "Found: " + cause);
