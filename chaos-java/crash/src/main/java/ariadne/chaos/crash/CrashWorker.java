@@ -82,7 +82,8 @@ public final class CrashWorker {
 
   /** Explores until everything is tried or the time is over. */
   public void run() throws IOException, InterruptedException {
-    try (Workspace workspace = new Workspace(directory.resolve(name), plan);
+    Path scratch = directory.resolve(name);
+    try (Workspace workspace = new Workspace(scratch, plan);
         CrashSubject subject = plan.open(workspace);
         RunRecorder recorder = new RunRecorder(subject, workspace, plan.clusterNodes())) {
       Optional<SharedRecording> recording =
@@ -91,7 +92,7 @@ public final class CrashWorker {
         explore(recording.get().runs(), workspace, recorder);
       }
     } catch (BadInput e) {
-      report(WorkerReport.refusing(e.getMessage()));
+      report(WorkerReport.refusing(Workspace.withHostPaths(e.getMessage(), scratch)));
     }
   }
 

@@ -5,6 +5,7 @@ import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.command.BadInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,11 +47,19 @@ final class DatabaseLab implements AutoCloseable {
         .toList();
   }
 
-  /** The first start of all: a failure is explained as in a test. */
+  /**
+   * Starts all nodes for the first time, and waits until they are available.
+   *
+   * @throws BadInput if they are not, with the same explanation as in a test
+   */
   void startFirst(Path empty, long millis) throws IOException, InterruptedException {
     attach(empty, true);
-    lab.startAll(millis, startOrder);
-    cluster.awaitServing(millis);
+    try {
+      lab.startAll(millis, startOrder);
+      cluster.awaitServing(millis);
+    } catch (LabException e) {
+      throw new BadInput(e.getMessage());
+    }
   }
 
   /** Kills all nodes that are not idle, and gives a state to those that start later. */

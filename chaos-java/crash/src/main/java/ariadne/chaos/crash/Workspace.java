@@ -24,9 +24,10 @@ import java.util.TreeSet;
 final class Workspace implements AutoCloseable {
 
   private static final Path ROOT = Path.of("/run/crash-test");
+  private static final Path LAB = ROOT.resolve("lab");
 
   /** For the lab: logs, and the files of an image. */
-  final Path lab = ROOT.resolve("lab");
+  final Path lab = LAB;
 
   /** {@code LAB_DATA} of a single node. */
   final Path data = data("n1");
@@ -70,6 +71,11 @@ final class Workspace implements AutoCloseable {
     }
     SystemTool.run("mount", "-t", "tmpfs", "states", memory.toString());
     useDisk();
+  }
+
+  /** Rewrites the paths in a message so that they exist outside the worker's mount namespace. */
+  static String withHostPaths(String message, Path scratch) {
+    return message.replace(LAB + "/", scratch + "/");
   }
 
   /** Keeps states on the ordinary disk, where unchanged files need not be written again. */

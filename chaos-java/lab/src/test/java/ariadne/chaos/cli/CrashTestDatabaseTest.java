@@ -42,6 +42,25 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
     assertThat(output.exitCode()).as(text(output)).isEqualTo(exitCode);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1, exit 2, exited before it became available",
+    "3, exit 2, exited before it became available",
+    "1, exec sleep 60, does not listen"
+  })
+  void aFailedFirstStartIsBadInputAndNamesALogThatExists(int nodes, String then, String words) {
+    CommandOutput output =
+        crashTest(
+            "--start=echo 'db: error: no such option'; " + then,
+            "--nodes=" + nodes,
+            "--start-seconds=5",
+            "--workers=1");
+    String text = text(output).strip();
+    assertThat(output.exitCode()).as(text).isEqualTo(Main.BAD_INPUT);
+    assertThat(text).contains(words, "db: error: no such option");
+    assertThat(Path.of(text.replaceFirst(".* see ", ""))).content().contains("no such option");
+  }
+
   @Test
   void theCorrectExamplePassesAndLosesWritesWithoutItsFsync() throws Exception {
     String start = ScheduledRun.CORRECT_STORE + ScheduledRun.NODE_OPTIONS;
