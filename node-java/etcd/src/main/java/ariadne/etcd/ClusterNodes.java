@@ -66,7 +66,7 @@ final class ClusterNodes {
             ClientSettings.standard(cluster, endpoints)
                 .withName("etcd-locks")
                 .withTimeouts(PATIENCE_MILLIS, STATUS_TIMEOUT_MILLIS));
-    this.urls = new MemberUrls(config.data().getParent());
+    this.urls = new MemberUrls(config.dataParent());
   }
 
   /** This node comes first, at the address where it listens. */

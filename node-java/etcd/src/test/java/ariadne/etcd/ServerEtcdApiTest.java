@@ -76,6 +76,9 @@ class ServerEtcdApiTest {
             + tls("bob")
             + "node=n1\nadministrators=alice\ndata=%s/n1\netcd.listen=%s\n".formatted(dir, etcd));
     ServerProcess.format(config);
+    // The server gets a relative path without a parent, as the manual suggests for one machine.
+    Files.writeString(
+        dir.resolve("relative.properties"), Files.readString(config).replace(dir + "/n1", "n1"));
     Path log = dir.resolve("log");
     server =
         new ProcessBuilder(
@@ -86,7 +89,8 @@ class ServerEtcdApiTest {
                 System.getProperty("java.class.path"),
                 Main.class.getName(),
                 "server",
-                "--config=" + config)
+                "--config=relative.properties")
+            .directory(dir.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

@@ -63,7 +63,7 @@ public final class ConsoleAccess {
   }
 
   private Path secretDirectory() {
-    return config.data().toAbsolutePath().getParent();
+    return config.dataParent();
   }
 
   /** Returns null on failure, because a full disk must not keep the node from starting. */

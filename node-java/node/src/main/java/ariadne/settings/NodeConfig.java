@@ -425,6 +425,11 @@ public record NodeConfig(
         defaults.fetchExpiryNanos());
   }
 
+  /** The directory that contains the data directory, also if that is a bare name such as n1. */
+  public Path dataParent() {
+    return data.toAbsolutePath().getParent();
+  }
+
   private static Path path(String key, String text) {
     try {
       return Path.of(text);
