@@ -4,8 +4,10 @@ import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.CrashEvidence.Confirmation;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
+import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.terminal.TestOutput;
@@ -44,6 +46,7 @@ public final class CrashTestRun {
   private final long beganNanos = System.nanoTime();
   private final CrashScope scope;
   private final WorkerStarter starter;
+  private final boolean usesImage;
   private final WorkerScaling scaling = new WorkerScaling();
   private CrashResults resumed = CrashResults.NONE;
   private long endMillis;
@@ -51,9 +54,15 @@ public final class CrashTestRun {
   private long announced;
   private boolean hasLostWorker;
 
-  public CrashTestRun(CrashPlan plan, CrashScope scope, WorkerStarter starter, TestOutput output) {
+  public CrashTestRun(
+      CrashPlan plan,
+      CrashScope scope,
+      WorkerStarter starter,
+      boolean usesImage,
+      TestOutput output) {
     this.scope = scope;
     this.starter = starter;
+    this.usesImage = usesImage;
     this.plan = plan;
     this.output = output;
   }
@@ -99,9 +108,24 @@ public final class CrashTestRun {
       workers.forEach(Process::destroy);
       workers.forEach(worker -> worker.onExit().join());
       output.clear();
+      if (usesImage) {
+        reclaimWorkerFiles();
+      }
     }
     double seconds = seconds() + earlier.map(CrashProgress::millis).orElse(0L) / 1e3;
     return folder.finish(outcome(reports), plan.minCoveragePercent(), seconds, output);
+  }
+
+  /**
+   * Gives the files of an image's users to the current user, who could not delete them otherwise. A
+   * worker cannot be relied on for this, since it may have been killed.
+   */
+  private void reclaimWorkerFiles() {
+    for (int i = 0; i < workers.size(); i++) {
+      String files = shared.resolve(CrashWorker.name(i)).toString();
+      List<String> chown = List.of("chown", "-hR", "0:0", "--", files);
+      SystemTool.attempt(NetworkNamespaces.command(chown, /* withUsers= */ true));
+    }
   }
 
   private CrashProgress resumable(Path folder) {

@@ -19,6 +19,7 @@ import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
@@ -343,10 +344,11 @@ public final class CrashTestCommand implements Subcommand {
     CrashScope scope =
         CrashScope.of(
             plan, Launcher.named("./ariadne crash-test"), OptionWords.of(spec, NOT_FOR_REPLAY));
+    boolean usesImage = target instanceof ImageTarget;
     return reported(
         plan.name(),
         output ->
-            new CrashTestRun(plan, scope, this::workerCommand, output)
+            new CrashTestRun(plan, scope, this::workerCommand, usesImage, output)
                 .run(store, Optional.ofNullable(workers), Optional.ofNullable(resume)));
   }
 
