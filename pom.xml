@@ -287,7 +287,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
+              <!-- This and the -J options apply only if javac is forked, as when Maven runs on an older JDK. -->
               <maxmem>768m</maxmem>
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-serial</arg>
@@ -310,6 +310,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
