@@ -130,6 +130,9 @@ public final class CrashTestRun {
 
   private CrashProgress resumable(Path folder) {
     CrashProgress progress = CrashProgress.read(folder);
+    BadInput.require(
+        progress.scope().parts().size() == 1,
+        folder + " has merged results; resume each part from its own folder, and merge again");
     scope.requireSameTest(progress.scope(), folder);
     BadInput.require(
         progress.scope().parts().equals(scope.parts()),

@@ -166,6 +166,8 @@ final class CrashTestCommandTest extends CrashTestFixture {
     assertThat(text(crashTest(merge.toArray(String[]::new))))
         .contains("1 cause proved", "Full coverage: 6 of 6 groups of crash points, 5 of 5");
     assertThat(store.resolve("latest/finding-1/state/f")).hasContent("0");
+    String merged = "--resume=" + store.resolve("latest").toRealPath();
+    assertThat(text(commands("echo 0 >f", REPLACE, DURABLE, merged))).contains("merged results");
     assertThat(text(crashTest("--merge", merge.get(1), merge.get(1)))).contains("repeats a part");
   }
 
