@@ -121,7 +121,7 @@ public record ShellProgram(
   public String commandHint() {
     return start.contains("LAB_") || !start.contains(" ")
         ? ""
-        : "; its command names no $LAB_ variable: write it in single quotes, since between double"
-            + " quotes your shell has replaced them";
+        : "; its command names no $LAB_ variable: if you wrote one, use single quotes, since your"
+            + " shell expands variables in double quotes";
   }
 }
