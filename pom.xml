@@ -38,6 +38,8 @@
     <test.heap>768m</test.heap>
     <!-- Most tests run too short for the optimising compiler: without it they take a third less. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Fewer page faults, which are slow in a VM. Ignored silently where there are no huge pages. -->
+    <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- Suites that take real time or real processes carry the tag "slow"; mvn verify -Dslow runs them. -->
     <excluded.tags>slow</excluded.tags>
     <!-- The profile "developer" sets them. -->
@@ -165,7 +167,7 @@
               <configuration>
                 <target>
                   <java classname="ariadne.pages.PageCompiler" classpathref="maven.compile.classpath" fork="true" failonerror="true">
-                    <jvmarg line="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
+                    <jvmarg line="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${huge.pages}"/>
                     <arg value="${page.main}"/>
                     <arg value="${project.build.directory}/page/page.js"/>
                   </java>
@@ -243,7 +245,7 @@
           <execution><id>default-test</id><phase>${test.phase}</phase></execution>
         </executions>
         <configuration>
-          <argLine>-Xmx${test.heap} -XX:+UseSerialGC ${test.compiler}</argLine>
+          <argLine>-Xmx${test.heap} -XX:+UseSerialGC ${test.compiler} ${huge.pages}</argLine>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
           <!-- Java reads file names by the locale; some tests have names that are not ASCII. -->
@@ -294,6 +296,10 @@
                 <!-- A compiler runs too short to optimise itself: this halves its processor time. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <!-- See huge.pages. -->
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
               </compilerArgs>
             </configuration>
           </plugin>
