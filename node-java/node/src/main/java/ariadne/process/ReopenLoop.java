@@ -25,7 +25,8 @@ import org.apache.logging.log4j.Logger;
 /**
  * Runs a node on one data directory after another, for {@code crash-test}: the start of a JVM costs
  * far more than a recovery. If a node fails, the process exits as usual. The nodes have the limits
- * {@link NodeLimits#SHORT_LOG}.
+ * {@link NodeLimits#SHORT_LOG} and compact eagerly. Otherwise one early fetch would keep the log
+ * for the whole recording, which then might have no snapshot transfer.
  *
  * <p>Each connection to a Unix socket carries one request, as by {@code DataOutput.writeUTF}: the
  * directory to open, or an empty string to stop the node. The response is a byte, 1 for success.
@@ -71,7 +72,7 @@ public final class ReopenLoop {
         takeAsOriginal(current.data());
         int exitCode =
             ServerProcess.run(
-                current.withReserve(RESERVE_BYTES),
+                current.withReserve(RESERVE_BYTES).withEagerCompaction(),
                 NodeLimits.SHORT_LOG,
                 clock,
                 factory,

@@ -241,27 +241,35 @@ public record NodeConfig(
 
   /** The same config with a secret. */
   public NodeConfig withSecret(ClusterSecret secret) {
-    return with(secret.clusterId(cluster), self, data, reserveBytes, remedies, secret, restricted);
+    String clusterId = secret.clusterId(cluster);
+    return with(clusterId, self, data, retention, reserveBytes, remedies, secret, restricted);
   }
 
   /** The same config for a node whose front end does, or does not, authenticate its clients. */
   public NodeConfig withRestricted(boolean its) {
-    return with(cluster, self, data, reserveBytes, remedies, secret, its);
+    return with(cluster, self, data, retention, reserveBytes, remedies, secret, its);
   }
 
   /** The same config for another command. */
   public NodeConfig withRemedies(Remedies its) {
-    return with(cluster, self, data, reserveBytes, its, secret, restricted);
+    return with(cluster, self, data, retention, reserveBytes, its, secret, restricted);
   }
 
   /** The same config with another data directory. */
   public NodeConfig withData(Path directory) {
-    return with(cluster, self, directory, reserveBytes, remedies, secret, restricted);
+    return with(cluster, self, directory, retention, reserveBytes, remedies, secret, restricted);
   }
 
   /** The same config with another reserve, which may be smaller than a file may set. */
   public NodeConfig withReserve(long bytes) {
-    return with(cluster, self, data, bytes, remedies, secret, restricted);
+    return with(cluster, self, data, retention, bytes, remedies, secret, restricted);
+  }
+
+  /** The same config for a node whose compaction does not wait for nodes that catch up. */
+  public NodeConfig withEagerCompaction() {
+    Retention eager =
+        new Retention(retention.snapshotBlocks(), retention.compaction(), retention.limits(), 0);
+    return with(cluster, self, data, eager, reserveBytes, remedies, secret, restricted);
   }
 
   /** The name of the cluster without its random part. */
@@ -280,6 +288,7 @@ public record NodeConfig(
         cluster,
         new Member(id, self.name(), self.address()),
         data,
+        retention,
         reserveBytes,
         remedies,
         secret,
@@ -290,6 +299,7 @@ public record NodeConfig(
       String itsCluster,
       Member itsSelf,
       Path itsData,
+      Retention itsRetention,
       long itsReserveBytes,
       Remedies itsRemedies,
       ClusterSecret itsSecret,
@@ -302,7 +312,7 @@ public record NodeConfig(
         admin,
         fixedAdmin,
         members,
-        retention,
+        itsRetention,
         known,
         rejoins,
         quotaBytes,

@@ -67,6 +67,27 @@ final class ReopenLoopTest {
     }
   }
 
+  @Test
+  void aFetchDoesNotDelayCompaction() throws Exception {
+    try (ProcessCluster cluster =
+        new ProcessCluster(dir, 1, new Random(), List.of("snapshot.blocks=12"))) {
+      start(cluster);
+      try (AriadneClient client = cluster.client(0)) {
+        writeUntilArchived(client, cluster.data(0).resolve("archive/00000001.seg"));
+        assertThat(AriadneClient.await(client.snapshot(0, 0, 100))).isInstanceOf(Outcome.Ok.class);
+        writeUntilArchived(client, cluster.data(0).resolve("archive/00000020.seg"));
+      }
+    }
+  }
+
+  private static void writeUntilArchived(AriadneClient client, Path segment) {
+    for (int i = 0; i < 500 && !Files.exists(segment); i++) {
+      assertThat(AriadneClient.await(client.put(KEY, Bytes.of(new byte[28_000]))))
+          .isInstanceOf(Outcome.Ok.class);
+    }
+    assertThat(segment).exists();
+  }
+
   private void start(ProcessCluster cluster) throws IOException {
     cluster.start(0, List.of("sh", "-c", "exec \"$@\" --lab-reopen \"$0\"", socket().toString()));
   }
