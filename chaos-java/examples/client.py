@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A client for mykv: reads one operation per line, prints one answer per line."""
+import http.client
 import json
 import os
 import sys
@@ -16,7 +17,11 @@ def ask(method, key, value=None):
 def execute(op):
     if op["f"] == "read":
         try:
-            return {"ok": ask("GET", op["key"]).read().decode()}
+            response = ask("GET", op["key"])
+            value = response.read().decode()
+            # A response that ends within its headers would look like an empty value.
+            complete = value or response.chunked or response.length == 0
+            return {"ok": value} if complete else {"fail": "the response was cut off"}
         except urllib.error.HTTPError as e:
             return {"ok": None} if e.code == 404 else {"fail": str(e)}
     if op["f"] == "write":
@@ -29,6 +34,6 @@ print('{"ready":true}', flush=True)
 for line in sys.stdin:
     try:
         answer = execute(json.loads(line))
-    except OSError as e:  # The write may have happened.
+    except (OSError, http.client.HTTPException) as e:  # The write may have happened.
         answer = {"unknown": str(e)}
     print(json.dumps(answer), flush=True)

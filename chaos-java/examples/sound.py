@@ -302,7 +302,10 @@ def serve_lines() -> None:
             continue
         try:
             connection.request("POST", "/", line.strip())
-            print(connection.getresponse().read().decode(), flush=True)
+            answer = connection.getresponse().read().decode()
+            if not answer:  # http.client accepts headers that are cut off.
+                raise ConnectionError("the connection was closed")
+            print(answer, flush=True)
         except (OSError, http.client.HTTPException) as error:  # It may have happened.
             connection.close()
             print(json.dumps({"unknown": repr(error)}), flush=True)
