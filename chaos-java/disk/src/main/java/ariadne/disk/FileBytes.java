@@ -199,8 +199,12 @@ final class FileBytes {
   boolean writeDirectly(ByteBuffer data, long offset) throws IOException {
     int firstNew = (int) Math.max(blocksIn(size), offset / BLOCK);
     long end = offset + data.remaining();
+    // ext4 orders new blocks before the commit only if their extent starts beyond the file's end.
+    boolean extendsHole = offset / BLOCK < firstNew && !allocated.get(firstNew - 1);
     boolean grows = write(data, offset);
-    ends.set(firstNew, Math.max(firstNew, blocksIn(end)));
+    if (!extendsHole) {
+      ends.set(firstNew, Math.max(firstNew, blocksIn(end)));
+    }
     return reach(offset, end) || grows;
   }
 

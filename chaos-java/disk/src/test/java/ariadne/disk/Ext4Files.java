@@ -1,6 +1,7 @@
 package ariadne.disk;
 
 import ariadne.disk.PlainDisk.PlainFile;
+import ariadne.disk.PlainDisk.PlainNode;
 import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A real ext4 in a file. When its power fails, a copy of the file takes its place, as it is while
@@ -17,6 +19,7 @@ import java.nio.file.StandardOpenOption;
  */
 final class Ext4Files extends KernelFiles implements AutoCloseable {
   private static final long IMAGE_BYTES = 24 << 20;
+  private static final long LONGEST_TICK_NANOS = 10_000_000;
 
   /** The number of fallocate, which no command does without a force. */
   private static final int FALLOCATE = System.getProperty("os.arch").equals("aarch64") ? 47 : 285;
@@ -130,6 +133,21 @@ final class Ext4Files extends KernelFiles implements AutoCloseable {
   @Override
   public void sync() throws IOException {
     run("sync", "-f", mount.toString());
+    awaitTick();
+  }
+
+  @Override
+  public void force(PlainNode node, boolean dataOnly) throws IOException {
+    super.force(node, dataOnly);
+    awaitTick();
+  }
+
+  /** An overwrite in the same clock tick keeps the mtime, so its fsync would commit nothing. */
+  private static void awaitTick() {
+    long end = System.nanoTime() + LONGEST_TICK_NANOS;
+    while (end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
+    }
   }
 
   @Override

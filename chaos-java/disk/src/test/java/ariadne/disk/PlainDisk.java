@@ -102,6 +102,13 @@ final class PlainDisk {
       return !dirty.isEmpty();
     }
 
+    /** Whether a range crosses the end of the file, and the last block is a hole. */
+    boolean extendsHole(int from, int to) {
+      int last = (bytes.length - 1) / BLOCK;
+      boolean isHole = !journal.blocks.containsKey(last) && !dirty.contains(last);
+      return isHole && from < bytes.length && bytes.length < to;
+    }
+
     private boolean hasUnflushed() {
       return Stream.of(before, journal)
           .flatMap(version -> version.blocks.values().stream())
@@ -429,10 +436,11 @@ final class PlainDisk {
 
   void writeDirectly(PlainFile file, int offset, byte[] data) {
     int size = file.bytes.length;
+    boolean extendsHole = file.extendsHole(offset, offset + data.length);
     write(file, offset, data);
     file.writeBack(offset, offset + data.length);
     for (int block = offset / BLOCK; block * BLOCK < offset + data.length; block++) {
-      if (block * BLOCK >= size) {
+      if (block * BLOCK >= size && !extendsHole) {
         file.ends.add(block);
       }
     }

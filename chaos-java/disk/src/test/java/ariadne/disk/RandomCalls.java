@@ -140,6 +140,9 @@ final class RandomCalls {
     int blocks = 1 + random.nextInt((MOST_BYTES - offset) / PlainDisk.BLOCK);
     byte[] data = new byte[blocks * PlainDisk.BLOCK];
     random.nextBytes(data);
+    if (disk.isReal() && file.extendsHole(offset, offset + data.length)) {
+      return; // ext4 has two outcomes, depending on its caches. Ext4Test checks the weaker one.
+    }
     disk.writeDirectly(file, offset, data);
     plain.writeDirectly(file, offset, data);
     release(file);
