@@ -141,7 +141,7 @@ final class RandomCalls {
     byte[] data = new byte[blocks * PlainDisk.BLOCK];
     random.nextBytes(data);
     if (disk.isReal() && file.extendsHole(offset, offset + data.length)) {
-      return; // ext4 has two outcomes, depending on its caches. Ext4Test checks the weaker one.
+      return; // ext4 has two outcomes here. A test with fixed cases checks the weaker one.
     }
     disk.writeDirectly(file, offset, data);
     plain.writeDirectly(file, offset, data);
