@@ -7,6 +7,8 @@ import ariadne.disk.PlainDisk.PlainFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,28 +43,34 @@ class Ext4Test {
     assumeTrue(Files.isWritable(Path.of("/dev/loop-control")), "only root can mount ext4 here");
     int end = 3 * PlainDisk.BLOCK;
     byte[] one = {1};
-    try (Ext4Files disk = new Ext4Files(folder)) {
-      PlainDisk plain = disk.plain();
-      PlainFile file = new PlainFile(0644);
-      disk.create(plain.top, "a", file);
-      plain.create(plain.top, "a", file);
-      for (int at : new int[] {written, end}) {
-        disk.write(file, at, one);
-        plain.write(file, at, one);
+    TestClock clock = new TestClock();
+    Path store = Files.createDirectory(folder.resolve("store"));
+    FileAttributes top = new FileAttributes(Inode.FOLDER | 0755, 0, 0);
+    NodeDisk model = new NodeDisk(store, false, top, new SplittableRandom(1), clock);
+    try (Ext4Files ext4 = new Ext4Files(folder)) {
+      for (TestedDisk disk : List.of(ext4, new CalledDisk(model, false, clock))) {
+        PlainDisk plain = disk.plain();
+        PlainFile file = new PlainFile(0644);
+        disk.create(plain.top, "a", file);
+        plain.create(plain.top, "a", file);
+        for (int at : new int[] {written, end}) {
+          disk.write(file, at, one);
+          plain.write(file, at, one);
+        }
+        disk.resize(file, size);
+        plain.resize(file, size);
+        disk.sync();
+        plain.sync();
+        disk.cut(CutKind.ALL); // Without a remount, ext4 writes the block back in every case.
+        disk.writeDirectly(file, offset, new byte[end - offset]);
+        plain.writeDirectly(file, offset, new byte[end - offset]);
+        disk.write(file, end - 1, one);
+        plain.write(file, end - 1, one);
+        disk.force(plain.top, false);
+        plain.force(plain.top, false);
+        disk.cut(CutKind.ALL);
+        assertThat(disk.read(file)).endsWith(expected).isEqualTo(file.lasting());
       }
-      disk.resize(file, size);
-      plain.resize(file, size);
-      disk.sync();
-      plain.sync();
-      disk.cut(CutKind.ALL); // Without a remount, ext4 writes the block back in every case.
-      disk.writeDirectly(file, offset, new byte[end - offset]);
-      plain.writeDirectly(file, offset, new byte[end - offset]);
-      disk.write(file, end - 1, one);
-      plain.write(file, end - 1, one);
-      disk.force(plain.top, false);
-      plain.force(plain.top, false);
-      disk.cut(CutKind.ALL);
-      assertThat(disk.read(file)).endsWith(expected).isEqualTo(file.lasting());
     }
   }
 
