@@ -9,12 +9,9 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.BindableService;
-import io.grpc.ManagedChannel;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.inprocess.InProcessChannelBuilder;
-import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.AdaptiveByteBufAllocator;
 import io.netty.buffer.ByteBufAllocator;
@@ -31,7 +28,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -62,8 +58,7 @@ final class ClientPort implements Closeable {
   private static final Logger LOG = LogManager.getLogger(ClientPort.class);
   private static final ByteBufAllocator ALLOCATOR = new AdaptiveByteBufAllocator(false);
 
-  private final io.grpc.Server inProcess;
-  private final ManagedChannel channel;
+  private final GatewayChannel channel;
   private final List<GrpcServer> grpcServers = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
 
@@ -77,14 +72,7 @@ final class ClientPort implements Closeable {
     int requestBytes = flags.maxRequestBytes() + OVERHEAD_BYTES;
     List<ServerServiceDefinition> intercepted =
         services.stream().map(each -> ServerInterceptors.intercept(each, interceptors)).toList();
-    String name = UUID.randomUUID().toString();
-    this.inProcess =
-        InProcessServerBuilder.forName(name)
-            .directExecutor()
-            .addServices(intercepted)
-            .build()
-            .start();
-    this.channel = InProcessChannelBuilder.forName(name).directExecutor().build();
+    this.channel = new GatewayChannel(intercepted);
 
     PemFiles.ForClients tls = flags.usesHttps() ? files.forClients() : null;
     ServerBuilder builder = longLived(Server.builder(), flags);
@@ -234,7 +222,6 @@ final class ClientPort implements Closeable {
     grpcServers.parallelStream().forEach(server -> server.stop(STOP_MILLIS));
     servers.forEach(server -> server.stop().join());
     grpcServers.forEach(GrpcServer::close);
-    channel.shutdownNow();
-    inProcess.shutdownNow();
+    channel.close();
   }
 }

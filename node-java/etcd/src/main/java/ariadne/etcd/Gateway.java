@@ -21,8 +21,6 @@ import com.linecorp.armeria.common.websocket.WebSocketWriter;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.websocket.WebSocketService;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -48,7 +46,7 @@ final class Gateway {
   /** Of the headers that are for the service, as gRPC's metadata. */
   private static final String METADATA_PREFIX = "grpc-metadata-";
 
-  private final Channel channel;
+  private final GatewayChannel channel;
   private final int maxRequestBytes;
   private final CallSlots slots;
 
@@ -57,7 +55,7 @@ final class Gateway {
    * @param maxRequestBytes of one request in JSON
    * @param maxCalls at a time; further ones wait
    */
-  Gateway(Channel channel, int maxRequestBytes, int maxCalls) {
+  Gateway(GatewayChannel channel, int maxRequestBytes, int maxCalls) {
     this.channel = channel;
     this.maxRequestBytes = maxRequestBytes;
     this.slots = new CallSlots(maxCalls);
@@ -243,7 +241,7 @@ final class Gateway {
       MethodDescriptor<Message, Message> method,
       StreamWriter<?> responses,
       JsonCall.ResponseWriter writer) {
-    return new JsonCall(method, channel.newCall(method, CallOptions.DEFAULT), responses, writer);
+    return new JsonCall(method, channel.newCall(method), responses, writer);
   }
 
   private static Metadata metadata(RequestHeaders headers) {
@@ -275,7 +273,7 @@ final class Gateway {
             return;
           }
           responses.whenComplete().whenComplete((done, failure) -> slots.free());
-          call.start(metadata);
+          call.start(GatewayChannel.identify(metadata, context));
           requests.run();
         };
     // In the context of its own request, which tells the services when a response is sent.
