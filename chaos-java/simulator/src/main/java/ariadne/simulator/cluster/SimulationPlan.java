@@ -51,7 +51,7 @@ public record SimulationPlan(
     @Default("1000") int waiting, // most requests that wait at a node, or transactions for a block
     @Default("true") boolean retries, // whether clients repeat failed requests
     @Default("false") boolean pinned, // whether each client reads from one node only
-    @Default("5000") long clientMillis, // timeout of a client's operation
+    @Default("5000") long clientMillis, // timeout of an operation, in clients and nodes
     @Default("8") int outstanding, // most open operations of one client
     @Default("false") boolean brief, // whether a client that waits for nothing gives way to another
     @Default("4") int keys, // number of keys that clients use
@@ -191,11 +191,14 @@ public record SimulationPlan(
 
   private static void drawLoad(long seed, PlanValues values, boolean largeBlocks) {
     SeededRandom load = new SeededRandom(seed, "plan/load");
+    // Nodes use this timeout, too. A follower's read takes up to six one-way delays, and a fast
+    // clock shortens the timeout: with less, a correct node could refuse every read.
+    long minTimeoutMillis = 12 * Long.parseLong(values.values.get("leastMicros")) / MILLI;
     values
         .put("clients", load.pick(List.of(1, 2, 3, 5)))
         .put("retries", load.happens(0.7))
         .put("pinned", load.happens(0.3))
-        .put("clientMillis", load.pick(List.of(1000L, 3000L, 5000L)))
+        .put("clientMillis", Math.max(minTimeoutMillis, load.pick(List.of(1000L, 3000L, 5000L))))
         .put("outstanding", load.pick(List.of(1, 4, 16)))
         .put("keys", load.pick(List.of(1, 3, 3, 8, 8, 60)))
         .put("brief", new SeededRandom(seed, "plan/brief").happens(0.2));

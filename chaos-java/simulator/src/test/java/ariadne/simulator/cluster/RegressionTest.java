@@ -7,6 +7,7 @@ import ariadne.simulator.RunOutcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +48,21 @@ class RegressionTest {
       })
   void theSimulatorReportsNoFalseViolation(String name) throws IOException {
     assertPasses(name);
+  }
+
+  /**
+   * A read through a follower takes up to six one-way delays: to the leader, the confirmation round
+   * in flight, its own round, and back. Seed 2026123001659 drew a timeout below that.
+   */
+  @Test
+  void everyPlanLeavesAFollowerWithAFastClockTimeToRead() {
+    double fastestClock = 1.3;
+    for (long seed = 2026123000000L; seed < 2026123002000L; seed++) {
+      SimulationPlan plan = SimulationPlan.draw(seed);
+      assertThat(plan.limits().responseTimeoutMillis() * SimulationPlan.MILLI / fastestClock)
+          .as("seed %d", seed)
+          .isGreaterThan(6.0 * (plan.leastMicros() + plan.jitterMicros()));
+    }
   }
 
   private static void assertPasses(String name) throws IOException {
