@@ -111,7 +111,7 @@ final class Duties {
   /** Whether this run waits for the duties that take seconds. */
   private final boolean patient;
 
-  /** For a dozen one-way delays: what a greeting and a write through a follower take. */
+  /** The time within which a request must be answered. */
   private final long answerMicros;
 
   Duties(SimulatedCluster cluster) {
@@ -122,8 +122,8 @@ final class Duties {
     int blocks = plan.snapshotBlocks() + 2 * plan.catchUpBlocks();
     this.dueHeight = height + (blocks <= MOST_BLOCKS ? blocks : 0);
     this.patient = new SeededRandom(cluster.seed(), "duties").happens(0.2);
-    this.answerMicros =
-        2 * TURN_MICROS + 12 * (plan.leastMicros() + plan.withoutRandomFaults().jitterMicros());
+    long delayMicros = plan.leastMicros() + plan.withoutRandomFaults().jitterMicros();
+    this.answerMicros = 2 * TURN_MICROS + SimulationPlan.DELAYS_PER_REQUEST * delayMicros;
   }
 
   /**

@@ -144,11 +144,9 @@ final class SimulatedCluster {
     return endpoints;
   }
 
-  /**
-   * Adds the time of a dozen one-way delays: what a greeting and a write through a follower take.
-   */
+  /** Adds the time that a request spends in the network. */
   private long withLatency(long millis) {
-    return millis + 12 * plan.leastMicros() / SimulationPlan.MILLI;
+    return millis + SimulationPlan.DELAYS_PER_REQUEST * plan.leastMicros() / SimulationPlan.MILLI;
   }
 
   private ClientSettings settings(int client) {

@@ -79,6 +79,10 @@ public record SimulationPlan(
 
   static final long SECOND = 1_000_000;
   static final long MILLI = 1_000;
+
+  /** The one-way delays to allow for a request: a greeting, and a write through a follower. */
+  static final int DELAYS_PER_REQUEST = 12;
+
   private static final Pattern HOST = Pattern.compile("\\bn(\\d+)\\b");
   private static final Pattern CLIENT = Pattern.compile("\\bc(\\d+)\\b");
 
@@ -193,7 +197,8 @@ public record SimulationPlan(
     SeededRandom load = new SeededRandom(seed, "plan/load");
     // Nodes use this timeout, too. A follower's read takes up to six one-way delays, and a fast
     // clock shortens the timeout: with less, a correct node could refuse every read.
-    long minTimeoutMillis = 12 * Long.parseLong(values.values.get("leastMicros")) / MILLI;
+    long minTimeoutMillis =
+        DELAYS_PER_REQUEST * Long.parseLong(values.values.get("leastMicros")) / MILLI;
     values
         .put("clients", load.pick(List.of(1, 2, 3, 5)))
         .put("retries", load.happens(0.7))
