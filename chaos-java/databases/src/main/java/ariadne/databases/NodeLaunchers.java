@@ -5,6 +5,7 @@ import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -107,10 +108,15 @@ final class NodeLaunchers {
    * @return the exit code: 0 if it caught all, 1 if it missed some
    */
   static int runSimulator(List<String> names) throws IOException, InterruptedException {
+    List<String> options = new ArrayList<>(List.of("-Xmx1500m", "-XX:+UseSerialGC"));
+    // The launcher passes this option to JVMs that know it. Without it they warn about protobuf.
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith("--sun-misc-unsafe-memory-access="))
+        .forEach(options::add);
     List<String> command =
         javaCommand(
             "chaos-java/mutants",
-            List.of("-Xmx1500m", "-XX:+UseSerialGC"),
+            options,
             "mutant",
             "simulate",
             "--jobs",
