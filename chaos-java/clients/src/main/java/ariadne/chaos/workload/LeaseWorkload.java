@@ -12,14 +12,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Locks that hang on leases. A process takes one, renews its lease for some time, and then releases
- * the lock, or leaves it to the database to end the lease.
+ * Locks that are tied to leases. Most holders release theirs at once. The others renew the lease
+ * for some time, and then release the lock or let the lease expire.
  */
 final class LeaseWorkload implements Workload {
   private static final int KEYS = 4;
 
   /** Processes renew their leases for up to so long. Without renewals none would last as long. */
   private static final long RENEWAL_SECONDS = 12;
+
+  /**
+   * One holder in this many keeps its lock. The others take almost no time, so they add releases
+   * and handovers without displacing renewals and expiries.
+   */
+  private static final long HOLDERS_PER_LONG_HOLD = 4;
 
   /** How long all locks together may take to become free in the end. */
   private static final long FINAL_NANOS = 30_000_000_000L;
@@ -34,7 +40,11 @@ final class LeaseWorkload implements Workload {
           TrialOperation.call("release", TRIAL_KEY, "1"));
 
   /** A lock that a process has got. */
-  private record HeldLock(Object key, Object lease, long renewedUntilNanos) {}
+  private record HeldLock(Object key, long lease, long renewedUntilNanos) {
+    boolean isBrief() {
+      return lease % HOLDERS_PER_LONG_HOLD != 0;
+    }
+  }
 
   private final Map<Long, HeldLock> held = new ConcurrentHashMap<>();
 
@@ -76,11 +86,11 @@ final class LeaseWorkload implements Workload {
   @Override
   public Op next(long process, Random random, long timeNanos) {
     HeldLock lock = held.get(process);
-    if (lock != null && timeNanos < lock.renewedUntilNanos()) {
+    if (lock != null && !lock.isBrief() && timeNanos < lock.renewedUntilNanos()) {
       return Op.invoke(process, "renew", lock.key(), lock.lease(), timeNanos);
     }
     held.remove(process);
-    return lock != null && random.nextBoolean()
+    return lock != null && (lock.isBrief() || random.nextBoolean())
         ? Op.invoke(process, "release", lock.key(), lock.lease(), timeNanos)
         : Op.invoke(
             process, "acquire", (long) random.nextInt(KEYS), leases.incrementAndGet(), timeNanos);
@@ -114,8 +124,9 @@ final class LeaseWorkload implements Workload {
   private void remember(Op op, Database.ReplyStatus status, long now) {
     long process = (Long) op.process();
     if (op.f().equals("acquire") && status == Database.ReplyStatus.OK) {
-      long seconds = (Long) op.value() % RENEWAL_SECONDS;
-      held.put(process, new HeldLock(op.key(), op.value(), now + seconds * 1_000_000_000L));
+      long lease = (Long) op.value();
+      long seconds = lease / HOLDERS_PER_LONG_HOLD % RENEWAL_SECONDS;
+      held.put(process, new HeldLock(op.key(), lease, now + seconds * 1_000_000_000L));
     } else if (op.f().equals("renew") && status == Database.ReplyStatus.MISMATCH) {
       held.remove(process);
     }

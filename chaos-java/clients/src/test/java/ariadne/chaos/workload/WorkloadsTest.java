@@ -97,6 +97,19 @@ final class WorkloadsTest {
     }
   }
 
+  /** If a run has one release and that times out, a correct database gets the verdict unknown. */
+  @Test
+  void aShortLeaseRunReleasesAndRenewsManyLocks() throws Exception {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      List<Op> ops = run("lease", Bug.NONE, seed);
+      for (String f : List.of("release", "renew")) {
+        assertThat(ops.stream().filter(op -> op.type() == OpType.OK && op.f().equals(f)).count())
+            .as("%s, seed %d", f, seed)
+            .isGreaterThanOrEqualTo(10);
+      }
+    }
+  }
+
   @Test
   void aQueueThatDeliversAtLeastOnceIsValidAsSuch() throws Exception {
     for (long seed = 1; seed <= SEEDS; seed++) {
