@@ -92,9 +92,14 @@ enum Mutant {
   PROMISE_NOT_FORCED(
       "a promise is sent before its fsync",
       LabResult.NEEDS_POWER_CUT,
-      142,
+      8,
+      // A promise seldom comes alone. Records that need no fsync must not cause one.
       MutantFactory.disk(
-          chain -> new NotForcedDisk(chain, record -> record instanceof LogRecord.BallotPromised))),
+          chain ->
+              new NotForcedDisk(
+                  chain,
+                  record ->
+                      record instanceof LogRecord.BallotPromised || !record.requiresForce()))),
   ACCEPT_NOT_FORCED(
       "a block is accepted before its fsync",
       "NATS 2.12.1",
