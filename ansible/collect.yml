@@ -26,7 +26,7 @@
           ansible.builtin.shell:
             cmd: |
               set -u
-              cd {{ collect_temporary.path }} || exit 1
+              cd {{ collect_temporary.path | quote }} || exit 1
               journalctl --unit ariadne --no-pager >journal.txt
               systemctl show ariadne >unit.txt
               # data/reserve is only reserved space. Exit code 1: a file changed while tar read it.
