@@ -127,7 +127,7 @@ final class NodePromisesTest {
   void filesHaveTheirSettings() throws IOException {
     Path file = directory.resolve("tried.properties");
     Path target = Files.createDirectory(directory.resolve("target"));
-    for (String program : List.of("start", "client")) {
+    for (String program : List.of("start", "client", "maintain", "leave", "join", "recover")) {
       Path script = Files.writeString(target.resolve(program), "#!/bin/sh\n");
       assertThat(script.toFile().setExecutable(true)).isTrue();
     }
