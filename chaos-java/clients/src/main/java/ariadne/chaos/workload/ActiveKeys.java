@@ -3,15 +3,24 @@ package ariadne.chaos.workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The keys that clients use now: few at a time, each for a limited number of operations. So a
  * search per key stays feasible, and each fault meets new keys.
  */
 final class ActiveKeys {
-  private final int active;
+  private static final Pattern COUNT = Pattern.compile("keys=([1-9]\\d{0,3})");
+  private static final int DEFAULT_SKEWED_KEYS = 100;
+
+  private int active;
+  private boolean isCountGiven;
   private final int usesPerKey;
   private long uses;
+
+  /** Null if all keys are equally likely. */
+  private SkewedKeys skewed;
 
   /**
    * @param active number of keys in use at a time
@@ -22,8 +31,27 @@ final class ActiveKeys {
     this.usesPerKey = usesPerKey;
   }
 
+  /** Applies {@code keys=N} or {@code skewed}. Returns false for any other setting. */
+  synchronized boolean set(String setting) {
+    Matcher count = COUNT.matcher(setting);
+    boolean skews = setting.equals(Workloads.SKEWED);
+    if (count.matches()) {
+      active = Integer.parseInt(count.group(1));
+      isCountGiven = true;
+    } else if (!skews) {
+      return false;
+    }
+    if (skews || skewed != null) {
+      skewed = new SkewedKeys(isCountGiven ? active : DEFAULT_SKEWED_KEYS, usesPerKey);
+    }
+    return true;
+  }
+
   /** One of the keys in use, at random. */
   synchronized long next(Random random) {
+    if (skewed != null) {
+      return skewed.next(random);
+    }
     long oldest = oldest();
     uses++;
     return oldest + random.nextInt(active);
@@ -38,6 +66,9 @@ final class ActiveKeys {
    * has not used as many.
    */
   synchronized List<Long> latest(int count) {
+    if (skewed != null) {
+      return skewed.latest(count);
+    }
     List<Long> keys = new ArrayList<>();
     long newest = oldest() + active - 1;
     for (long key = Math.max(0, newest - Math.max(count, active) + 1); key <= newest; key++) {

@@ -25,8 +25,7 @@ final class RegisterWorkload implements Workload {
   private static final int FINAL_KEYS = 30;
   private static final int UPDATES_PER_DELETE = 3;
 
-  private static final Pattern SETTING =
-      Pattern.compile("reads=(?<reads>[1-9]?\\d)|keys=(?<keys>[1-9]\\d{0,3})");
+  private static final Pattern READS = Pattern.compile("reads=([1-9]?\\d)");
 
   /** Those that are watched begin with it, too. */
   static final String TRIAL_KEY = "lab-ready";
@@ -70,8 +69,7 @@ final class RegisterWorkload implements Workload {
   /** With the setting {@code rejects}, one in so many writes is in a transaction that must fail. */
   private static final int WRITES_PER_REJECT = 10;
 
-  /** Changed by settings before the first operation. */
-  private ActiveKeys keys;
+  private final ActiveKeys keys;
 
   /** The others are writes and compare-and-sets, half of them each. */
   private int readPercent = 50;
@@ -101,15 +99,11 @@ final class RegisterWorkload implements Workload {
       deletes = true;
       return true;
     }
-    Matcher matcher = SETTING.matcher(setting);
-    if (!matcher.matches()) {
-      return false;
+    Matcher reads = READS.matcher(setting);
+    if (!reads.matches()) {
+      return keys.set(setting);
     }
-    if (matcher.group("reads") != null) {
-      readPercent = Integer.parseInt(matcher.group("reads"));
-    } else {
-      keys = new ActiveKeys(Integer.parseInt(matcher.group("keys")), USES_PER_KEY);
-    }
+    readPercent = Integer.parseInt(reads.group(1));
     return true;
   }
 

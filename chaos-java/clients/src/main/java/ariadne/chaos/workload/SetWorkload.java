@@ -50,6 +50,11 @@ final class SetWorkload implements Workload {
   }
 
   @Override
+  public boolean set(String setting) {
+    return keys.set(setting);
+  }
+
+  @Override
   public List<TrialOperation> trials() {
     return List.of(ADD, MEMBERS);
   }

@@ -6,6 +6,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class TransactionWorkload implements Workload {
   private final SequentialModel model;
   private final Keyword update;
   private final ActiveKeys keys;
+  private boolean sortsUpdates;
 
   /** The last element or value of each key. */
   private final Map<Long, Long> newest = new ConcurrentHashMap<>();
@@ -90,6 +92,15 @@ final class TransactionWorkload implements Workload {
   }
 
   @Override
+  public boolean set(String setting) {
+    if (setting.equals(Workloads.SORTED)) {
+      sortsUpdates = true;
+      return true;
+    }
+    return keys.set(setting);
+  }
+
+  @Override
   public List<TrialOperation> trials() {
     return List.of(model == SequentialModel.LIST_APPEND ? APPEND : WRITE);
   }
@@ -102,18 +113,36 @@ final class TransactionWorkload implements Workload {
   @Override
   public Op next(long process, Random random, long timeNanos) {
     boolean isList = model == SequentialModel.LIST_APPEND;
-    List<Object> steps = new ArrayList<>();
+    List<KeyAccess> accesses = new ArrayList<>();
     for (int i = random.nextInt(isList ? MOST_STEPS : MOST_STEPS / 2); i >= 0; i--) {
-      Long key = keys.next(random);
-      boolean isUpdate = random.nextBoolean();
-      if (!isUpdate || !isList) {
-        steps.add(read(key));
+      accesses.add(new KeyAccess(keys.next(random), random.nextBoolean()));
+    }
+    if (sortsUpdates) {
+      sortUpdates(accesses);
+    }
+    List<Object> steps = new ArrayList<>();
+    for (KeyAccess access : accesses) {
+      if (!access.isUpdate() || !isList) {
+        steps.add(read(access.key()));
       }
-      if (isUpdate) {
-        steps.add(List.of(update, key, newest.merge(key, 1L, Long::sum)));
+      if (access.isUpdate()) {
+        steps.add(List.of(update, access.key(), newest.merge(access.key(), 1L, Long::sum)));
       }
     }
     return Op.invoke(process, "txn", null, steps, timeNanos);
+  }
+
+  private record KeyAccess(long key, boolean isUpdate) {}
+
+  /** Write locks that are taken in key order cannot deadlock. Reads keep their places. */
+  private static void sortUpdates(List<KeyAccess> accesses) {
+    Iterator<KeyAccess> sorted =
+        accesses.stream()
+            .filter(KeyAccess::isUpdate)
+            .sorted(Comparator.comparingLong(KeyAccess::key))
+            .toList()
+            .iterator();
+    accesses.replaceAll(access -> access.isUpdate() ? sorted.next() : access);
   }
 
   @Override

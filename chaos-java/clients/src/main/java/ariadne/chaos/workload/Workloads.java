@@ -45,6 +45,12 @@ public final class Workloads {
   /** Before a list of names: the rounds take them in order. */
   public static final String EACH = "each:";
 
+  /** The setting for a few hot keys and many cold ones. */
+  public static final String SKEWED = "skewed";
+
+  /** The setting for transactions that update their keys in ascending order. */
+  public static final String SORTED = "sorted";
+
   /** Older client programs may fail on the operations of a feed, so it has to be named. */
   private static final List<String> OF_ANY =
       NAMES.stream().filter(name -> !name.equals("feed")).toList();
@@ -123,6 +129,14 @@ public final class Workloads {
       }
     }
     return workload;
+  }
+
+  /** Adds a setting to the text of one workload, if that supports it and does not have it yet. */
+  public static String withSetting(String text, String setting) {
+    if (List.of(text.split("[:+]")).contains(setting) || !named(text, 1).set(setting)) {
+      return text;
+    }
+    return text + (text.contains(":") ? "+" : ":") + setting;
   }
 
   private static void pause() {

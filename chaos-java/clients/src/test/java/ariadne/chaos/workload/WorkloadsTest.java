@@ -33,7 +33,7 @@ final class WorkloadsTest {
 
   @ParameterizedTest
   @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
-  @ValueSource(strings = {"register:deletes", "register:rejects"})
+  @ValueSource(strings = {"register:deletes", "register:rejects", "register:skewed", "wr:sorted"})
   void aCorrectDatabaseIsValid(String name) throws Exception {
     for (long seed = 1; seed <= SEEDS; seed++) {
       System.out.println("seed " + seed);
@@ -50,6 +50,8 @@ final class WorkloadsTest {
     "register, LOST_UPDATES",
     "register, APPLIED_TWICE",
     "register:deletes, LOST_DELETES",
+    "register:skewed, LOST_UPDATES",
+    "append:sorted, LOST_UPDATES",
     "set, STALE_READS",
     "set, LOST_UPDATES",
     "set, APPLIED_TWICE",
