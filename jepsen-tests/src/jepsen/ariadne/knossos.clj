@@ -9,6 +9,7 @@
    [jepsen.store :as store]
    [knossos.linear.report :as report]
    [knossos.model :as model]
+   [knossos.search :as search]
    [knossos.wgl :as wgl]))
 
 (def ^:private time-limit-millis "Per key. After it, the verdict is unknown." 120000)
@@ -18,6 +19,13 @@
                                 (str (store/path! test (:subdirectory opts) "linear.svg")))
        (catch Throwable e (warn e "can't draw linear.svg"))))
 
+(defn analyze
+  "As wgl/analysis, which leaves its search running after the time limit."
+  [initial-state history limit-millis]
+  (let [running (wgl/start-analysis initial-state history)]
+    (try (assoc (search/run running {:time-limit limit-millis}) :analyzer :wgl)
+         (finally (search/abort! running :timeout)))))
+
 (defn- linearizable
   "Jepsen's checker of this name has no time limit, and runs two searches at once."
   [initial-state]
@@ -25,7 +33,7 @@
     (check [_ test history opts]
       (if (empty? history)
         {:valid? true}
-        (let [analysis (wgl/analysis initial-state history {:time-limit time-limit-millis})]
+        (let [analysis (analyze initial-state history time-limit-millis)]
           (when (false? (:valid? analysis))
             (draw! test history analysis opts))
           (reduce #(update %1 %2 (partial take 10)) analysis [:final-paths :configs]))))))
