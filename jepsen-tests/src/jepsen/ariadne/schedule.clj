@@ -11,7 +11,7 @@
   A start operation may have :seconds, its duration, and :then, a pair [kind operation] that starts
   immediately after it if the test has that kind. No other fault starts during this follow-up: a
   kill of its target would hide the effect. If the nemesis returns :not-now, the variant is tried
-  again later."
+  again later. If it does so for the follow-up, both are repeated once all faults have ended."
   (:require
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.generator :as gen]
@@ -27,10 +27,13 @@
 
 (defn- next-op
   "Returns [kind operation due-time]."
-  [{:keys [kinds follow-up exclusive]} test]
+  [{:keys [kinds follow-up exclusive repeating]} test]
   (if follow-up
     (conj follow-up 0)
-    (let [eligible (cond->> kinds exclusive (filter (comp :active? val)))
+    (let [active (seq (filter (comp :active? val) kinds))
+          eligible (cond exclusive active
+                         repeating (or active (select-keys kinds [repeating]))
+                         :else     kinds)
           [kind {:keys [active? stop retry deck due]}] (apply min-key (comp :due val) eligible)]
       [kind (if active? (stop test) (or retry ((first deck) test))) due])))
 
@@ -42,27 +45,47 @@
     (assoc state :retry op, :skips (inc skips))
     (next-variant state)))
 
-(defn- after-completion [{:keys [kinds interval follow-up], [kind op] :running, :as schedule} done]
-  (let [state (kinds kind)
-        wait #(assoc %1 :due (+ (:time done) (nanos %2)))
-        started #(wait (assoc % :active? true) (or (:seconds done) (about interval)))
-        skipped? (= :not-now (:value done))]
-    (-> schedule
-        (assoc :running nil
-               :invoked? false
-               :exclusive (cond follow-up (when-not skipped? kind)
-                                (not= kind (:exclusive schedule)) (:exclusive schedule))
-               :follow-up (when (and (coverage/injected? done) (kinds (first (:then op))))
-                            (:then op)))
-        (assoc-in [:kinds kind]
-                  (cond follow-up        (cond-> state (not skipped?) started)
-                        (:active? state) (wait (assoc state :active? false) (about interval))
-                        skipped?         (wait (postponed state op) (about (/ interval 4)))
-                        :else            (started (next-variant state)))))))
+(defn- wait [state done seconds]
+  (assoc state :due (+ (:time done) (nanos seconds))))
 
-;; running: the [kind operation] that the nemesis executes. exclusive: the kind of an active
-;; follow-up.
-(defrecord Schedule [kinds interval running invoked? follow-up exclusive]
+(defn- started [state done interval]
+  (wait (assoc state :active? true) done (or (:seconds done) (about interval))))
+
+(defn- after-follow-up [{:keys [kinds interval], [kind] :running, [origin op] :origin, :as schedule}
+                        done]
+  (if (= :not-now (:value done))
+    (let [state (wait (postponed (kinds origin) op) done 0)]
+      (-> (assoc schedule :follow-up nil, :repeating (when (:retry state) origin))
+          (assoc-in [:kinds origin] state)))
+    (-> (assoc schedule :follow-up nil, :exclusive kind)
+        (update-in [:kinds origin] next-variant)
+        (update-in [:kinds kind] started done interval))))
+
+(defn- after-stop [{:keys [interval exclusive repeating], [kind] :running, :as schedule} done]
+  (-> (assoc schedule :exclusive (when (not= kind exclusive) exclusive))
+      (assoc-in [:kinds kind :active?] false)
+      (update-in [:kinds kind] wait done (about (cond-> interval (= kind repeating) (/ 4))))))
+
+(defn- after-start [{:keys [kinds interval], [kind op] :running, :as schedule} done]
+  (let [state (kinds kind)
+        skipped? (= :not-now (:value done))
+        follow-up (when (and (coverage/injected? done) (kinds (first (:then op)))) (:then op))
+        state (cond skipped?  (wait (postponed state op) done (about (/ interval 4)))
+                    follow-up (started state done interval)
+                    :else     (started (next-variant state) done interval))]
+    (-> (assoc schedule :follow-up follow-up, :origin [kind op])
+        (update :repeating #(when (and skipped? (:retry state)) %))
+        (assoc-in [:kinds kind] state))))
+
+(defn- after-completion [{:keys [kinds follow-up], [kind] :running, :as schedule} done]
+  (-> (cond follow-up               (after-follow-up schedule done)
+            (:active? (kinds kind)) (after-stop schedule done)
+            :else                   (after-start schedule done))
+      (assoc :running nil, :invoked? false)))
+
+;; running: the [kind operation] that the nemesis executes. origin: the one before the follow-up.
+;; exclusive: the kind of an active follow-up. repeating: the kind whose follow-up was skipped.
+(defrecord Schedule [kinds interval running invoked? follow-up origin exclusive repeating]
   gen/Generator
   (op [this test ctx]
     (let [[kind planned due] (next-op this test)
