@@ -2,7 +2,7 @@
   "Checkers for Jepsen that run Ariadne's own checker, next to Knossos and Elle."
   (:require [clojure.java.io :as io]
             [clojure.string :as str]
-            [clojure.tools.logging :refer [info]]
+            [clojure.tools.logging :refer [info warn]]
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.deployment :as deployment]
@@ -132,49 +132,68 @@
   (case valid? true "valid", false "INVALID", "unknown"))
 
 (defn- explanation
-  "What explains a result: a counterexample, a reason, or the result of the witness."
+  "What explains a result: a counterexample, a reason, or the step that proved it valid."
   [{:keys [valid? counterexample why failures oddities rungs anomaly-types] :as result}]
-  (let [text (or (:sentence counterexample)
-                   (when (seq anomaly-types) (str/join ", " (map name anomaly-types)))
-                   (first oddities)
-                   why
-                   (when (and (false? valid?) (seq failures) (not-any? map? failures))
-                     (str "keys " (str/join ", " failures)))
-                   (when (= :unknown valid?) (cause result))
-                   (some #(when (= "witness" (:rung %)) (:words %)) rungs))]
-    (if text (str ": " text) "")))
+  (or (:sentence counterexample)
+      (when (seq anomaly-types) (str/join ", " (map name anomaly-types)))
+      (first oddities)
+      why
+      (when (and (false? valid?) (seq failures) (not-any? map? failures))
+        (str "keys " (str/join ", " failures)))
+      (when (= :unknown valid?) (cause result))
+      (when (true? valid?)
+        (some #(when (and (= :passed (:outcome %)) (not= "integrity" (:rung %))) (:words %))
+              rungs))))
 
-(defn summary
-  "One line for each verdict. Those about the clients' history come first."
+(defn verdicts
+  "The verdicts about the clients' history, and then all others that are not valid. Each is a map
+  {:checker :title :valid? :why}."
   [results]
   (let [main-checkers (filter results [:knossos :elle :set :bank :ariadne])
-        other-checkers (sort (remove (conj (set main-checkers) :valid?) (keys results)))
-        line (fn [k] (str "  " (titles k (name k)) ": " (verdict (:valid? (results k)))
-                          (explanation (results k))))]
-    (concat (map line main-checkers)
-            (for [k other-checkers :when (not (true? (:valid? (results k))))] (line k)))))
+        other-checkers (sort (remove (conj (set main-checkers) :valid?) (keys results)))]
+    (for [k (concat main-checkers (remove #(true? (:valid? (results %))) other-checkers))]
+      {:checker k, :title (titles k (name k)), :valid? (:valid? (results k))
+       :why (explanation (results k))})))
+
+(defn summary
+  "One line for each verdict."
+  [results]
+  (for [{:keys [title valid? why]} (verdicts results)]
+    (str "  " title ": " (verdict valid?) (some->> why (str ": ")))))
+
+(defn- wrapped
+  "Breaks a line at spaces to fit 80 columns, and indents what follows a break."
+  [line]
+  (str/join "\n    " (map second (re-seq #"(?m)(.{1,76}|\S+)(?: |$)" line))))
 
 (defn conclusion
-  "The verdict for people. `directory` has the results of the test."
-  [tested results directory]
-  (str/join "\n" (concat [(str "Tested: " (deployment/describe tested))]
-                         (coverage/lines results)
-                         ["Verdicts, side by side:"]
-                         (summary results)
-                         [(str "Charts and results: " directory)])))
+  "The verdict for people. `directory` has the results of the test, and `page` is the report's file
+  or the exception that prevented it. Paths are never wrapped."
+  [tested results directory page]
+  (str/join "\n" (concat (map wrapped (concat [(str "Tested: " (deployment/describe tested))]
+                                              (coverage/lines results)
+                                              ["Verdicts, side by side:"]
+                                              (summary results)))
+                         [(str "Charts and results:\n    " directory)
+                          (if (instance? Throwable page)
+                            (wrapped (str "The report was not written: " page))
+                            (str "Report:\n    " page))])))
 
-(defn wrapped
-  "Breaks lines at spaces to fit 80 columns, and indents what follows a break."
-  [text]
-  (str/join "\n" (for [line (str/split-lines text)]
-                   (str/join "\n    " (map second (re-seq #"(.{1,76}|\S+)(?: |$)" line))))))
+(defn- write-page!
+  "Loads the page's code only now, so that the verdict does not depend on it."
+  [directory test history results]
+  ((requiring-resolve 'jepsen.ariadne.page/write!)
+   directory test (operations history) results (verdicts results)))
 
 (defn with-summary
-  "Wraps a checker. Logs its conclusion, and leaves it in the atom `last-conclusion`."
+  "Wraps a checker. Writes the report page, logs the conclusion, and leaves that in the atom
+  `last-conclusion`."
   [composed last-conclusion]
   (reify checker/Checker
     (check [_ test history opts]
-      (let [results (checker/check composed test (with-indices history) opts)]
-        (info (reset! last-conclusion
-                      (conclusion (:tested test) results (.getCanonicalPath (store/path test)))))
+      (let [results (checker/check composed test (with-indices history) opts)
+            directory (.getCanonicalPath (store/path test))
+            page (try (write-page! directory test history results)
+                      (catch Throwable e (warn e "can't write the report") e))]
+        (info (reset! last-conclusion (conclusion (:tested test) results directory page)))
         results))))

@@ -7,6 +7,7 @@
   node's process, or the lab clock file if libfaketime is missing. Other machines are refused."
   (:require [clojure.string :as str]
             [jepsen.ariadne.chains :as chains]
+            [jepsen.ariadne.effects :as effects]
             [jepsen.ariadne.targets :as targets]
             [jepsen.control :as c]
             [jepsen.generator :as gen]
@@ -93,14 +94,29 @@
                           ;; its directory for a copy.
                           "NO_FAKE_STAT=1"]))))
 
+(def ^:private time-services
+  "Each of these undoes a clock jump. The last four belong to VirtualBox and VMware."
+  ["systemd-timesyncd" "chrony" "chronyd" "ntp" "ntpd" "ntpsec" "ntpd-rs" "openntpd"
+   "vboxadd-service" "virtualbox-guest-utils" "open-vm-tools" "vmtoolsd"])
+
+(def ^:private stopped-services
+  "This list is on the machine, so that the next test restores the services of an aborted one."
+  (str directory "/stopped"))
+
+(defn- stop-time-services! []
+  (c/exec :sh :-ec (str "for s in " (str/join " " time-services) "; do "
+                        "if systemctl is-active --quiet $s; then "
+                        "echo $s >> " stopped-services "; systemctl stop $s; fi; done")))
+
 (defn prepare!
   "Call this before the node of the current machine starts."
   []
   (let [machine? (= :machine (ask-mechanism))
         library (when-not machine? (faketime-library))]
-    (when machine? (nt/install!) (nt/maybe-disable-ntp!))
+    (when machine? (nt/install!))
     (c/su (c/exec :mkdir :-p directory)
           (c/exec :chmod "755" directory)
+          (when machine? (stop-time-services!))
           (write! (merge (drift 1.0) (when library (jump true 0))))
           (c/exec :sh :-c (str "printf '%s\\n' '" (environment library) "' > " lab-env)))))
 
@@ -114,22 +130,59 @@
 (defn- reset-machine!
   "Sets the clock by that of the control machine, since the lab can't reach a time server."
   []
-  (nemesis/set-time! (/ (System/currentTimeMillis) 1000)))
+  (c/su (c/exec :date :-s (decimals "@%.3f" (/ (System/currentTimeMillis) 1000.0)))))
 
 (defn clear!
-  "Removes the files of the lab after a test. The nemesis has already reset the machine's clock."
+  "Restarts the time services and removes the files of the lab after a test. The nemesis has
+  already reset the machine's clock."
   []
-  (c/su (c/exec :rm :-rf lab-env directory)))
+  (c/su (c/exec :sh :-c (str "[ ! -s " stopped-services " ] || xargs systemctl start --no-block < "
+                             stopped-services))
+        (c/exec :rm :-rf lab-env directory)))
 
-(defn- offsets
-  "The wall clock of each node minus ours, in seconds, as the nodes report it."
+(defn wall-millis
+  "The wall clock as the node's process sees it; nil if the node does not answer."
+  [cluster node]
+  (some-> (chains/status cluster node chains/probe-millis) (get "wall-millis") parse-long))
+
+(defn- reading [cluster node]
+  (let [sent (System/currentTimeMillis)]
+    (when-let [wall (wall-millis cluster node)]
+      (effects/clock-reading sent wall (System/currentTimeMillis)))))
+
+(defn- readings
+  "The most precise of three clock readings, for each node that answers."
   [cluster nodes]
   (->> nodes
        (util/real-pmap (fn [node]
-                         (when-let [millis (some-> (chains/status cluster node chains/probe-millis)
-                                                   (get "wall-millis") parse-long)]
-                           [node (/ (- millis (System/currentTimeMillis)) 1000.0)])))
+                         (some->> (seq (take-while some? (repeatedly 3 #(reading cluster node))))
+                                  (apply min-key :error)
+                                  (vector node))))
        (into {})))
+
+(defn- offsets
+  "The wall clock of each node minus ours, in seconds."
+  [readings]
+  (update-vals readings #(/ (:offset %) 1000.0)))
+
+(def ^:private hold-millis "A jump must last this long to count. timesyncd undoes one sooner." 300)
+(def ^:private measure-nanos "How long to look for the effect of a fault after that." 700000000)
+
+(defn- measure
+  "Reads the clocks until they show the fault `op`, or the time is up. Returns the completion.
+  `before` are the readings before the fault."
+  [cluster {:keys [f value] :as op} before]
+  (let [baseline (if (= :drift-clock f) (readings cluster (keys before)) before)
+        _ (Thread/sleep (long hold-millis))
+        deadline (+ (System/nanoTime) measure-nanos)]
+    (loop []
+      (let [now (readings cluster (keys baseline))
+            shifts (into {} (for [[node plan] value :when (now node)]
+                              [node (effects/clock-shift f plan (baseline node) (now node))]))
+            done (effects/record (assoc op :clock-offsets (offsets now)) effects/shifted? shifts)]
+        (if (or (:observed? done) (< deadline (System/nanoTime)))
+          done
+          (do (Thread/sleep 30) (recur)))))))
 
 (defn- bump! [mechanism millis]
   (if (= :machine mechanism)
@@ -148,12 +201,10 @@
 (defn- on-nodes! [test mechanisms nodes f]
   (c/on-nodes test nodes (fn [_ node] (f (mechanisms node) node))))
 
-(defn- rewinds
-  "Jumps for the current leaders, back by more than a fault lasts; :not-now without a leader."
-  [cluster nodes]
-  (if-let [leaders (seq (:leaders (targets/observe cluster nodes)))]
-    (zipmap leaders (repeatedly #(- (+ 30000 (rand/long 200000)))))
-    :not-now))
+(defn rewinds
+  "A jump for each node, back by more than a fault lasts."
+  [nodes]
+  (zipmap nodes (repeatedly #(- (+ 30000 (rand/long 200000))))))
 
 ;; mechanisms: the jump mechanism of each node. strobing: an atom with the future of a strobe, which
 ;; runs in the background so that it prolongs no other fault.
@@ -166,21 +217,26 @@
     (assoc this :mechanisms (c/on-nodes test (fn [_ _] (jump-mechanism)))))
   (invoke! [_ test {:keys [f value] :as op}]
     (some-> (first (reset-vals! strobing nil)) deref)
-    (let [value (if (= :primaries value) (rewinds @cluster (:nodes test)) value)
+    (let [before (readings @cluster (:nodes test))
+          value (if (= :primaries value)
+                  (rewinds (:leaders (targets/observe @cluster (keys before))))
+                  value)
+          op (assoc op :value value, :clock-offsets-before (offsets before))
           each! (fn [action] (on-nodes! test mechanisms (keys value) #(action %1 (value %2))))]
-      (when-not (= :not-now value)
-        (case f
-          :check-clock-offsets nil
-          :reset-clock  (on-nodes! test mechanisms value
-                                   (fn [mechanism _] (reset-clock! mechanism)))
-          :bump-clock   (each! bump!)
-          :strobe-clock (reset! strobing (future (each! strobe!)))
-          :drift-clock  (each! (fn [_ rate] (write! (drift rate))))))
-      (assoc op
-             :value value
-             ;; A node that is down reports no offset, but its clock was reset, too.
-             :clock-offsets (merge (when (= :reset-clock f) (zipmap value (repeat 0.0)))
-                                   (offsets @cluster (:nodes test))))))
+      (cond
+        (= :check-clock-offsets f) (assoc op :clock-offsets (offsets before))
+        (= :reset-clock f)
+        (do (on-nodes! test mechanisms value (fn [mechanism _] (reset-clock! mechanism)))
+            (Thread/sleep 25) ; The node reads its clock file every 20 ms.
+            ;; A node that is down reports no offset, but its clock was reset, too.
+            (assoc op :clock-offsets (merge (zipmap value (repeat 0.0))
+                                            (offsets (readings @cluster (keys before))))))
+        (not-any? before (keys value)) (assoc op :value :not-now, :clock-offsets (offsets before))
+        :else (do (case f
+                    :bump-clock   (each! bump!)
+                    :strobe-clock (reset! strobing (future (each! strobe!)))
+                    :drift-clock  (each! (fn [_ rate] (write! (drift rate)))))
+                  (measure @cluster op before)))))
   (teardown! [_ test]
     (try (some-> @strobing deref)
          (finally (c/on-nodes test (fn [_ _] (reset-clock! (jump-mechanism))))))))

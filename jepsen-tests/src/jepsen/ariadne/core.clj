@@ -92,6 +92,7 @@
                                                         (str (System/nanoTime) "-")
                                                         "")))
         nemesis  (nemesis/package {:db db, :cluster cluster, :faults faults
+                                   :nodes (:nodes opts), :pace (:pace opts)
                                    :interval (:nemesis-interval opts)
                                    :quorum-loss (:quorum-loss opts)})]
     (merge tests/noop-test
@@ -99,7 +100,7 @@
            (:test workload)
            {:name      (str/join "-" (map name (list* :ariadne (:workload opts) (:title opts))))
             :remote    (remote/remote machines)
-            :net       net/iptables
+            :net       (net/iptables cluster)
             :db        db
             :client    (cond-> (:client workload)
                          (:brief-sessions opts) client/brief)
@@ -143,7 +144,7 @@
   "Jepsen prints thousands of lines of results after the checker, and then exits by itself."
   []
   (.addShutdownHook (Runtime/getRuntime)
-                    (Thread. #(some->> @last-conclusion ariadne/wrapped (str "\n") println))))
+                    (Thread. #(some->> @last-conclusion (str "\n") println))))
 
 (defn -main
   "Exit codes as in Jepsen: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the lab failed."

@@ -22,7 +22,7 @@
   (partition 2 (filter #(= :nemesis (:process %)) history)))
 
 (defn injected?
-  "Whether a completed nemesis operation did anything."
+  "Whether a completed nemesis operation ran its commands. They may have had no effect."
   [{:keys [value exception]}]
   (not (or exception (contains? #{nil :not-now {}} value))))
 
@@ -38,29 +38,50 @@
             (and (= :start-partition f (:f fault)) (injected? op))  call
             :else                                                   (recur skewed more)))))
 
-(defn windows
-  "The injected faults as {:kind :start :end}, in nanoseconds. A fault is certainly active from the
-  completion of its operation to the invocation of the one that ends it."
+(defn- observed?
+  "Whether the effect of an injected fault was observed. One of the `later` calls confirms a
+  membership change. Faults in histories from before 0.5.0 have no measurements, and all count."
+  [fault later]
+  (if-let [change (:change fault)]
+    (boolean (some #(contains? (:confirmed-changes (second %)) change) later))
+    (:observed? fault true)))
+
+(defn injected-faults
+  "As `windows`, but also the faults that are not :observed?."
   [history]
   (for [[[_ fault] & later] (take-while seq (iterate rest (nemesis-calls history)))
         :let [kind (kind-started-by (:f fault))]
         :when (and kind (injected? fault))]
-    {:kind  kind
-     :start (:time fault)
-     :end   (if (#{:damage :membership} kind)
-              (+ (:time fault) aftermath-nanos)
-              (:time (or (first (ending-call kind fault later)) (last history))))}))
+    {:kind      kind
+     :op        fault
+     :observed? (observed? fault later)
+     :start     (:time fault)
+     :end       (if (#{:damage :membership} kind)
+                  (+ (:time fault) aftermath-nanos)
+                  (:time (or (first (ending-call kind fault later)) (last history))))}))
+
+(defn windows
+  "The faults whose effect was observed, as {:kind :op :start :end}, in nanoseconds. A fault is
+  active from :op, the completion of its operation, to the invocation of the one that ends it."
+  [history]
+  (filter :observed? (injected-faults history)))
+
+(defn- clock-measurements [history]
+  (for [[invocation op] (nemesis-calls history)
+        [nanos offsets] [[(:time invocation) (:clock-offsets-before op)]
+                         [(:time op) (:clock-offsets op)]]
+        :when (seq offsets)]
+    {:type :info, :process :nemesis, :f :check-clock-offsets, :time nanos, :clock-offsets offsets}))
 
 (defn plotted
-  "The history for charts: one start and one stop operation for each fault that was injected, named
+  "The history for charts: one start and one stop operation for each fault that was observed, named
   as :kill/start, in place of the nemesis's operations. Measured clock offsets stay."
   [history]
   (->> (for [{:keys [kind start end]} (windows history)
              [f nanos] [["start" start] ["start" start] ["stop" end] ["stop" end]]]
          {:type :info, :process :nemesis, :f (keyword (name kind) f), :time nanos})
        (concat (remove #(= :nemesis (:process %)) history)
-               (mapcat #(repeat 2 (assoc % :f :check-clock-offsets))
-                       (filter :clock-offsets history)))
+               (mapcat #(repeat 2 %) (clock-measurements history)))
        (sort-by :time)
        (map-indexed #(assoc %2 :index %1))
        vec))
@@ -68,25 +89,41 @@
 (defn- during? [{:keys [start end]} [invocation completion]]
   (<= start (:time invocation) (:time completion) end))
 
+(defn- no-effect [kind]
+  (str (name kind) " faults were injected, but "
+       (case kind
+         :clock      "no node's clock moved measurably (is a time service running?)"
+         :partition  "no link was cut (does a firewall rule accept the packets first?)"
+         :packet     "pings between the nodes showed no effect (is ICMP blocked?)"
+         :kill       "no process died"
+         :pause      "no process stopped"
+         :damage     "no byte changed"
+         :membership "the member list never changed")))
+
 (defn successes
   "Counts the operations that began and succeeded during a fault. For each requested kind,
-  :by-fault has their number, :ok, and that of each single fault, :ok-per-fault. The result is
-  unknown if faults were requested and nothing succeeded during any."
+  :by-fault has their number, :ok, and that of each single fault, :ok-per-fault. Faults without
+  an observed effect count only as :unobserved. The result is unknown if a kind has only those, or
+  if faults were requested and nothing succeeded during any."
   [requested history]
   (let [ok (filter (fn [[_ op]] (and (= :ok (:type op)) (not (:last-read? op))))
                    (conversions/calls history))
         ok-during (fn [faults] (count (filter (fn [call] (some #(during? % call) faults)) ok)))
         by-kind (group-by :kind (windows history))
+        unobserved (frequencies (map :kind (remove :observed? (injected-faults history))))
+        ineffective (sort (remove by-kind (filter unobserved requested)))
         by-fault (into (sorted-map)
                        (for [kind requested]
                          [kind {:ok           (ok-during (by-kind kind))
-                                :ok-per-fault (mapv #(ok-during [%]) (by-kind kind))}]))]
-    (merge {:valid? true, :ok (count ok), :by-fault by-fault}
-           (when (and (seq requested) (every? (comp zero? :ok) (vals by-fault)))
-             {:valid? :unknown
-              :why    (if (empty? by-kind)
-                        "no fault was injected; raise --time-limit"
-                        "no operation succeeded during any fault")}))))
+                                :ok-per-fault (mapv #(ok-during [%]) (by-kind kind))
+                                :unobserved   (unobserved kind 0)}]))
+        why (cond (empty? requested) nil
+                  (seq ineffective)  (str/join "; " (map no-effect ineffective))
+                  (empty? by-kind)   "no fault was injected; raise --time-limit"
+                  (every? (comp zero? :ok) (vals by-fault))
+                  "no operation succeeded during any fault")]
+    (cond-> {:valid? true, :ok (count ok), :by-fault by-fault}
+      why (assoc :valid? :unknown, :why why))))
 
 (defn- failure [{:keys [exception error value]}]
   (cond exception    (str error)
@@ -106,7 +143,7 @@
   "The nodes whose disks the nemesis corrupted. They may stay down."
   [history]
   (set (for [[_ op] (nemesis-calls history)
-             :when (and (= :damage (:f op)) (injected? op))
+             :when (and (= :damage (:f op)) (injected? op) (observed? op nil))
              node (keys (:value op))]
          node)))
 
@@ -124,12 +161,14 @@
     (cond-> {:valid? true, :nodes (count nodes), :heights heights, :complete? complete?}
       why (assoc :valid? :unknown, :why why))))
 
-(defn- fault-line [[kind {:keys [ok ok-per-fault]}]]
+(defn- fault-line [[kind {:keys [ok ok-per-fault unobserved], :or {unobserved 0}}]]
   (str "  under " (name kind) ": "
-       (if (empty? ok-per-fault)
-         "none; this fault was never injected"
-         (str ok ", in " (count (filter pos? ok-per-fault)) " of " (count ok-per-fault)
-              " faults"))))
+       (cond (seq ok-per-fault)
+             (str ok ", in " (count (filter pos? ok-per-fault)) " of " (count ok-per-fault)
+                  " faults"
+                  (when (pos? unobserved) (str "; " unobserved " more had no observed effect")))
+             (pos? unobserved) (str "none; " unobserved " injected, with no observed effect")
+             :else "none; this fault was never injected")))
 
 (defn- chain-lines [{:keys [nodes heights complete?]}]
   (concat [(str "Chains compared: " (count heights) " of " nodes)]

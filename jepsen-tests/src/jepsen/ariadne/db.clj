@@ -56,6 +56,15 @@
   [signal]
   (c/su (c/exec :sh :-c (deployment/signal-command unit signal))))
 
+(defn process
+  "The :pid and the :state letter of a process on the current machine; nil if there is none. The
+  default is the node's process."
+  ([] (process (str "$(systemctl show -p MainPID --value " unit ")")))
+  ([pid]
+   (let [stat (c/su (c/exec :sh :-c (str "cat /proc/" pid "/stat 2>/dev/null || true")))]
+     (when-let [[_ pid state] (re-find #"^(\d+) .*\) (\S)" stat)]
+       {:pid pid, :state state}))))
+
 (defn- stop! []
   (signal! "CONT")
   (systemctl :stop unit))

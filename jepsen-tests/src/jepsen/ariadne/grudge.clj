@@ -30,3 +30,9 @@
               (update grudge (.to cut) (fnil conj #{}) (.from cut)))
             {}
             (.cuts (.grudge ^PartitionFault partition)))))
+
+(defn isolating
+  "The grudge that cuts all links between `minority` and the other nodes."
+  [minority nodes]
+  (let [others (remove (set minority) nodes)]
+    (merge (zipmap minority (repeat (set others))) (zipmap others (repeat (set minority))))))

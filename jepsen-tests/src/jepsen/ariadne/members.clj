@@ -72,12 +72,17 @@
       :add-member     (join! db cluster test node :add (str host ":" port)))))
 
 (defn- result
-  "The result of the last change: the new members, or why it was not done."
-  [{:keys [change]}]
+  "The result of a change: the new members, or why it was not done."
+  [change]
   (when change
     (try @change
          (catch java.util.concurrent.ExecutionException e
            {:not-done (ex-message (ex-cause e))}))))
+
+(defn- confirmed
+  "The numbers of the changes that the cluster's member list has shown."
+  [results]
+  (set (keep-indexed #(when-not (:not-done %2) %1) results)))
 
 (defn choose
   "The node for the next change, or nil. A removed member joins again before the next change, so
@@ -86,8 +91,7 @@
   (cond (= :add-member f) away
         (nil? away)       (rand/nth nodes)))
 
-;; state: :away is the removed member, :change the future of the last change, and :failed the result
-;; of the first one that was not done.
+;; state: :away is the removed member, and :changes has the future of each change.
 (defrecord Operator [db cluster state]
   nemesis/Reflection
   (fs [_] #{:replace-member :remove-member :add-member :restore-members})
@@ -98,21 +102,23 @@
     (let [start! (fn [f node]
                    (info "operator:" f node)
                    (swap! state assoc
-                          :failed (or (:failed @state)
-                                      (when (:not-done (result @state)) (result @state)))
-                          :change (future (change-members! db @cluster test f node))
-                          :away (when (= :remove-member f) node)))]
+                          :changes (conj (:changes @state [])
+                                         (future (change-members! db @cluster test f node)))
+                          :away (when (= :remove-member f) node)))
+          {:keys [changes away]} @state]
       (if (= :restore-members f)
-        (do (result @state)
-            (when-let [node (:away @state)] (start! :add-member node))
-            (assoc op :value (let [last-result (result @state)]
-                               (or (:failed @state) last-result :none))))
-        (let [{:keys [change away]} @state
-              node (when (or (nil? change) (realized? change)) (choose f away (:nodes test)))]
-          (when node (start! f node))
-          (assoc op :value (or node :not-now))))))
+        (do (result (peek changes))
+            (when away (start! :add-member away))
+            (let [results (mapv result (:changes @state))]
+              (assoc op
+                     :value (or (first (filter :not-done results)) (peek results) :none)
+                     :confirmed-changes (confirmed results))))
+        (if-let [node (when (every? realized? changes) (choose f away (:nodes test)))]
+          (do (start! f node)
+              (assoc op :value node, :change (count changes)))
+          (assoc op :value :not-now)))))
   (teardown! [_ _]
-    (some-> (:change @state) future-cancel)))
+    (run! future-cancel (:changes @state))))
 
 (defn package [{:keys [db cluster interval]}]
   (let [op (fn [f] {:type :info, :f f, :value nil})]

@@ -3,13 +3,18 @@
   members and damage are ours. nemesis.combined/nemesis-package can't be used, because it always
   sets up every nemesis: it flushes iptables, compiles C, asks a time server and downloads a
   program."
-  (:require [clojure.tools.logging :refer [warn]]
+  (:require [clojure.string :as str]
+            [clojure.tools.logging :refer [warn]]
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
+            [jepsen.ariadne.db :as db]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.effects :as effects]
+            [jepsen.ariadne.failover :as failover]
             [jepsen.ariadne.grudge :as grudge]
             [jepsen.ariadne.members :as members]
+            [jepsen.ariadne.net :as links]
             [jepsen.ariadne.schedule :as schedule]
             [jepsen.ariadne.targets :as targets]
             [jepsen.control :as c]
@@ -46,7 +51,8 @@
 ;; Partitions
 
 ;; observe: returns the state of targets for a test. current: an atom with the active grudge.
-(defrecord Partitioner [observe current]
+;; In an operation, a vector of nodes to isolate can take the place of the shape.
+(defrecord Partitioner [cluster observe current]
   nemesis/Reflection
   (fs [_] #{:start-partition :stop-partition})
 
@@ -57,12 +63,15 @@
       :start-partition
       (let [[shape direction] value
             state (observe test)
-            draw #(grudge/draw shape direction (:nodes test) (:leaders state)
-                               (rand/long Integer/MAX_VALUE))]
+            draw #(if (vector? shape)
+                    (grudge/isolating shape (:nodes test))
+                    (grudge/draw shape direction (:nodes test) (:leaders state)
+                                 (rand/long Integer/MAX_VALUE)))]
         (if-let [grudge (targets/partition-grudge state keep-quorum? draw)]
           (do (when @current (net/heal! (:net test) test))
               (net/drop-all! test (reset! current grudge))
-              (assoc op :value [shape direction grudge]))
+              (effects/record (assoc op :value [shape direction grudge])
+                              effects/cut? (links/measure-cuts @cluster test grudge)))
           (assoc op :value :not-now)))
       :stop-partition (do (net/heal! (:net test) test)
                           (reset! current nil)
@@ -71,16 +80,32 @@
 
 (def stop-partition {:type :info, :f :stop-partition, :value nil})
 
-(defn partition-package [{:keys [observe current-grudge] :as opts}]
+(defn partition-package [{:keys [cluster observe current-grudge] :as opts}]
   (let [of-shape (fn [shape]
                    (variant opts :start-partition
                             (fn [_] [shape (rand/nth (grudge/directions shape))])))]
-    {:nemesis         (->Partitioner observe current-grudge)
+    {:nemesis         (->Partitioner cluster observe current-grudge)
      :kinds           {:partition {:variants (mapv of-shape (sort grudge/shapes))
                                    :stop     (constantly stop-partition)}}
      :final-generator (gen/once stop-partition)}))
 
 ;; Kill and pause
+
+(defn- await-signal
+  "Polls a process of the current machine until it shows the effect: signals are asynchronous."
+  [shows-effect? {:keys [pid state]}]
+  (loop [retries 10]
+    (let [measured {:before state, :after (some-> pid db/process :state)}]
+      (if (or (nil? pid) (shows-effect? measured) (zero? retries))
+        measured
+        (do (Thread/sleep 50) (recur (dec retries)))))))
+
+(defn- signal! [inner test {nodes :value, :as op}]
+  (let [shows-effect? (case (:f op) :kill effects/killed?, :pause effects/paused?)
+        before (c/on-nodes test nodes (fn [_ _] (db/process)))
+        done (nemesis/invoke! inner test op)]
+    (effects/record done shows-effect?
+                    (c/on-nodes test nodes #(await-signal shows-effect? (before %2))))))
 
 ;; Chooses the nodes for `inner`, Jepsen's nemesis.
 (defrecord ProcessNemesis [observe inner]
@@ -95,7 +120,7 @@
       (let [state (observe test)
             draw #(if (= :primaries value) (:leaders state) (combined/db-nodes test nil value))]
         (if-let [nodes (targets/victims state keep-quorum? draw)]
-          (nemesis/invoke! inner test (assoc op :value nodes))
+          (signal! inner test (assoc op :value nodes))
           (assoc op :value :not-now)))))
   (teardown! [_ _]))
 
@@ -115,13 +140,13 @@
 (defn- invert-byte-command
   "A shell command that inverts a byte in the first quarter of a segment. It must not hit the last
   record: the node would take it for a torn tail and cut it, and no database survives that. The
-  end of a segment is preallocated zeros."
+  end of a segment is preallocated zeros. It prints the place, the old byte and the new one."
   [data thousandth]
   (str "f=$(ls -S " data "/*.seg | head -n 1); n=$(stat -c %s $f); o=$((n / 4 * " thousandth
        " / 1000)); b=$(od -An -tu1 -j $o -N 1 $f | tr -d ' '); "
        "printf \"\\\\$(printf %03o $((255 - b)))\" "
        "| dd of=$f bs=1 seek=$o conv=notrunc 2>/dev/null; "
-       "echo $f byte $o"))
+       "echo $f byte $o; echo $b; od -An -tu1 -j $o -N 1 $f | tr -d ' '"))
 
 (defn max-damaged-nodes
   "How many nodes may be damaged in a whole test. A damaged node may never serve again, so a
@@ -134,6 +159,13 @@
   []
   (get (database/properties (c/exec :cat deployment/config)) "data"))
 
+(defn- damage! [db test node]
+  (jdb/kill! db test node)
+  (let [command (invert-byte-command (data-directory) (rand/long 1000))
+        [place & values] (str/split-lines (c/su (c/exec :sh :-c command)))]
+    (jdb/start! db test node)
+    (assoc (zipmap [:before :after] (map parse-long values)) :place place)))
+
 (defrecord Damager [db damaged-nodes faults]
   nemesis/Reflection
   (fs [_] #{:damage})
@@ -144,14 +176,9 @@
     (let [limit (max-damaged-nodes (count (:nodes test)) faults)
           node (rand/nth (if (< (count @damaged-nodes) limit) (:nodes test) (vec @damaged-nodes)))]
       (swap! damaged-nodes conj node)
-      (assoc op :value
-             (c/on-nodes test [node]
-                         (fn [test node]
-                           (jdb/kill! db test node)
-                           (let [where (c/su (c/exec :sh :-c (invert-byte-command (data-directory)
-                                                                           (rand/long 1000))))]
-                             (jdb/start! db test node)
-                             where))))))
+      (let [measured (c/on-nodes test [node] (partial damage! db))]
+        (effects/record (assoc op :value (update-vals measured :place))
+                        effects/corrupted? measured))))
   (teardown! [_ _]))
 
 (defn damage-package [{:keys [db interval damaged-nodes faults]}]
@@ -162,17 +189,42 @@
 ;; Packets
 
 (def packet-behaviors
+  "With Jepsen's default correlation of 75%, netem hits almost no packet instead of 20%."
   [{:delay {}}
    {:delay {:time :200ms, :jitter :100ms}}
-   {:loss {}}
+   {:loss {:correlation :0%}}
    {:loss {:percent :40%, :correlation :25%}}
-   {:duplicate {}}
-   {:reorder {}}])
+   {:duplicate {:correlation :0%}}
+   {:reorder {:correlation :0%}}])
 
-(defn packet-package [opts]
-  (combined/packet-package
-    (assoc opts :faults #{:packet}, :packet {:targets   [:one :minority :majority :all]
-                                             :behaviors packet-behaviors})))
+;; Measures the faults of `inner`, Jepsen's nemesis. baseline: each node's pings without a fault.
+(defrecord PacketNemesis [cluster inner baseline]
+  nemesis/Reflection
+  (fs [_] (nemesis/fs inner))
+
+  nemesis/Nemesis
+  (setup! [this test]
+    (let [peers (into {} (for [node (:nodes test)
+                               peer (take 1 (keys (dissoc (:members @cluster) node)))]
+                           [node peer]))]
+      (assoc this
+             :inner    (nemesis/setup! inner test)
+             :baseline (links/measure-links @cluster test peers))))
+  (invoke! [_ test {:keys [f], [_ behavior] :value, :as op}]
+    (let [{[_ affected] :value, :as done} (nemesis/invoke! inner test op)
+          peers (into {} (for [[node peers] affected :when peers] [node (rand/nth (vec peers))]))]
+      (cond-> done
+        (= :start-packet f)
+        (effects/record (partial effects/disturbed? behavior)
+                        (into {} (for [[node pings] (links/measure-links @cluster test peers)]
+                                   [node {:before (baseline node), :after pings}]))))))
+  (teardown! [_ test] (nemesis/teardown! inner test)))
+
+(defn packet-package [{:keys [cluster] :as opts}]
+  (-> (assoc opts :faults #{:packet}, :packet {:targets   [:one :minority :majority :all]
+                                               :behaviors packet-behaviors})
+      combined/packet-package
+      (update :nemesis #(->PacketNemesis cluster % nil))))
 
 ;; The end of a test
 
@@ -233,7 +285,7 @@
 (defn package
   "The nemesis of a test: `faults` is a set, `interval` the mean time in seconds from one fault to
   the next of the same kind, and `quorum-loss` the percentage of faults that may leave no quorum."
-  [{:keys [cluster faults interval] :as opts}]
+  [{:keys [cluster faults interval pace] :as opts}]
   (let [damaged-nodes (atom #{})
         current-grudge (atom nil)
         opts (assoc opts
@@ -249,6 +301,10 @@
                    (:clock faults)  (conj (clock/package cluster opts))
                    ;; Last, because other faults may prevent a change of the members.
                    (:membership faults) (conj (members/package (update opts :interval * 2)))
-                   true             (conj (collector cluster damaged-nodes)))]
-    (combined/compose-packages
-      (conj packages {:generator (schedule/generator (into {} (map :kinds) packages) interval)}))))
+                   true             (conj (collector cluster damaged-nodes)))
+        kinds (into {} (map :kinds) packages)
+        generators (if (and (= :failover pace) (:partition faults))
+                     [(failover/generator opts)
+                      (schedule/generator (failover/other-kinds kinds interval) interval)]
+                     [(schedule/generator kinds interval)])]
+    (combined/compose-packages (into packages (map #(hash-map :generator %)) generators))))

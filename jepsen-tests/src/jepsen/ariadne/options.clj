@@ -27,6 +27,11 @@
     :default  5
     :parse-fn parse-double
     :validate [#(and % (pos? %)) "Must be a positive number"]]
+   [nil "--pace PACE" "Timing of faults: standard, or failover (minority cuts back to back)."
+    :default  :standard
+    :default-desc "standard"
+    :parse-fn keyword
+    :validate [#{:standard :failover} "Must be standard or failover"]]
    [nil "--quorum-loss PERCENT" "Share of kills, pauses and partitions that may leave no quorum."
     :default  15
     :parse-fn parse-long
@@ -134,7 +139,7 @@
   Also checks that the number of nodes suits the options."
   [parsed]
   (let [{:keys [options] :as done} (-> parsed from-inventory cli/test-opt-fn)
-        {:keys [concurrency nodes nemesis]} options
+        {:keys [concurrency nodes nemesis pace]} options
         n (count nodes)]
     (cond-> done
       (not (apply distinct? nodes))
@@ -142,6 +147,10 @@
       (pos? (mod concurrency n))
       (fail (str "--concurrency " concurrency ": must be a multiple of " n ", since " n
                  " clients share a key, one per node"))
+      (and (= :failover pace) nemesis (not (:partition nemesis)))
+      (fail "--pace failover needs partitions; add partition to --nemesis")
+      (and (= :failover pace) (< n 3))
+      (fail "--pace failover needs at least 3 nodes, so that a minority can be cut off")
       (and (:damage nemesis) (zero? (nemesis/max-damaged-nodes n nemesis)))
       (fail (str "--nemesis damage" (when (:membership nemesis) ",membership") ": " n
                  " nodes are too few; a quorum must stay intact")))))

@@ -61,20 +61,21 @@
 
 (defn report
   "Checks operations against `model`, one of `models`. `chains` is a map of nodes to blocks.
-  Returns a map as in results.edn: :valid?, :rungs, :failures and so on."
+  Returns a map as in results.edn: :valid?, :rungs, :failures and so on. Its metadata has the
+  checker's own :history, :model and :counterexample, for the report page."
   [ops model chains]
   (let [positions (chains/positions chains)
         ops (map #(with-position positions %) (filter client-op? ops))
         found (vec (anomalies positions ops))]
     (if-not (some #(= :invoke (:type %)) ops)
       {:valid? :unknown, :why "no client sent a request"}
-      (let [report (clojure-of
-                     (ResultsFormatter/map
-                       (Checker/check (history ops) (models model)
-                                      (CheckBudget/ofSeconds search-seconds)
-                                      (.withChains (.withCrossCheck (CheckOptions/standard))
-                                                   (mapv (fn [[node blocks]]
-                                                           (chains/for-checker node blocks))
-                                                         chains)))))]
-        (cond-> (dissoc report :stats)
-          (seq found) (assoc :valid? false, :oddities found))))))
+      (let [checked (history ops)
+            report (Checker/check checked (models model) (CheckBudget/ofSeconds search-seconds)
+                                  (.withChains (.withCrossCheck (CheckOptions/standard))
+                                               (mapv (fn [[node blocks]]
+                                                       (chains/for-checker node blocks))
+                                                     chains)))]
+        (with-meta (cond-> (dissoc (clojure-of (ResultsFormatter/map report)) :stats)
+                     (seq found) (assoc :valid? false, :oddities found))
+                   {:history checked, :model (models model)
+                    :counterexample (.orElse (.counterexample report) nil)})))))

@@ -31,7 +31,7 @@
                            :knossos {:valid? true, :results {}, :failures []}
                            :perf {:valid? true}
                            :ariadne {:valid? true, :failures []
-                                     :rungs [{:rung "witness"
+                                     :rungs [{:rung "witness", :outcome :passed
                                               :words "the order is a linearization"}]}})))
   (is (= ["  Elle: INVALID: G-single-item-realtime, G0"]
          (ariadne/summary {:valid? false
@@ -48,6 +48,14 @@
                                      :why "not all nodes reached one height within 60 s"}
                            :ariadne {:valid? false, :failures [{:key 3}]
                                      :counterexample {:sentence "Key 3: a read of 5."}}}))))
+
+(deftest a-valid-verdict-quotes-the-step-that-decided
+  (is (= ["  Ariadne's checker: valid: all keys"]
+         (ariadne/summary
+           {:ariadne {:valid? true
+                      :rungs [{:rung "integrity", :outcome :passed, :words "the chains agree"}
+                              {:rung "witness", :outcome :failed, :words "not a linearization"}
+                              {:rung "zones", :outcome :passed, :words "all keys"}]}}))))
 
 (deftest the-summary-has-the-cause-of-an-unknown-result
   (let [thrown {:valid? :unknown, :error {:via [{:type 'java.io.IOException}]
@@ -108,3 +116,15 @@
         checkers (core/checkers stored #{:partition})]
     (is (contains? checkers :bank))
     (is (= {} (:by-fault (checker/check (:coverage checkers) stored (history) {}))))))
+
+(deftest the-verdict-does-not-depend-on-the-page
+  (let [results {:valid? false, :knossos {:valid? false}}
+        conclusion (atom nil)
+        path (apply str (repeat 20 "/my clone"))]
+    (doseq [[write! ending] [[(constantly path) (str "Report:\n    " path)]
+                             [(fn [& _] (throw (Error. "full"))) "written: java.lang.Error: full"]]]
+      (with-redefs [ariadne/write-page! write!]
+        (is (= results (checker/check (ariadne/with-summary (ariadne/plain (constantly results))
+                                        conclusion)
+                                      {:name "t", :start-time "now"} (history) {}))))
+      (is (.endsWith ^String @conclusion ending)))))

@@ -1,6 +1,7 @@
 (ns jepsen.ariadne.clock-test
   (:require [clojure.test :refer [deftest is testing]]
             [jepsen.ariadne.clock :as clock]
+            [jepsen.nemesis :as nemesis]
             [jepsen.random :as rand]))
 
 (deftest the-clock-of-a-container-is-never-set
@@ -34,3 +35,26 @@
     (is (some pos? jumps))
     (is (some #(< (abs %) 16) jumps))
     (is (some #(< 65536 (abs %)) jumps))))
+
+(defn- inject
+  "Completes a fault on a node whose clock is off by (offset milliseconds-since-the-fault)."
+  [f plan offset]
+  (let [began (promise)]
+    (with-redefs [clock/on-nodes! (fn [& _] (deliver began (System/currentTimeMillis)))
+                  clock/wall-millis (fn [_ _]
+                                      (let [now (System/currentTimeMillis)]
+                                        (cond-> now
+                                          (realized? began) (+ (offset (- now @began))))))]
+      (nemesis/invoke! (clock/->ClockNemesis (atom nil) nil (atom nil)) {:nodes ["n1"]}
+                       {:f f, :value {"n1" plan}}))))
+
+(deftest a-clock-fault-is-measured
+  (doseq [[f plan offset] [[:bump-clock 9000 (constantly 9000)]
+                           [:strobe-clock {:delta 9000} #(if (< % 400) 0 9000)]
+                           [:drift-clock 1.25 #(quot % 4)]]
+          :let [done (inject f plan offset)]]
+    (is (:observed? done) f)
+    (is (< 0.05 (get-in done [:clock-offsets "n1"])) f)
+    (is (false? (:observed? (inject f plan (constantly 0)))) f))
+  (testing "a jump that a time service undoes"
+    (is (false? (:observed? (inject :bump-clock 9000 #(if (< % 150) 9000 0)))))))

@@ -65,3 +65,42 @@
   (is (= ["Chains compared: 2 of 3" "  blocks 1 to 2: n1" "  blocks 2 to 2: n2"]
          (coverage/lines
            {:chains (coverage/chains ["n1" "n2" "n3"] true {"n1" whole, "n2" tail} [])}))))
+
+(deftest a-fault-without-an-observed-effect-does-not-count
+  (doseq [[kind f] [[:kill :kill] [:pause :pause] [:partition :start-partition] [:damage :damage]
+                    [:packet :start-packet] [:clock :bump-clock] [:clock :strobe-clock]
+                    [:clock :drift-clock]]
+          :let [fault #(vector :nemesis f {"n1" 1} {:observed? %})
+                check #(coverage/successes [kind :membership]
+                                           (apply serial [:nemesis :add-member "n1"] %&))
+                never (check (fault false) ok)
+                once (check (fault false) ok (fault true) ok)]]
+    (testing f
+      (is (= :unknown (:valid? never)))
+      (is (re-find (re-pattern (str "^" (name kind) " faults were injected, but ")) (:why never)))
+      (is (true? (:valid? once)))
+      (is (some #{(str "  under " (name kind)
+                       ": 1, in 1 of 1 faults; 1 more had no observed effect")}
+                (coverage/lines {:coverage once}))))))
+
+(deftest a-membership-change-counts-once-it-is-confirmed
+  (are [valid? confirmed]
+       (= valid? (:valid? (coverage/successes
+                            [:membership]
+                            (serial [:nemesis :remove-member "n1" {:change 0}] ok
+                                    [:nemesis :restore-members {}
+                                     {:confirmed-changes confirmed}]))))
+       true     #{0}
+       :unknown #{1}))
+
+(deftest an-intact-disk-excuses-no-node
+  (is (= #{"n2"} (coverage/damaged-nodes (serial [:nemesis :damage {"n1" ""} {:observed? false}]
+                                                 [:nemesis :damage {"n2" ""} {:observed? true}])))))
+
+(deftest charts-get-the-offsets-before-and-after-a-clock-operation
+  (is (= [[0 {"n1" 1.25}] [1 {"n1" 0.0}]]
+         (->> (serial [:nemesis :reset-clock ["n1"]
+                       {:clock-offsets-before {"n1" 1.25}, :clock-offsets {"n1" 0.0}}])
+              coverage/plotted
+              (map (juxt :time :clock-offsets))
+              distinct))))

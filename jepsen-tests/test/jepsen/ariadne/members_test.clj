@@ -34,7 +34,7 @@
       (deliver @finish true)
       (is (= :not-now (invoke operator :add-member)))
       (let [node (invoke operator :remove-member)]
-        @(:change @(:state operator))
+        @(peek (:changes @(:state operator)))
         (is (= :not-now (invoke operator :replace-member)))
         (is (= :not-now (invoke operator :remove-member)))
         (testing "at the end of the test at the latest"
@@ -50,4 +50,6 @@
       (testing "also after a later change succeeded"
         (with-redefs [members/change-members! (constantly {"n1" 1})]
           (invoke operator :replace-member)
-          (is (:not-done (invoke operator :restore-members))))))))
+          (is (:not-done (invoke operator :restore-members)))
+          (is (= #{1}
+                 (:confirmed-changes (nemesis/invoke! operator {} {:f :restore-members})))))))))

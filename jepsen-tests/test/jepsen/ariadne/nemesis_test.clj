@@ -2,6 +2,7 @@
   (:require [clojure.test :refer [deftest is testing]]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.nemesis :as nemesis]
+            [jepsen.ariadne.net :as links]
             [jepsen.control :as c]
             [jepsen.db :as jdb]
             [jepsen.generator :as gen]
@@ -12,19 +13,21 @@
 
 (def nodes ["n1" "n2" "n3" "n4" "n5"])
 
-(defn- package [faults]
+(defn- package [faults & [pace]]
   (let [cluster (atom {})]
     (nemesis/package {:db (db/ariadne cluster {:faults faults}), :cluster cluster
-                      :faults faults, :interval 1, :quorum-loss 10})))
+                      :faults faults, :interval 1, :quorum-loss 10, :nodes nodes, :pace pace})))
 
 (defn- simulated
-  "The first n operations of a generator."
-  [n generator]
+  "The first n operations of a generator. `complete` may change their completions."
+  [n generator & [complete]]
   (rand/with-seed 7
     (with-redefs [gen.test/default-test {:nodes nodes}]
       (->> (gen.test/simulate (gen.test/n+nemesis-context 1)
                               (gen/nemesis (gen/limit n generator))
-                              (fn [_ op] (-> op (assoc :done? true) (update :time + 10))))
+                              (fn [_ op]
+                                (cond-> (-> op (assoc :done? true) (update :time + 10))
+                                  complete complete)))
            (remove :done?)
            vec))))
 
@@ -63,6 +66,34 @@
            (set (map (comp (juxt :f :value) first) sequences))))
     (is (not-any? #(= :kill (:f %)) (apply concat sequences)))))
 
+(deftest a-skipped-isolation-is-repeated-when-the-other-faults-have-ended
+  (let [down? (atom false)
+        events (atom [])
+        complete (fn [{:keys [f value seconds keep-quorum?] :as op}]
+                   (let [isolation? (and (= :start-partition f) seconds keep-quorum?)]
+                     (when (#{:kill :start} f) (reset! down? (= :kill f)))
+                     (when-not (#{:start :stop-partition :reset-clock} f)
+                       (swap! events conj (cond isolation? (if @down? :skipped :isolated)
+                                                (= [:bump-clock :primaries] [f value]) :rewind)))
+                     (cond-> op (and isolation? @down?) (assoc :value :not-now))))]
+    (simulated 600 (:generator (package #{:partition :clock :kill})) complete)
+    (is (= #{[:skipped :rewind :isolated]}
+           (set (filter #(= :skipped (first %)) (partition 3 1 @events)))))))
+
+(deftest the-failover-pace-cuts-off-one-minority-after-another
+  (let [ops (simulated 200 (:generator (package #{:partition :clock :kill} :failover)))
+        {cuts :start-partition, steps :bump-clock, resets :reset-clock} (group-by :f ops)
+        minorities (map (comp set first :value) cuts)]
+    (is (= #{:check-clock-offsets :start-partition :bump-clock :reset-clock :kill :start}
+           (set (map :f ops))))
+    (is (= #{2} (set (map count minorities))))
+    (is (every? nil? (map some minorities (rest minorities))))
+    (is (every? true? (map #(= %1 (set (keys (:value %2)))) minorities steps)))
+    (is (every? true? (map #(= %1 (set (:value %2))) minorities (rest resets))))
+    (is (every? #(< 4.9e8 % 5.1e8) (map #(- (:time %2) (:time %1)) cuts (rest cuts)))))
+  (is (= #{:start-partition}
+         (set (map :f (simulated 20 (:generator (package #{:partition} :failover))))))))
+
 (deftest most-faults-must-leave-a-quorum
   (let [ops (simulated 600 (:generator (package #{:kill})))
         {keeping true, others nil} (group-by :keep-quorum? (take-nth 2 ops))]
@@ -96,9 +127,11 @@
   (let [calls (atom [])
         test {:nodes nodes, :net (recording-net calls)}
         state {:nodes nodes, :up (set nodes), :voters (set nodes), :leaders ["n4"]}
-        partitioner (n/setup! (nemesis/->Partitioner (constantly state) (atom nil)) test)
-        op (n/invoke! partitioner test {:type :info, :f :start-partition
-                                        :value [:primaries :hears-nobody]})]
+        partitioner (n/setup! (nemesis/->Partitioner (atom nil) (constantly state) (atom nil)) test)
+        op (with-redefs [links/measure-cuts (constantly {"n4" {:dropped 0, :replies 4}})]
+             (n/invoke! partitioner test {:type :info, :f :start-partition
+                                          :value [:primaries :hears-nobody]}))]
+    (is (false? (:observed? op)))
     (is (= [:primaries :hears-nobody {"n4" #{"n1" "n2" "n3" "n5"}}] (:value op)))
     (is (= [:heal {"n4" #{"n1" "n2" "n3" "n5"}}] @calls))
     (is (= :healed (:value (n/invoke! partitioner test {:type :info, :f :stop-partition}))))
@@ -111,7 +144,7 @@
           damaged-nodes (atom #{})
           damager (nemesis/->Damager nil damaged-nodes faults)]
       (rand/with-seed 7
-        (with-redefs [c/on-nodes (fn [_ nodes _] (zipmap nodes (repeat "somewhere")))]
+        (with-redefs [c/on-nodes (fn [_ nodes _] (zipmap nodes (repeat {:place "somewhere"})))]
           (dotimes [_ 100]
             (n/invoke! damager {:nodes nodes} {:type :info, :f :damage}))))
       (is (= most (count @damaged-nodes)) n))))
@@ -126,11 +159,12 @@
         (with-open [out (java.io.FileOutputStream. file)] (.write out before))
         (let [process (.start (ProcessBuilder. ["sh" "-c" (#'nemesis/invert-byte-command
                                                             (.getPath directory) thousandth)]))
-              _ (slurp (.getInputStream process))
+              [_ old new] (re-find #"\n(\d+)\n(\d+)\n$" (slurp (.getInputStream process)))
               after (java.nio.file.Files/readAllBytes (.toPath file))
               changed (filter #(not= (aget before %) (aget after %)) (range 2000))]
           (is (zero? (.waitFor process)))
           (is (= [(quot (* 500 thousandth) 1000)] changed))
+          (is (= 255 (+ (parse-long old) (parse-long new))))
           (is (< (first changed) 500))
           (is (= (bit-not (aget before (first changed))) (aget after (first changed))))))
       (finally

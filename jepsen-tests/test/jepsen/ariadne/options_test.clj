@@ -98,3 +98,10 @@
   (is (= #{:partition :clock} (options/faults "partition,clock")))
   (is (= #{} (options/faults "none")))
   (is (= #{:partition :kill :pause :clock :membership :packet :damage} (options/faults "all"))))
+
+(deftest the-failover-pace-needs-a-minority-to-cut-off
+  (let [errors #(str/join (:errors (apply parse "--pace" %&)))]
+    (is (= "" (errors "failover")))
+    (is (re-find #"needs partitions" (errors "failover" "--nemesis" "clock")))
+    (is (re-find #"at least 3 nodes" (errors "failover" "--nodes" "n1,n2")))
+    (is (re-find #"standard or failover" (errors "fast")))))

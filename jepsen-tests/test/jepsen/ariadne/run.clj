@@ -5,9 +5,9 @@
             [clojure.string :as str]
             [clojure.test :as test]))
 
-(def without-jepsen '[anomalies conversions coverage database deployment grudge inventory logs
-                      operations own-checker targets])
-(def with-jepsen '[checker client clock generator last-reads members nemesis options outside
+(def without-jepsen '[anomalies conversions coverage database deployment effects grudge inventory
+                      logs operations own-checker targets])
+(def with-jepsen '[checker client clock generator knossos last-reads members nemesis options outside
                    preflight transactions])
 
 (defn- namespaces [names]
