@@ -66,11 +66,11 @@ public record ClockSkewFault(String shape, SortedMap<String, ClockSetting> setti
 
   @Override
   public void start(FaultInjector injector) {
-    settings.forEach(injector::setClock);
+    injector.together(nodes(), node -> injector.setClock(node, settings.get(node)));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    settings.keySet().forEach(injector::resetClock);
+    injector.together(nodes(), injector::resetClock);
   }
 }

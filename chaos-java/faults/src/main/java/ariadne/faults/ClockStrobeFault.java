@@ -48,17 +48,17 @@ public record ClockStrobeFault(List<String> nodes, long offsetMillis, long tickM
 
   @Override
   public void start(FaultInjector injector) {
-    nodes.forEach(node -> injector.setClock(node, ClockSetting.bump(offsetMillis)));
+    injector.together(nodes, node -> injector.setClock(node, ClockSetting.bump(offsetMillis)));
   }
 
   @Override
   public void tick(FaultInjector injector, long count) {
     ClockSetting setting = count % 2 == 0 ? ClockSetting.bump(offsetMillis) : ClockSetting.TRUE;
-    nodes.forEach(node -> injector.setClock(node, setting));
+    injector.together(nodes, node -> injector.setClock(node, setting));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    nodes.forEach(injector::resetClock);
+    injector.together(nodes, injector::resetClock);
   }
 }

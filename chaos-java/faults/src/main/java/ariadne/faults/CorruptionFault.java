@@ -62,13 +62,13 @@ public record CorruptionFault(
 
   @Override
   public void start(FaultInjector injector) {
-    nodes.forEach(injector::kill);
+    injector.killAll(nodes);
     nodes.forEach(node -> injector.damage(node, damage, file, seed));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    nodes.forEach(injector::start);
+    injector.together(nodes, injector::start);
   }
 
   static final class CorruptionTraits extends FaultTraits {

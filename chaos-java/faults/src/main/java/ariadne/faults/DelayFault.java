@@ -53,12 +53,12 @@ public record DelayFault(
 
   @Override
   public void start(FaultInjector injector) {
-    links.cuts().forEach(link -> injector.setDelay(link.from(), link.to(), millis));
+    injector.together(links.cuts(), link -> injector.setDelay(link.from(), link.to(), millis));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    links.cuts().forEach(link -> injector.setDelay(link.from(), link.to(), 0));
+    injector.together(links.cuts(), link -> injector.setDelay(link.from(), link.to(), 0));
   }
 
   static final class DelayTraits extends FaultTraits {

@@ -49,13 +49,13 @@ public record DiskFault(String shape, List<String> nodes, DiskTrouble trouble, l
 
   @Override
   public void start(FaultInjector injector) {
-    nodes.forEach(node -> injector.setDisk(node, trouble, amount));
+    injector.together(nodes, node -> injector.setDisk(node, trouble, amount));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    nodes.forEach(node -> injector.setDisk(node, trouble, DiskTrouble.OVER));
-    nodes.forEach(injector::start);
+    injector.together(nodes, node -> injector.setDisk(node, trouble, DiskTrouble.OVER));
+    injector.together(nodes, injector::start);
   }
 
   static final class DiskTraits extends FaultTraits {

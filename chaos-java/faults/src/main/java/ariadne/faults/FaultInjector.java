@@ -1,6 +1,8 @@
 package ariadne.faults;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Causes faults on the nodes of a cluster and the links between them.
@@ -13,11 +15,24 @@ public interface FaultInjector {
   /** The names of the nodes, in the order given. */
   List<String> nodes();
 
+  /**
+   * Runs the action for each node or link, and returns when all are done. Injectors that work in
+   * real time run the actions concurrently.
+   */
+  default <T> void together(Collection<T> targets, Consumer<T> action) {
+    targets.forEach(action);
+  }
+
   /** Starts the node without waiting until it serves. */
   void start(String node);
 
   /** Sends SIGKILL and waits until the process is gone. */
   void kill(String node);
+
+  /** Kills the nodes simultaneously, and waits until they are gone. */
+  default void killAll(List<String> nodes) {
+    together(nodes, this::kill);
+  }
 
   /** Sends SIGTERM and returns at once. An injector that can't do that kills the node. */
   default void terminate(String node) {
@@ -26,6 +41,11 @@ public interface FaultInjector {
 
   /** Sends SIGSTOP. */
   void pause(String node);
+
+  /** Pauses the nodes simultaneously, and waits until none runs. */
+  default void pauseAll(List<String> nodes) {
+    together(nodes, this::pause);
+  }
 
   /** Sends SIGCONT. */
   void resume(String node);

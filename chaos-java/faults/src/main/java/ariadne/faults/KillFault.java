@@ -36,12 +36,12 @@ public record KillFault(String shape, List<String> nodes) implements Fault {
 
   @Override
   public void start(FaultInjector injector) {
-    nodes.forEach(injector::kill);
+    injector.killAll(nodes);
   }
 
   @Override
   public void end(FaultInjector injector) {
-    nodes.forEach(injector::start);
+    injector.together(nodes, injector::start);
   }
 
   static final class KillTraits extends FaultTraits {

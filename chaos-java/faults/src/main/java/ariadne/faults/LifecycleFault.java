@@ -39,18 +39,18 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
   @Override
   public void start(FaultInjector injector) {
     if (kind == FaultKind.RESTART) {
-      nodes.forEach(injector::terminate);
+      injector.together(nodes, injector::terminate);
     } else if (kind == FaultKind.LAG) {
-      links(injector.nodes()).forEach(link -> injector.cut(link.from(), link.to()));
+      injector.together(links(injector.nodes()), link -> injector.cut(link.from(), link.to()));
     }
   }
 
   @Override
   public void end(FaultInjector injector) {
     if (kind == FaultKind.RESTART) {
-      nodes.forEach(injector::start);
+      injector.together(nodes, injector::start);
     } else if (kind == FaultKind.LAG) {
-      links(injector.nodes()).forEach(link -> injector.heal(link.from(), link.to()));
+      injector.together(links(injector.nodes()), link -> injector.heal(link.from(), link.to()));
     }
   }
 

@@ -48,12 +48,13 @@ public record LossFault(
 
   @Override
   public void start(FaultInjector injector) {
-    links.cuts().forEach(link -> injector.setLoss(link.from(), link.to(), percent / 100.0));
+    injector.together(
+        links.cuts(), link -> injector.setLoss(link.from(), link.to(), percent / 100.0));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    links.cuts().forEach(link -> injector.setLoss(link.from(), link.to(), 0));
+    injector.together(links.cuts(), link -> injector.setLoss(link.from(), link.to(), 0));
   }
 
   static final class LossTraits extends FaultTraits {

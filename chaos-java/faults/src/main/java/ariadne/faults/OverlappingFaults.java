@@ -1,5 +1,6 @@
 package ariadne.faults;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,14 @@ public final class OverlappingFaults implements FaultInjector {
     earlier.forEach(fault -> fault.start(overlapping));
     overlapping.change = (thing, held) -> overlapping.changes.remove(thing);
     later.forEach(fault -> fault.start(overlapping));
-    overlapping.changes.values().forEach(change -> change.accept(injector));
+    // Changes of one kind happen together: all disks recover, and then all nodes start.
+    Map<String, List<Consumer<FaultInjector>>> byKind = new LinkedHashMap<>();
+    overlapping.changes.forEach(
+        (thing, change) ->
+            byKind.computeIfAbsent(thing.getFirst(), kind -> new ArrayList<>()).add(change));
+    for (List<Consumer<FaultInjector>> batch : byKind.values()) {
+      injector.together(batch, change -> change.accept(injector));
+    }
   }
 
   @Override

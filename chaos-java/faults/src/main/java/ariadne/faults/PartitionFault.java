@@ -254,11 +254,11 @@ public record PartitionFault(String shape, List<String> nodes, Grudge grudge, St
 
   @Override
   public void start(FaultInjector injector) {
-    grudge.cuts().forEach(cut -> injector.cut(cut.from(), cut.to()));
+    injector.together(grudge.cuts(), cut -> injector.cut(cut.from(), cut.to()));
   }
 
   @Override
   public void end(FaultInjector injector) {
-    grudge.cuts().forEach(cut -> injector.heal(cut.from(), cut.to()));
+    injector.together(grudge.cuts(), cut -> injector.heal(cut.from(), cut.to()));
   }
 }

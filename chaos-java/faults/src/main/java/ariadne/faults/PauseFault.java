@@ -31,12 +31,12 @@ public record PauseFault(String shape, List<String> nodes) implements Fault {
 
   @Override
   public void start(FaultInjector injector) {
-    nodes.forEach(injector::pause);
+    injector.pauseAll(nodes);
   }
 
   @Override
   public void end(FaultInjector injector) {
-    nodes.forEach(injector::resume);
+    injector.together(nodes, injector::resume);
   }
 
   static final class PauseTraits extends FaultTraits {

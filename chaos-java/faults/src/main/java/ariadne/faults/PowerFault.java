@@ -81,17 +81,17 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
   @Override
   public void start(FaultInjector injector) {
     if (file.isEmpty()) {
-      nodes.forEach(injector::kill); // All at once, as when a building has no power.
+      injector.killAll(nodes);
     }
-    nodes.forEach(node -> injector.cutPower(node, loss, file));
+    injector.together(nodes, node -> injector.cutPower(node, loss, file));
   }
 
   @Override
   public void end(FaultInjector injector) {
     if (!file.isEmpty()) {
-      nodes.forEach(injector::restorePower);
+      injector.together(nodes, injector::restorePower);
     }
-    nodes.forEach(injector::start);
+    injector.together(nodes, injector::start);
   }
 
   static final class PowerTraits extends FaultTraits {

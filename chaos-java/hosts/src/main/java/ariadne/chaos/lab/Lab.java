@@ -11,9 +11,11 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The nodes of a test, and the faults that can be caused on them.
@@ -67,6 +69,11 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** What the program of the node finds in its environment, besides what is there already. */
   default Map<String, String> environment(String node) {
     return Map.of();
+  }
+
+  @Override
+  default <T> void together(Collection<T> targets, Consumer<T> action) {
+    ParallelTasks.forEach(targets, action);
   }
 
   /** {@inheritDoc} Before its first start it is formatted. */

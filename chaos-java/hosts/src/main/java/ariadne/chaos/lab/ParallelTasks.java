@@ -1,48 +1,61 @@
 package ariadne.chaos.lab;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Does the same for several nodes at once, because a JVM takes long to start. */
+/** Runs an action for several nodes or links concurrently. */
 public final class ParallelTasks {
+  /** Threads are reused: on a busy machine, starting one takes milliseconds. */
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("lab ", 1).factory());
+
   private ParallelTasks() {}
 
   /**
-   * Runs the action for each node and waits for all.
+   * Runs the action for each target and waits for all, even if some fail.
    *
-   * @throws LabException if any failed; with several, its message has all of theirs
+   * @throws LabException if any failed; with several, its message has all of theirs. It is a {@link
+   *     NoEffectException} only if every failure is one
    */
-  public static void forEach(List<String> nodes, Consumer<String> action) {
-    List<CompletableFuture<Void>> tasks =
-        nodes.stream()
-            .map(
-                node ->
-                    CompletableFuture.runAsync(
-                        () -> action.accept(node),
-                        thread -> Thread.ofPlatform().name("lab " + node).start(thread)))
-            .toList();
-    List<LabException> failures = new ArrayList<>();
+  public static <T> void forEach(Collection<T> targets, Consumer<T> action) {
+    if (targets.size() == 1) {
+      targets.forEach(action);
+      return;
+    }
+    List<CompletableFuture<Void>> tasks = new ArrayList<>();
+    for (T target : targets) {
+      tasks.add(CompletableFuture.runAsync(() -> action.accept(target), THREADS));
+    }
+    List<RuntimeException> failures = new ArrayList<>();
     for (CompletableFuture<Void> task : tasks) {
       try {
         task.join();
       } catch (CompletionException e) {
-        if (!(e.getCause() instanceof LabException failure)) {
-          throw e;
-        }
-        failures.add(failure);
+        failures.add(e.getCause() instanceof RuntimeException cause ? cause : e);
       }
     }
-    if (failures.size() == 1) {
-      throw failures.getFirst();
-    }
     if (!failures.isEmpty()) {
-      throw new LabException(
-          failures.stream().map(Throwable::getMessage).collect(Collectors.joining("; ")),
-          failures.getFirst());
+      throw combined(failures);
     }
+  }
+
+  private static RuntimeException combined(List<RuntimeException> failures) {
+    for (RuntimeException failure : failures) {
+      if (failures.size() == 1 || !(failure instanceof LabException)) {
+        return failure;
+      }
+    }
+    String message =
+        failures.stream().map(Throwable::getMessage).distinct().collect(Collectors.joining("; "));
+    return failures.stream().allMatch(NoEffectException.class::isInstance)
+        ? new NoEffectException(message)
+        : new LabException(message, failures.getFirst());
   }
 }

@@ -232,6 +232,16 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   }
 
   @Override
+  public void killAll(List<String> nodes) {
+    NodeProcess.killAll(nodes.stream().map(this::process).toList());
+  }
+
+  @Override
+  public void pauseAll(List<String> nodes) {
+    NodeProcess.pauseAll(nodes.stream().map(this::process).toList());
+  }
+
+  @Override
   public void terminate(String node) {
     process(node).terminate();
   }

@@ -9,6 +9,7 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.lab.ParallelTasks;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
@@ -271,12 +272,39 @@ final class NodeProcess {
         killedNanos.isPresent() ? System.nanoTime() - killedNanos.getAsLong() : 0);
   }
 
-  /** Returns when none of its processes is left. */
-  synchronized void kill() {
-    if (isRunning()) {
+  /** Signals all nodes before it waits for any, so that none outlives the others. */
+  static void killAll(List<NodeProcess> nodes) {
+    nodes.forEach(NodeProcess::aboutToKill);
+    ProcessFamily.sendKill(families(nodes));
+    ParallelTasks.forEach(nodes, NodeProcess::kill);
+  }
+
+  /** Signals all nodes before it waits for any. */
+  static void pauseAll(List<NodeProcess> nodes) {
+    List<NodeProcess> running = nodes.stream().filter(NodeProcess::isRunning).toList();
+    for (NodeProcess node : running) {
+      if (node.wallClock != null) {
+        node.wallClock.pause(() -> {}); // Patching a clock would resume the process.
+      }
+    }
+    ProcessFamily.sendPause(families(running));
+    ParallelTasks.forEach(running, NodeProcess::pause);
+  }
+
+  private static List<ProcessFamily> families(List<NodeProcess> nodes) {
+    return nodes.stream().map(node -> node.family).toList();
+  }
+
+  private synchronized void aboutToKill() {
+    if (isRunning() && killedNanos.isEmpty()) {
       runs.aboutToKill();
       killedNanos = OptionalLong.of(System.nanoTime());
     }
+  }
+
+  /** Returns when none of its processes is left. */
+  synchronized void kill() {
+    aboutToKill();
     killFamily();
     try {
       if (process != null) {

@@ -82,15 +82,23 @@ public record ControlGroup(Path directory) {
 
   /** Kills all processes, frozen ones included, and waits until they are gone. */
   void kill() {
-    write("cgroup.kill", "1");
+    sendKill();
     awaitEvent("populated 0");
     write("cgroup.freeze", "0");
   }
 
   /** Waits until no process runs. */
   void freeze() {
-    write("cgroup.freeze", "1");
+    sendFreeze();
     awaitEvent("frozen 1");
+  }
+
+  void sendKill() {
+    write("cgroup.kill", "1");
+  }
+
+  void sendFreeze() {
+    write("cgroup.freeze", "1");
   }
 
   void thaw() {

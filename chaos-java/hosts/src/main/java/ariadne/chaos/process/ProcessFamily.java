@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,7 +39,13 @@ public final class ProcessFamily {
   private final Watchdog watchdog;
 
   /** Of the last start; null before it. */
-  private Process first;
+  private volatile Process first;
+
+  /** Processes that got SIGKILL. Their children and sessions may still need it. */
+  private final Set<Long> killed = ConcurrentHashMap.newKeySet();
+
+  /** Whether nothing was started since the last kill, which saves a scan of all processes. */
+  private volatile boolean isEmpty;
 
   ProcessFamily(String name, String mark, Optional<ControlGroup> group, Watchdog watchdog) {
     this.watchdog = watchdog;
@@ -63,6 +70,7 @@ public final class ProcessFamily {
 
   /** Prepares a command that runs as a member of this family. */
   public ProcessBuilder builder(List<String> command) {
+    isEmpty = false;
     List<String> words = new ArrayList<>(ownSession());
     words.addAll(group.map(own -> own.command(command)).orElse(command));
     ProcessBuilder builder = new ProcessBuilder(words);
@@ -84,26 +92,44 @@ public final class ProcessFamily {
 
   /** Sends SIGKILL to all, and waits until none is left. */
   public void kill() {
-    Set<Long> roots = new HashSet<>(roots());
-    group.ifPresentOrElse(ControlGroup::kill, () -> roots.addAll(killKnown()));
-    signalUntilNone("KILL", roots, process -> true);
+    sendKill(List.of(this));
+    group.ifPresent(ControlGroup::kill);
+    if (!isEmpty) {
+      signalUntilNone("KILL", killed, process -> true);
+    }
+    killed.clear();
+    isEmpty = true;
   }
 
   /**
-   * Kills the first process and its descendants. All others are found by a look at the whole
-   * machine, which may take so long that a node could end what a fault should interrupt.
+   * Sends SIGKILL to all these families without waiting; {@link #kill} must follow for each.
+   * Without a cgroup it reaches only the first process and its descendants. Finding the others
+   * takes so long that a node could finish what the fault should interrupt.
    */
-  private List<Long> killKnown() {
-    List<Long> killed = new ArrayList<>();
-    if (first != null && first.isAlive()) {
-      List<ProcessHandle> known = new ArrayList<>(first.descendants().toList());
-      known.addFirst(first.toHandle());
-      for (ProcessHandle process : known) {
-        process.destroyForcibly();
-        killed.add(process.pid());
+  public static void sendKill(List<ProcessFamily> families) {
+    List<ProcessHandle> known = new ArrayList<>();
+    for (ProcessFamily family : families) {
+      family.killed.addAll(family.roots());
+      if (!family.hasGroup() && !family.roots().isEmpty()) {
+        known.add(family.first.toHandle());
+        for (ProcessHandle descendant : family.first.descendants().toList()) {
+          known.add(descendant);
+          family.killed.add(descendant.pid());
+        }
       }
     }
-    return killed;
+    known.forEach(ProcessHandle::destroyForcibly);
+    families.forEach(family -> family.group.ifPresent(ControlGroup::sendKill));
+  }
+
+  /** Stops all these families without waiting; {@link #pause} must follow for each. */
+  public static void sendPause(List<ProcessFamily> families) {
+    List<ProcessTable.ProcessEntry> known = new ArrayList<>();
+    for (ProcessFamily family : families) {
+      family.group.ifPresentOrElse(
+          ControlGroup::sendFreeze, () -> known.addAll(family.members(family.roots())));
+    }
+    signal("STOP", known);
   }
 
   /**

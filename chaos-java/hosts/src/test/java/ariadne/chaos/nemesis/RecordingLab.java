@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** A lab without nodes. It records all calls, and the state in which real nodes would be. */
 public class RecordingLab implements Lab, FaultWitness, FaultyDisks {
@@ -67,6 +68,12 @@ public class RecordingLab implements Lab, FaultWitness, FaultyDisks {
         && delays.isEmpty()
         && losses.isEmpty()
         && clocks.values().stream().allMatch(ClockSetting.TRUE::equals);
+  }
+
+  /** Keeps the recorded order deterministic. */
+  @Override
+  public <T> void together(Collection<T> targets, Consumer<T> action) {
+    targets.forEach(action);
   }
 
   @Override
