@@ -3,7 +3,9 @@ package ariadne.faults;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -173,13 +175,20 @@ final class ScheduleParser {
     }
     long endOfRound = (line.startMillis() / periodMillis + 1) * periodMillis;
     List<Fault> ofNodes = fault.ofEachNode();
-    return ofNodes.isEmpty()
-        ? List.of(new TimedLine(line.startMillis(), end(later, fault, endOfRound), text))
-        : ofNodes.stream()
-            .map(
-                each ->
-                    new TimedLine(line.startMillis(), end(later, each, endOfRound), each.text()))
-            .toList();
+    if (ofNodes.isEmpty()) {
+      return List.of(new TimedLine(line.startMillis(), end(later, fault, endOfRound), text));
+    }
+    // Nodes with the same end stay one fault, which strikes them together.
+    Map<Long, String> byEnd = new LinkedHashMap<>();
+    for (Fault each : ofNodes) {
+      byEnd.merge(
+          end(later, each, endOfRound),
+          each.text(),
+          (others, own) -> FaultParser.join(others, each.nodes()));
+    }
+    return byEnd.entrySet().stream()
+        .map(each -> new TimedLine(line.startMillis(), each.getKey(), each.getValue()))
+        .toList();
   }
 
   private static long end(List<TimedLine> later, Fault fault, long otherwise) {

@@ -30,6 +30,18 @@ final class ScheduleParserTest {
   }
 
   @Test
+  void nodesThatEndTogetherStayOneFault() {
+    List<String> nodes = List.of("n1", "n2", "n3");
+    for (String fault : List.of("kill", "power some")) {
+      String file = "ariadne schedule 1\n1 " + fault + " n1 n2 n3\n2 start n1 n3\n3 start n2";
+      assertThat(FaultSchedule.parse(file, 5000).faults())
+          .map(each -> each.line(nodes, List.of()).strip())
+          .containsExactly(
+              "1.000 " + fault + " n1 n3 for 1.000", "1.000 " + fault + " n2 for 2.000");
+    }
+  }
+
+  @Test
   void aFaultLastsForItsSecondsOrUntilALaterLineEndsIt() {
     assertThat(
             faults(
