@@ -55,6 +55,11 @@ public record AwaitedFault(
   }
 
   @Override
+  public boolean holdsData() {
+    return fault.holdsData();
+  }
+
+  @Override
   public boolean waitsForAWrite() {
     return fault.waitsForAWrite();
   }

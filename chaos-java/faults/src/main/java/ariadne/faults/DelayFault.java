@@ -1,9 +1,7 @@
 package ariadne.faults;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 
 /**
  * Some links between nodes are slow.
@@ -75,11 +73,6 @@ public record DelayFault(
     @Override
     public String aftermath(Fault fault) {
       return "its messages were delayed";
-    }
-
-    @Override
-    public Set<LabKind> labs() {
-      return EnumSet.complementOf(EnumSet.of(LabKind.NAMESPACES));
     }
 
     @Override

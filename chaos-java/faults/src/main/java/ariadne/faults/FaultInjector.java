@@ -53,7 +53,15 @@ public interface FaultInjector {
   /** From now on nothing that one node sends arrives at the other. The sender gets no error. */
   void cut(String from, String to);
 
-  /** Ends {@link #cut} in this direction. */
+  /**
+   * Cuts the link, but keeps its data for {@link #heal} to deliver. An injector that can't keep
+   * data drops it.
+   */
+  default void hold(String from, String to) {
+    cut(from, to);
+  }
+
+  /** Ends {@link #cut} or {@link #hold} in this direction. */
   void heal(String from, String to);
 
   /** Delays everything that one node sends to the other; 0 ends it. */

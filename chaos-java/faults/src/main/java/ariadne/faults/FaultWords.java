@@ -121,6 +121,11 @@ final class FaultWords {
     return first(word -> Character.isDigit(word.charAt(0)));
   }
 
+  /** Whether this word is present, in any position. */
+  boolean flag(String word) {
+    return words.remove(word);
+  }
+
   private Optional<String> first(Predicate<String> wanted) {
     Optional<String> first = words.stream().filter(wanted).findFirst();
     first.ifPresent(words::remove);

@@ -98,6 +98,11 @@ public final class OverlappingFaults implements FaultInjector {
   }
 
   @Override
+  public void hold(String from, String to) {
+    change.accept(List.of("cut", from, to), injector -> injector.hold(from, to));
+  }
+
+  @Override
   public void heal(String from, String to) {
     change.accept(List.of("cut", from, to), injector -> injector.heal(from, to));
   }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -14,11 +15,25 @@ import java.util.stream.Collectors;
  *
  * @param shape the name of the shape, and the direction unless it is symmetric
  * @param nodes the isolated nodes, or all if the shape isolates none
+ * @param holdsData whether the links deliver their data when they heal, instead of dropping it
  */
-public record PartitionFault(String shape, List<String> nodes, Grudge grudge, String description)
+public record PartitionFault(
+    String shape, List<String> nodes, Grudge grudge, String description, boolean holdsData)
     implements Fault {
+  /** The word for {@link #holdsData} in a schedule file. */
+  static final String HELD = "held";
+
   public PartitionFault {
     nodes = List.copyOf(nodes);
+  }
+
+  public PartitionFault(String shape, List<String> nodes, Grudge grudge, String description) {
+    this(shape, nodes, grudge, description, false);
+  }
+
+  /** The same partition, with links that deliver their data when they heal. */
+  public PartitionFault held() {
+    return new PartitionFault(shape, nodes, grudge, description, true);
   }
 
   /**
@@ -243,7 +258,7 @@ public record PartitionFault(String shape, List<String> nodes, Grudge grudge, St
 
   @Override
   public String text() {
-    return FaultParser.join("cut", grudge.texts());
+    return FaultParser.join(holdsData ? "cut " + HELD : "cut", grudge.texts());
   }
 
   /** {@code partition} replaces all cuts. */
@@ -254,7 +269,8 @@ public record PartitionFault(String shape, List<String> nodes, Grudge grudge, St
 
   @Override
   public void start(FaultInjector injector) {
-    injector.together(grudge.cuts(), cut -> injector.cut(cut.from(), cut.to()));
+    BiConsumer<String, String> cut = holdsData ? injector::hold : injector::cut;
+    injector.together(grudge.cuts(), link -> cut.accept(link.from(), link.to()));
   }
 
   @Override

@@ -79,6 +79,8 @@ final class PartitionTraits extends FaultTraits {
 
   @Override
   Fault read(String verb, FaultWords words) {
-    return PartitionFault.written(words.links());
+    boolean held = words.flag(PartitionFault.HELD);
+    PartitionFault partition = PartitionFault.written(words.links());
+    return held ? partition.held() : partition;
   }
 }

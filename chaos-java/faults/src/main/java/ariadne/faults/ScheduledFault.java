@@ -15,6 +15,11 @@ public interface ScheduledFault {
     return false;
   }
 
+  /** Whether it is a cut that delivers its data late. */
+  default boolean holdsData() {
+    return false;
+  }
+
   /** Whether the disks must not be forced when the test begins. */
   default boolean needsYoungDisks() {
     return false;

@@ -61,6 +61,11 @@ record WrittenFault(long startMillis, long endMillis, String text, Roles roles, 
   }
 
   @Override
+  public boolean holdsData() {
+    return FaultParser.parse(text, word -> word) instanceof PartitionFault cut && cut.holdsData();
+  }
+
+  @Override
   public boolean waitsForAWrite() {
     return FaultParser.parse(text, word -> word).waitsForAWrite();
   }

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.StoreDirectory;
@@ -19,6 +20,7 @@ import ariadne.checker.history.OpType;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.ScheduledFault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -155,6 +157,10 @@ public final class WholeTest {
       schedule.awaited().forEach(fault -> lab.requireEvent(fault.event().kind()));
       kinds.addAll(schedule.kinds());
       lab.prepare(kinds);
+      if (lab instanceof TrafficSource traffic
+          && schedule.faults().stream().anyMatch(ScheduledFault::holdsData)) {
+        traffic.interceptTraffic();
+      }
       TestRounds.RoundRecord last =
           new TestRounds(plan, lab, connector, output).run(round -> mayGoOn(round, store));
       // Now, so that nothing is lost if the lab can't be closed or the check fails.

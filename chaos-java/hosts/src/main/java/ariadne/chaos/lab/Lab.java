@@ -22,7 +22,8 @@ import java.util.function.Consumer;
  *
  * <p>Any thread may call any method. A method throws {@link LabException} when a machine does not
  * do what it is told, and {@link BadInput} for an unknown node or an unsupported fault. Optional
- * abilities are {@link FaultWitness}, {@link FaultyDisks} and {@link ClientBreaker}.
+ * abilities are {@link FaultWitness}, {@link FaultyDisks}, {@link TrafficSource} and {@link
+ * ClientBreaker}.
  */
 public interface Lab extends FaultInjector, AutoCloseable {
 

@@ -11,6 +11,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
 import ariadne.chaos.process.ProcessFamily;
@@ -40,7 +41,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Runs the nodes as processes of this machine, on one of two networks. */
-final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
+final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, TrafficSource {
 
   private final LabSettings settings;
   private final LocalNetwork network;
@@ -176,6 +177,9 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
       clocks.prepare(processes.values());
     }
     Lab.super.prepare(kinds);
+    if (kinds.contains(FaultKind.DELAY)) {
+      interceptTraffic();
+    }
     mechanisms.prepare(kinds);
   }
 
@@ -196,6 +200,7 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
 
   @Override
   public void healAll() {
+    resumeTraffic();
     Lab.super.healAll();
     mechanisms.endAll();
     disks.healAll();
@@ -214,6 +219,7 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   @Override
   public void requireSound() {
     disks.requireSound();
+    network.requireWorking();
   }
 
   @Override
@@ -275,6 +281,33 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker {
   public void cut(String from, String to) {
     requireLink(from, to);
     network.cut(from, to);
+  }
+
+  @Override
+  public void hold(String from, String to) {
+    requireLink(from, to);
+    network.hold(from, to);
+  }
+
+  @Override
+  public void interceptTraffic() {
+    network.intercept();
+  }
+
+  @Override
+  public void watchTraffic(TrafficListener listener) {
+    interceptTraffic();
+    network.gate().watch(listener);
+  }
+
+  @Override
+  public void suspendTraffic() {
+    network.gate().suspend();
+  }
+
+  @Override
+  public void resumeTraffic() {
+    network.gate().resume();
   }
 
   @Override

@@ -9,8 +9,11 @@ import ariadne.chaos.network.NamespaceNetwork;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.network.ProxyNetwork;
 import ariadne.command.BadInput;
+import ariadne.faults.FaultKind;
+import ariadne.faults.LabKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Which of the two labs of this machine to use.
@@ -52,6 +55,15 @@ public record LocalLabChoice(String lab, String reason) {
           throw new BadInput("--lab ssh needs --inventory FILE, which names the machines");
       default -> throw BadInput.unknown("lab", wanted, NAMES);
     };
+  }
+
+  /** Chooses a lab for these faults. With delays, {@code auto} prefers proxies if they suffice. */
+  public static LocalLabChoice of(String wanted, Set<FaultKind> faults) {
+    return wanted.equals("auto")
+            && faults.contains(FaultKind.DELAY)
+            && faults.stream().allMatch(kind -> kind.traits().labs().contains(LabKind.PROXY))
+        ? new LocalLabChoice("proxy", "the default for a test with delays")
+        : of(wanted);
   }
 
   /** A factory for labs whose nodes run this program, on the disks of this machine. */

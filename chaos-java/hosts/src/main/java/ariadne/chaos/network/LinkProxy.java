@@ -45,6 +45,7 @@ public final class LinkProxy implements AutoCloseable {
   private final Set<ProxiedConnection> connections = new HashSet<>();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(64 << 10);
+  private final TrafficGate gate = new TrafficGate(this::transferAll);
   private final Selector selector;
   private final Thread thread = new Thread(this::run, "link proxy");
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -133,6 +134,15 @@ public final class LinkProxy implements AutoCloseable {
           connections.forEach(ProxiedConnection::transfer);
           return null;
         });
+  }
+
+  TrafficGate gate() {
+    return gate;
+  }
+
+  private void transferAll() {
+    tasks.add(() -> connections.forEach(ProxiedConnection::transfer));
+    selector.wakeup();
   }
 
   /** Only for the proxy's thread. */

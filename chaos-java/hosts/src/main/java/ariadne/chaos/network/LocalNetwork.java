@@ -65,6 +65,21 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
 
   void cut(String from, String to);
 
+  /** Cuts a link, and keeps its data until it heals. */
+  void hold(String from, String to);
+
+  /**
+   * Leads all traffic between nodes through the {@link #gate}, if it does not pass there yet.
+   *
+   * @throws BadInput if that is impossible here
+   */
+  default void intercept() {}
+
+  TrafficGate gate();
+
+  /** Throws a {@link ariadne.chaos.lab.LabException} if the network itself has failed. */
+  default void requireWorking() {}
+
   void heal(String from, String to);
 
   /** Those of the cut links that let something through all the same. */

@@ -7,6 +7,8 @@ import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
+import ariadne.faults.Grudge;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -24,6 +26,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * link-layer address for the receiver. Then its packets get lost, on old and new connections alike.
  * Harness and clients are on the bridge itself; no cut separates them from a node. If their links
  * are to fail, what they send to the port of a node goes to a proxy.
+ *
+ * <p>Once a test holds, delays or watches packets, the senders get the link-layer addresses of a
+ * {@link PacketRelay}.
  */
 public final class NamespaceNetwork implements LocalNetwork {
   private static final String SUBNET = "10.77.0.";
@@ -91,12 +96,27 @@ public final class NamespaceNetwork implements LocalNetwork {
       done
       """;
 
+  /**
+   * Connects the relay's interface to the bridge. A bridge adopts the lowest address of its ports,
+   * so this port has the highest. With ARP, the interface would answer for the lab's addresses.
+   */
+  private static final String CONNECT_RELAY =
+      """
+      ip -batch - <<END
+      link add veth-relay address fe:ff:ff:ff:ff:ff type veth peer name relay
+      link set relay arp off up
+      link set veth-relay master ariadne0 up
+      END
+      """;
+
   private static final String LAB_HOST = SUBNET + "2";
 
   private final int port;
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Map<String, NeighbourTable> neighbourTables = new LinkedHashMap<>();
   private final Map<String, PacketFilter> filters = new LinkedHashMap<>();
+  private final PacketRelay relay = new PacketRelay();
+  private volatile boolean intercepted;
 
   /** Why nodes get no PID namespaces; empty if they do. */
   private final String withoutPids;
@@ -150,7 +170,8 @@ public final class NamespaceNetwork implements LocalNetwork {
         "ip", "link", "add", bridgeEnd, "type", "veth", "peer", "name", "eth0", "netns", node);
     SystemTool.run("ip", "link", "set", bridgeEnd, "master", "ariadne0", "up");
     SystemTool.run("ip", "-n", node, "addr", "add", address + "/24", "dev", "eth0");
-    SystemTool.run("ip", "-n", node, "link", "set", "eth0", "up");
+    SystemTool.run(
+        "ip", "-n", node, "link", "set", "eth0", "address", RelayedFrame.nodeAddress(node), "up");
     SystemTool.run("ip", "-n", node, "link", "set", "lo", "up");
   }
 
@@ -237,12 +258,56 @@ public final class NamespaceNetwork implements LocalNetwork {
   @Override
   public void heal(String from, String to) {
     neighbourTables.get(from).unblock(addresses.get(to));
+    relay.setHeld(new DirectedLink(from, to), false);
+  }
+
+  @Override
+  public void hold(String from, String to) {
+    intercept();
+    relay.setHeld(new DirectedLink(from, to), true);
+    neighbourTables.get(from).unblock(addresses.get(to));
+  }
+
+  @Override
+  public synchronized void intercept() {
+    if (intercepted) {
+      return;
+    }
+    SystemTool.run("/bin/sh", "-c", CONNECT_RELAY);
+    String index = SystemTool.run("ip", "-o", "link", "show", "dev", "relay").split(":", 2)[0];
+    try {
+      relay.start(new PacketSocket(Integer.parseInt(index)));
+    } catch (IOException e) {
+      SystemTool.run("ip", "link", "del", "relay");
+      throw new BadInput(
+          "the lab can't hold or delay packets here (" + e.getMessage() + "); --lab proxy can");
+    }
+    List<String> nodes = List.copyOf(addresses.keySet());
+    for (DirectedLink link : Grudge.between(nodes, nodes).cuts()) {
+      neighbourTables
+          .get(link.from())
+          .redirect(addresses.get(link.to()), RelayedFrame.relayAddress(link.to()));
+    }
+    intercepted = true;
+  }
+
+  @Override
+  public TrafficGate gate() {
+    return relay.gate();
+  }
+
+  @Override
+  public void requireWorking() {
+    relay.requireWorking();
   }
 
   @Override
   public List<DirectedLink> carrying(Collection<DirectedLink> cuts) {
     Map<String, List<String>> senders = new TreeMap<>();
-    cuts.forEach(cut -> senders.computeIfAbsent(cut.to(), to -> new ArrayList<>()).add(cut.from()));
+    // A held link would deliver the datagrams later, during the probe of another cut.
+    cuts.stream()
+        .filter(cut -> !relay.isHeld(cut))
+        .forEach(cut -> senders.computeIfAbsent(cut.to(), to -> new ArrayList<>()).add(cut.from()));
     Set<String> output = new ConcurrentSkipListSet<>();
     ParallelTasks.forEach(
         List.copyOf(senders.keySet()),
@@ -258,7 +323,12 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
-  public void setDelay(String from, String to, long millis) {}
+  public void setDelay(String from, String to, long millis) {
+    if (millis > 0) {
+      intercept();
+    }
+    relay.setDelay(new DirectedLink(from, to), millis);
+  }
 
   @Override
   public void setLoss(String from, String to, double probability) {
@@ -270,10 +340,13 @@ public final class NamespaceNetwork implements LocalNetwork {
     return Map.of(
         FaultKind.PARTITION,
         new FaultCapability.Available(
-            "a wrong link-layer address (ip neigh) in the sender's network"
-                + " namespace: the kernel loses each packet, silently and in one direction"),
+            intercepted
+                ? "a wrong link-layer address (ip neigh) in the sender's network namespace:"
+                    + " a relay keeps the packets of a held cut, and the kernel drops those of others"
+                : "a wrong link-layer address (ip neigh) in the sender's network"
+                    + " namespace: the kernel loses each packet, silently and in one direction"),
         FaultKind.DELAY,
-        new FaultCapability.Unavailable("only the lab \"proxy\" delays; few kernels have netem"),
+        new FaultCapability.Available("a relay between the network namespaces delays each packet"),
         FaultKind.LOSS,
         filters.values().iterator().next().capability());
   }
@@ -281,6 +354,10 @@ public final class NamespaceNetwork implements LocalNetwork {
   /** Removes what it can. The kernel removes the rest together with the namespaces. */
   @Override
   public void close() {
+    relay.close();
+    if (intercepted) {
+      SystemTool.attempt(List.of("ip", "link", "del", "relay"));
+    }
     neighbourTables.values().forEach(NeighbourTable::close);
     for (String node : addresses.keySet()) {
       SystemTool.attempt(List.of("ip", "link", "del", "veth-" + node));

@@ -4,8 +4,10 @@ import ariadne.chaos.lab.LabException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -22,6 +24,7 @@ final class NeighbourTable implements AutoCloseable {
 
   private final String namespace;
   private final Set<String> blocked = new HashSet<>();
+  private final Map<String, String> redirections = new HashMap<>();
   private Process ip;
 
   NeighbourTable(String namespace) {
@@ -36,17 +39,33 @@ final class NeighbourTable implements AutoCloseable {
   /** From now on everything sent to the IP address gets lost. */
   synchronized void block(String address) {
     if (!blocked.contains(address)) {
-      execute("neigh replace " + address + " lladdr " + UNUSED_ADDRESS + " dev eth0 nud permanent");
+      replace(address, UNUSED_ADDRESS);
       blocked.add(address);
     }
   }
 
-  /** Ends {@link #block}. The entry is deleted, so the kernel resolves the address again. */
+  /** Ends {@link #block}. Unless the address is redirected, the kernel resolves it again. */
   synchronized void unblock(String address) {
     if (blocked.contains(address)) {
-      execute("neigh del " + address + " dev eth0");
+      if (redirections.containsKey(address)) {
+        replace(address, redirections.get(address));
+      } else {
+        execute("neigh del " + address + " dev eth0");
+      }
       blocked.remove(address);
     }
+  }
+
+  /** Sends packets for the IP address to this MAC address whenever it is not blocked. */
+  synchronized void redirect(String address, String macAddress) {
+    redirections.put(address, macAddress);
+    if (!blocked.contains(address)) {
+      replace(address, macAddress);
+    }
+  }
+
+  private void replace(String address, String macAddress) {
+    execute("neigh replace " + address + " lladdr " + macAddress + " dev eth0 nud permanent");
   }
 
   private void execute(String command) {

@@ -94,7 +94,7 @@ final class ProxiedConnection {
 
   // Like a lost SYN: no connection to the target while nothing from the client may arrive there.
   private void connect() throws IOException {
-    if (!proxy.ruleOf(link).isStalled()) {
+    if (!proxy.ruleOf(link).isStalled() && !proxy.gate().isSuspended()) {
       target = SocketChannel.open();
       open(target, SelectionKey.OP_CONNECT);
       if (listener.source() != null) {
@@ -114,8 +114,8 @@ final class ProxiedConnection {
       // The node is dead, so its machine refuses. The refusal obeys the rule of the way back.
       refused = true;
     }
-    forward = new ProxiedFlow(client, target, proxy.buffer());
-    backward = new ProxiedFlow(target, client, proxy.buffer());
+    forward = new ProxiedFlow(client, target, proxy.buffer(), proxy.gate().lane(link));
+    backward = new ProxiedFlow(target, client, proxy.buffer(), proxy.gate().lane(link.reversed()));
     if (refused) {
       forward.onSinkFailure();
       backward.onSourceFailure();

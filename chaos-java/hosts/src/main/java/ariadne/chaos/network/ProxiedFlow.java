@@ -15,9 +15,11 @@ final class ProxiedFlow {
   private final SocketChannel source;
   private final SocketChannel sink;
   private final ByteBuffer buffer;
+  private final TrafficGate.GateLane lane;
   private final Deque<QueuedBytes> queue = new ArrayDeque<>();
   private LinkProxy.LinkRule rule = LinkProxy.LinkRule.NORMAL;
   private long queuedBytes;
+  private boolean stalled;
   private boolean endRead;
   private boolean sourceFailed;
   private boolean sinkFailed;
@@ -32,7 +34,9 @@ final class ProxiedFlow {
   /**
    * @param buffer for reading, shared by all connections
    */
-  ProxiedFlow(SocketChannel source, SocketChannel sink, ByteBuffer buffer) {
+  ProxiedFlow(
+      SocketChannel source, SocketChannel sink, ByteBuffer buffer, TrafficGate.GateLane lane) {
+    this.lane = lane;
     this.source = source;
     this.sink = sink;
     this.buffer = buffer;
@@ -72,24 +76,21 @@ final class ProxiedFlow {
   }
 
   int readOps() {
-    return !rule.isStalled() && !endRead && queuedBytes < MAX_QUEUED_BYTES
-        ? SelectionKey.OP_READ
-        : 0;
+    return !stalled && !endRead && queuedBytes < MAX_QUEUED_BYTES ? SelectionKey.OP_READ : 0;
   }
 
   int writeOps() {
-    return !rule.isStalled() && sinkFull ? SelectionKey.OP_WRITE : 0;
+    return !stalled && sinkFull ? SelectionKey.OP_WRITE : 0;
   }
 
   long dueNanos() {
-    return rule.isStalled() || sinkFull || queue.isEmpty()
-        ? Long.MAX_VALUE
-        : queue.getFirst().dueNanos();
+    return stalled || sinkFull || queue.isEmpty() ? Long.MAX_VALUE : queue.getFirst().dueNanos();
   }
 
   void transfer(LinkProxy.LinkRule currentRule) throws IOException {
     rule = currentRule;
-    if (rule.isStalled()) {
+    stalled = rule.isStalled() || !lane.admits(0);
+    if (stalled) {
       return;
     }
     read();
@@ -142,6 +143,10 @@ final class ProxiedFlow {
     sinkFull = false;
     while (!queue.isEmpty() && queue.getFirst().dueNanos() - System.nanoTime() <= 0) {
       ByteBuffer bytes = queue.getFirst().bytes();
+      if (!lane.admits(bytes.remaining())) {
+        stalled = true;
+        return;
+      }
       if (!bytes.hasRemaining()) {
         queue.removeFirst();
         sink.shutdownOutput();
@@ -159,6 +164,7 @@ final class ProxiedFlow {
         return;
       }
       queue.removeFirst();
+      lane.advance();
     }
   }
 }

@@ -84,6 +84,16 @@ public final class ProxyNetwork implements LocalNetwork {
   }
 
   @Override
+  public void hold(String from, String to) {
+    cut(from, to);
+  }
+
+  @Override
+  public TrafficGate gate() {
+    return proxy.gate();
+  }
+
+  @Override
   public void heal(String from, String to) {
     proxy.heal(from, to);
   }

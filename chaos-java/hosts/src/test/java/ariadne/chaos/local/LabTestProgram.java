@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** A program that tests all methods of a local lab, in real time, on {@link StandInNode}s. */
@@ -59,6 +60,7 @@ public final class LabTestProgram {
       new LabTestProgram(open(choice, Path.of(args[2]), false)).run();
     } else if (args[0].equals("clients")) {
       LabTestProgram program = new LabTestProgram(open(choice, Path.of(args[2]), true));
+      program.lab.interceptTraffic();
       step("client links", program::breakClients);
       step("pause", program::pause);
       step("kill", program::kill);
@@ -129,6 +131,9 @@ public final class LabTestProgram {
     step("kill all", this::killAll);
     step("clock", this::clock);
     step("delay", this::delay);
+    step("held cut", this::heldCut);
+    step("watch traffic", this::watchTraffic);
+    step("isolate a node after a held cut", this::isolateNode);
     step("loss", this::loss);
     step("unknown nodes", this::rejectUnknownNodes);
     step("unexpected exit", this::reportUnexpectedExit);
@@ -239,7 +244,7 @@ public final class LabTestProgram {
   }
 
   private void killAll() {
-    lab.nodes().forEach(lab::kill);
+    lab.killAll(lab.nodes());
     lab.startAll(READY_TIMEOUT_MILLIS);
     awaitAllConnected();
     assertThat(lab.exits()).isEmpty();
@@ -254,14 +259,61 @@ public final class LabTestProgram {
   }
 
   private void delay() {
-    if (lab.capabilities().get(FaultKind.DELAY) instanceof FaultCapability.Unavailable) {
-      assertThatThrownBy(() -> lab.setDelay("n1", "n2", 5)).hasMessageContaining("cannot do delay");
-    } else {
-      lab.setDelay("n1", "n2", 600);
-      await("n2 hears late", () -> millisSinceHeard("n2", "n1") > 400);
-      lab.setDelay("n1", "n2", 0);
-    }
+    ask("n1", "connect " + ask("n1", "peer n2").orElseThrow());
+    lab.setDelay("n1", "n2", 600);
+    assertThat(millisToReceive(10, () -> ask("n1", "send 10"))).isBetween(600L, 2000L);
+    lab.setDelay("n1", "n2", 0);
     awaitAllConnected();
+  }
+
+  /** After a cut of this length that drops packets, TCP retransmits more than 2 s later. */
+  private void heldCut() {
+    long before = received();
+    lab.hold("n1", "n2");
+    lab.hold("n2", "n1");
+    ask("n1", "send 100");
+    LabException.sleepOrThrow(4000, "the cut");
+    assertThat(received()).isEqualTo(before);
+    assertThat(lab.carrying(List.of(new DirectedLink("n1", "n2")))).isEmpty();
+    assertThat(millisSinceHeard("n3", "n1")).isLessThan(1000);
+    assertThat(millisToReceive(100, lab::healAll)).isLessThan(1000);
+    assertThat(millisToReceive(1_000_000, () -> ask("n1", "send 1000000"))).isLessThan(1500);
+    awaitAllConnected();
+  }
+
+  /** A listener stops a message, and a cut that begins afterwards still holds it. */
+  private void watchTraffic() {
+    long before = received();
+    AtomicReference<DirectedLink> seen = new AtomicReference<>();
+    lab.watchTraffic(
+        (link, bytes) -> {
+          if (bytes == "data \n".length() + 500 && seen.compareAndSet(null, link)) {
+            lab.suspendTraffic();
+          }
+        });
+    ask("n1", "send 500");
+    await("all links are suspended", () -> millisSinceHeard("n3", "n2") > 600);
+    assertThat(seen).hasValue(new DirectedLink("n1", "n2"));
+    lab.hold("n1", "n2");
+    lab.resumeTraffic();
+    await("other links carry again", () -> millisSinceHeard("n3", "n2") < 300);
+    assertThat(received()).isEqualTo(before);
+    assertThat(millisToReceive(500, lab::healAll)).isLessThan(1000);
+    awaitAllConnected();
+  }
+
+  private long received() {
+    return Long.parseLong(ask("n2", "received").orElseThrow());
+  }
+
+  private long millisToReceive(int bytes, Runnable cause) {
+    long expected = received() + bytes;
+    long start = System.nanoTime();
+    cause.run();
+    await("n2 receives " + bytes + " bytes", () -> received() == expected);
+    long millis = (System.nanoTime() - start) / 1_000_000;
+    System.out.println(bytes + " bytes arrived after " + millis + " ms");
+    return millis;
   }
 
   private void loss() {

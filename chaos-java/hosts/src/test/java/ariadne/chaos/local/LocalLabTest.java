@@ -14,6 +14,7 @@ import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.network.FreePorts;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.faults.FaultKind;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +45,7 @@ class LocalLabTest {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx64m",
+            "--enable-native-access=ALL-UNNAMED",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-cp",
@@ -103,6 +106,14 @@ class LocalLabTest {
     output.stream()
         .filter(line -> line.startsWith(LEFT_OUT))
         .forEach(line -> abort("the rest passed; " + line));
+  }
+
+  @Test
+  void delaysChooseNamespacesOnlyIfAnotherFaultNeedsThem() {
+    assertThat(LocalLabChoice.of("auto", Set.of(FaultKind.DELAY, FaultKind.KILL)).lab())
+        .isEqualTo("proxy");
+    assertThat(LocalLabChoice.of("auto", Set.of(FaultKind.DELAY, FaultKind.POWER)))
+        .isEqualTo(LocalLabChoice.of("auto"));
   }
 
   @Test

@@ -1,6 +1,9 @@
 package ariadne.chaos.local;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ariadne.chaos.lab.FaultCapability;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.nemesis.OverlapCheck;
@@ -43,7 +46,28 @@ final class NamespaceOverlapProgram {
         System.out.print("seed " + seed + "\n" + schedule);
         OverlapCheck.run(schedule, lab(network, nodes), link -> look(link, network));
       }
+      deliverOnlyHeldDatagrams(network);
     }
+  }
+
+  /** Nothing retransmits a datagram, so those that arrive after a cut were kept by the link. */
+  private static void deliverOnlyHeldDatagrams(NamespaceNetwork network) {
+    String send = SEND.formatted("n1", network.nodeNetwork("n2").listen().replaceFirst(":.*", ""));
+    int before = arrivedAt("n2");
+    for (int round = 0; round < 2; round++) {
+      network.cut("n1", "n2");
+      SystemTool.run("/bin/sh", "-c", send);
+      network.hold("n1", "n2");
+      SystemTool.run("/bin/sh", "-c", send);
+    }
+    assertThat(arrivedAt("n2")).isEqualTo(before);
+    network.heal("n1", "n2");
+    LabException.sleepOrThrow(1000, "the datagrams");
+    assertThat(arrivedAt("n2")).isEqualTo(before + 2 * PACKETS);
+  }
+
+  private static int arrivedAt(String node) {
+    return Integer.parseInt(SystemTool.run("/bin/sh", "-c", REFUSED.formatted(node)).strip());
   }
 
   private static RecordingLab lab(NamespaceNetwork network, int nodes) {

@@ -16,6 +16,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +28,7 @@ public final class StandInNode {
   private final String name;
   private final Path clock;
   private final List<Socket> connections = new CopyOnWriteArrayList<>();
+  private final AtomicLong receivedBytes = new AtomicLong();
   private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
 
   private StandInNode(Path file, Path clock) throws IOException {
@@ -148,6 +150,15 @@ public final class StandInNode {
         connections.add(socket);
         yield "connected";
       }
+      case "send" -> {
+        String line = "data " + "x".repeat(Integer.parseInt(words[1])) + "\n";
+        connections.getLast().setTcpNoDelay(true);
+        connections.getLast().getOutputStream().write(line.getBytes(StandardCharsets.US_ASCII));
+        yield "sent";
+      }
+      case "data" -> String.valueOf(receivedBytes.addAndGet(words[1].length()));
+      case "received" -> receivedBytes.toString();
+      case "peer" -> config.getProperty("member." + words[1]);
       case "exit" -> {
         System.exit(Integer.parseInt(words[1]));
         yield "";

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
@@ -79,10 +80,11 @@ final class LabLauncher {
     }
     Set<FaultKind> kinds = test.faultKinds();
     fetchUpgrade(test);
-    String lab = test.hosts().lab();
+    // An image needs namespaces, whatever the faults would prefer.
+    Set<FaultKind> deciding = test.target() instanceof ImageTarget ? Set.of() : kinds;
     return runLocally(
         test.target(),
-        lab.equals("auto") && kinds.contains(FaultKind.DELAY) ? "proxy" : lab, // Only it can delay.
+        () -> LocalLabChoice.of(test.hosts().lab(), deciding),
         DataDisks.of(kinds, !test.schedule().isEmpty() && test.readSchedule().waitsForAWrite()),
         arguments(test),
         work);
@@ -105,13 +107,17 @@ final class LabLauncher {
 
   /** Runs work in a lab on this machine. The arguments repeat the command inside namespaces. */
   static int runLocally(
-      Target target, String lab, DataDisks disks, List<String> arguments, LabWork work)
+      Target target,
+      Supplier<LocalLabChoice> lab,
+      DataDisks disks,
+      List<String> arguments,
+      LabWork work)
       throws Exception {
     if (target instanceof ExternalTarget) {
       fetch(target, false);
       return work.run(ExternalLab.factory());
     }
-    LocalLabChoice choice = LocalLabChoice.of(lab);
+    LocalLabChoice choice = lab.get();
     boolean hasNamespaces = choice.lab().equals("namespaces");
     require(
         hasNamespaces || !(target instanceof ImageTarget),

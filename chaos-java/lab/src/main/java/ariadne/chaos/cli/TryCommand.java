@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.cluster.DatabaseTrial;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.OwnTarget;
@@ -62,7 +63,11 @@ public final class TryCommand implements Subcommand {
     target.warnAboutFaultSeconds();
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();
     return LabLauncher.runLocally(
-        tried, "auto", DataDisks.ORDINARY, arguments, labs -> tryIn(labs, tried.program()));
+        tried,
+        () -> LocalLabChoice.of("auto"),
+        DataDisks.ORDINARY,
+        arguments,
+        labs -> tryIn(labs, tried.program()));
   }
 
   private int tryIn(LabFactory labs, TestedProgram program)

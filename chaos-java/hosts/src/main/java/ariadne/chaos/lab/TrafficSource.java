@@ -1,0 +1,34 @@
+package ariadne.chaos.lab;
+
+import ariadne.faults.DirectedLink;
+
+/** A lab that can observe and suspend the traffic between nodes, whatever their protocol. */
+public interface TrafficSource {
+
+  /** Observes the data that nodes send each other. */
+  @FunctionalInterface
+  interface TrafficListener {
+    /**
+     * Called just before data is delivered, by one network thread at a time. Handshakes and bare
+     * acknowledgements of TCP are not data. It must not block, and may call no method of the lab
+     * but {@link TrafficSource#suspendTraffic}, which holds back this data too.
+     */
+    void onData(DirectedLink link, int bytes);
+  }
+
+  /**
+   * Prepares the links for holding data, which the first held cut would otherwise wait for.
+   *
+   * @throws ariadne.command.BadInput if this machine cannot hold data in this lab
+   */
+  void interceptTraffic();
+
+  /** Calls {@link #interceptTraffic}, and replaces the listener. */
+  void watchTraffic(TrafficListener listener);
+
+  /** Holds back all intercepted traffic until {@link #resumeTraffic}. Does not block. */
+  void suspendTraffic();
+
+  /** Delivers the suspended traffic, except on links that are now cut and hold their data. */
+  void resumeTraffic();
+}

@@ -1,0 +1,149 @@
+package ariadne.chaos.network;
+
+import ariadne.chaos.lab.LabException;
+import ariadne.faults.DirectedLink;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Forwards packets between network namespaces, and holds or delays them without netem. Each link
+ * keeps its packets in order, and drops new ones while its queue is full.
+ *
+ * <p>Held packets are acknowledged as soon as they are delivered, so TCP continues at once. After
+ * dropped packets it would wait for its retransmission timer, which doubles throughout a cut.
+ */
+final class PacketRelay implements AutoCloseable {
+  private static final Logger LOG = LogManager.getLogger(PacketRelay.class);
+  private static final int MAX_QUEUED_BYTES = 4 << 20;
+
+  private final Map<DirectedLink, RelayedLink> links = new HashMap<>();
+  private final TrafficGate gate = new TrafficGate(() -> deliverAfter(0));
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("packet timer").factory());
+  private PacketSocket socket;
+  private volatile boolean closed;
+  private volatile Throwable failure;
+
+  private record QueuedFrame(RelayedFrame frame, long dueNanos) {}
+
+  private final class RelayedLink {
+    final Queue<QueuedFrame> queue = new ArrayDeque<>();
+    final TrafficGate.GateLane lane;
+    int queuedBytes;
+    boolean held;
+    long delayNanos;
+
+    RelayedLink(DirectedLink link) {
+      lane = gate.lane(link);
+    }
+
+    void deliver() {
+      while (!closed
+          && !held
+          && !queue.isEmpty()
+          && queue.element().dueNanos() - System.nanoTime() <= 0
+          && lane.admits(queue.element().frame().dataBytes())) {
+        RelayedFrame frame = queue.remove().frame();
+        lane.advance();
+        queuedBytes -= frame.bytes().length;
+        if (!socket.send(frame.bytes())) {
+          LOG.debug("the kernel dropped a packet on {}", frame.link());
+        }
+      }
+    }
+  }
+
+  /** Starts forwarding, and takes ownership of the socket. */
+  synchronized void start(PacketSocket opened) {
+    socket = opened;
+    Thread.ofPlatform().daemon().name("packet relay").start(() -> guarded(this::receive));
+    deliverAfter(0); // Starts the timer's thread, so that the first heal is not late.
+  }
+
+  TrafficGate gate() {
+    return gate;
+  }
+
+  synchronized void setHeld(DirectedLink link, boolean held) {
+    requireWorking();
+    stateOf(link).held = held;
+    if (!held && !stateOf(link).queue.isEmpty()) {
+      deliverAfter(0);
+    }
+  }
+
+  synchronized boolean isHeld(DirectedLink link) {
+    return stateOf(link).held;
+  }
+
+  /** Delays the packets that arrive from now on; 0 ends it. */
+  synchronized void setDelay(DirectedLink link, long millis) {
+    stateOf(link).delayNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  /** A failed relay cuts every link, which must not count against the database. */
+  void requireWorking() {
+    if (failure != null) {
+      throw new LabException("the lab's packet relay failed: " + failure, failure);
+    }
+  }
+
+  private RelayedLink stateOf(DirectedLink link) {
+    return links.computeIfAbsent(link, RelayedLink::new);
+  }
+
+  private void receive() {
+    try {
+      while (!closed) {
+        RelayedFrame.forward(socket.receive()).ifPresent(this::enqueue);
+      }
+    } finally {
+      close();
+      socket.close();
+    }
+  }
+
+  private synchronized void enqueue(RelayedFrame frame) {
+    RelayedLink link = stateOf(frame.link());
+    if (link.queuedBytes < MAX_QUEUED_BYTES) {
+      link.queue.add(new QueuedFrame(frame, System.nanoTime() + link.delayNanos));
+      link.queuedBytes += frame.bytes().length;
+      if (link.delayNanos > 0) {
+        deliverAfter(link.delayNanos);
+      }
+      link.deliver();
+    }
+  }
+
+  private synchronized void deliverAfter(long nanos) {
+    if (!closed) {
+      var unused = timer.schedule(() -> guarded(this::deliverAll), nanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private synchronized void deliverAll() {
+    links.values().forEach(RelayedLink::deliver);
+  }
+
+  private void guarded(Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException | Error e) {
+      failure = e;
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    timer.shutdownNow();
+  }
+}

@@ -1,0 +1,86 @@
+package ariadne.chaos.network;
+
+import ariadne.faults.DirectedLink;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** An Ethernet frame with an IPv4 packet from one node to another, from a {@link PacketSocket}. */
+final class RelayedFrame {
+  // A MAC address is this prefix, a byte that says who receives the frame, and a node's number.
+  private static final String PREFIX = "02:00:00:00";
+  private static final byte[] PREFIX_BYTES = HexFormat.ofDelimiter(":").parseHex(PREFIX);
+  private static final int ROLE = 4;
+  private static final int NUMBER = 5;
+  private static final byte NODE = 0;
+  private static final byte RELAY = 1;
+
+  private static final int DESTINATION = PacketSocket.HEADER_BYTES;
+  private static final int SOURCE = DESTINATION + 6;
+  private static final int IP = DESTINATION + 14;
+  private static final int IP_PROTOCOL = IP + 9;
+  private static final int TCP_DATA_OFFSET = 12;
+  private static final int UDP_HEADER_BYTES = 8;
+  private static final int TCP = 6;
+  private static final int UDP = 17;
+
+  private final byte[] bytes;
+
+  private RelayedFrame(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  /** The MAC address of the node's interface. */
+  static String nodeAddress(String node) {
+    return address(NODE, node);
+  }
+
+  /** The MAC address at which the relay receives frames for the node. */
+  static String relayAddress(String node) {
+    return address(RELAY, node);
+  }
+
+  private static String address(byte role, String node) {
+    return PREFIX + ":0" + role + ":0" + node.substring(1);
+  }
+
+  /**
+   * Readdresses a frame, in place, from the relay to its receiver.
+   *
+   * @return empty unless a node sent it to the relay: the bridge also floods other frames
+   */
+  static Optional<RelayedFrame> forward(byte[] bytes) {
+    if (bytes.length <= IP_PROTOCOL
+        || !hasRole(bytes, DESTINATION, RELAY)
+        || !hasRole(bytes, SOURCE, NODE)
+        || bytes[SOURCE + NUMBER] == bytes[DESTINATION + NUMBER]) {
+      return Optional.empty();
+    }
+    bytes[DESTINATION + ROLE] = NODE;
+    bytes[SOURCE + ROLE] = RELAY; // The bridge learns from this where the relay is.
+    return Optional.of(new RelayedFrame(bytes));
+  }
+
+  private static boolean hasRole(byte[] bytes, int address, byte role) {
+    return Arrays.equals(bytes, address, address + ROLE, PREFIX_BYTES, 0, ROLE)
+        && bytes[address + ROLE] == role;
+  }
+
+  DirectedLink link() {
+    return new DirectedLink("n" + bytes[SOURCE + NUMBER], "n" + bytes[DESTINATION + NUMBER]);
+  }
+
+  byte[] bytes() {
+    return bytes;
+  }
+
+  /** The size of the TCP or UDP payload, approximate for a fragment; 0 for other protocols. */
+  int dataBytes() {
+    int transport = IP + 4 * (bytes[IP] & 15);
+    int length = bytes.length - transport;
+    if (bytes[IP_PROTOCOL] == TCP && length > TCP_DATA_OFFSET) {
+      return Math.max(0, length - 4 * ((bytes[transport + TCP_DATA_OFFSET] >> 4) & 15));
+    }
+    return bytes[IP_PROTOCOL] == UDP ? Math.max(0, length - UDP_HEADER_BYTES) : 0;
+  }
+}

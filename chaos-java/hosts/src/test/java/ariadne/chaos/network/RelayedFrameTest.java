@@ -1,0 +1,50 @@
+package ariadne.chaos.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.faults.DirectedLink;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class RelayedFrameTest {
+  private static final String N1 = RelayedFrame.nodeAddress("n1");
+  private static final String TO_N9 = RelayedFrame.relayAddress("n9");
+
+  private static byte[] tcp(String from, String to, int ipWords, int tcpWords, int dataBytes) {
+    int ip = PacketSocket.HEADER_BYTES + 14;
+    return ByteBuffer.allocate(ip + 4 * (ipWords + tcpWords) + dataBytes)
+        .put(PacketSocket.HEADER_BYTES, HexFormat.ofDelimiter(":").parseHex(to + ":" + from))
+        .put(ip, (byte) (0x40 | ipWords))
+        .put(ip + 9, (byte) 6)
+        .put(ip + 4 * ipWords + 12, (byte) (tcpWords << 4))
+        .array();
+  }
+
+  @Test
+  void findsTheDataBehindAnyOptionsAndSurvivesTruncation() {
+    for (int seed = 0; seed < 500; seed++) {
+      Random random = new Random(seed);
+      int dataBytes = random.nextInt(20);
+      byte[] bytes = tcp(N1, TO_N9, random.nextInt(5, 16), random.nextInt(5, 16), dataBytes);
+      int missing = random.nextInt(bytes.length + 1);
+      byte[] truncated = Arrays.copyOf(bytes, bytes.length - missing);
+      assertThat(RelayedFrame.forward(truncated).map(RelayedFrame::dataBytes).orElse(0))
+          .as("seed %d", seed)
+          .isEqualTo(Math.max(0, dataBytes - missing));
+      RelayedFrame frame = RelayedFrame.forward(bytes).orElseThrow();
+      assertThat(frame.dataBytes()).as("seed %d", seed).isEqualTo(dataBytes);
+      assertThat(frame.link()).isEqualTo(new DirectedLink("n1", "n9"));
+    }
+  }
+
+  @Test
+  void ignoresFramesThatTheBridgeFloods() {
+    for (String to :
+        new String[] {"02:00:00:00:de:ad", "ff:ff:ff:ff:ff:ff", RelayedFrame.nodeAddress("n9")}) {
+      assertThat(RelayedFrame.forward(tcp(N1, to, 5, 5, 1))).isEmpty();
+    }
+  }
+}
