@@ -80,15 +80,24 @@ public record ProcessTable(List<ProcessEntry> entries) {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(PROC.resolve(Long.toString(pid)).resolve("fd"))) {
       for (Path file : files) {
-        Matcher socket = SOCKET.matcher(Files.readSymbolicLink(file).toString());
+        Matcher socket = SOCKET.matcher(target(file));
         if (socket.matches()) {
           sockets.add(Long.parseLong(socket.group(1)));
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // It has ended, or has just closed a file.
+      // It has ended.
     }
     return sockets;
+  }
+
+  /** Empty for a descriptor that was closed after the listing. */
+  private static String target(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).toString();
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   private static List<ProcessEntry> readPs() {
