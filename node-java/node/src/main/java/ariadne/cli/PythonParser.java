@@ -73,7 +73,10 @@ final class PythonParser {
   private PythonValue value() {
     skipSpace();
     PythonValue value;
-    if (in.take("(")) {
+    NumberTerm term = in.attempt(this::signedTerm);
+    if (term != null) {
+      value = number(term);
+    } else if (in.take("(")) {
       value =
           nested(
               () -> in.take(")") ? PythonValue.tuple(List.of()) : valueOrTuple(() -> in.take(")")));
@@ -88,10 +91,10 @@ final class PythonParser {
     return value;
   }
 
-  private PythonValue nested(Supplier<PythonValue> content) {
+  private <T> T nested(Supplier<T> content) {
     in.require(++depth <= MAX_DEPTH, "it is nested too deeply");
     skipSpace();
-    PythonValue value = content.get();
+    T value = content.get();
     depth--;
     return value;
   }
@@ -143,7 +146,11 @@ final class PythonParser {
     Matcher constant = in.take(CONSTANT);
     if (constant == null) {
       PythonValue string = in.string(allowsSpace());
-      return string == null ? number() : string;
+      in.require(
+          string != null,
+          "expected a value; a string needs quotes"
+              + (splits ? "" : ", which your shell removes unless the whole argument is quoted"));
+      return string;
     }
     return switch (constant.group()) {
       case "True" -> new PythonValue("True", "1");
@@ -153,27 +160,46 @@ final class PythonParser {
     };
   }
 
-  private PythonValue number() {
-    int sign = sign() < 0 ? -1 : 1;
-    Number first = in.number();
-    in.require(
-        first != null,
-        "expected a value; a string needs quotes"
-            + (splits ? "" : ", which your shell removes unless the whole argument is quoted"));
-    double real = sign * first.doubleValue();
-    if (isImaginary(first)) {
-      return PythonValue.complex(0, real);
+  /** A real or an imaginary number. */
+  private record NumberTerm(int sign, Number magnitude, boolean isImaginary) {
+    double value() {
+      return sign * magnitude.doubleValue();
+    }
+  }
+
+  private PythonValue number(NumberTerm first) {
+    if (first.isImaginary()) {
+      return PythonValue.complex(0, first.value());
     }
     skipSpace();
-    int secondSign = sign();
-    if (secondSign != 0) {
-      Number second = in.number();
-      in.require(isImaginary(second), "expressions are not evaluated");
-      return PythonValue.complex(real, secondSign * second.doubleValue());
+    int sign = sign();
+    if (sign != 0) {
+      NumberTerm second = termAfter(sign);
+      in.require(second != null && second.isImaginary(), "expressions are not evaluated");
+      return PythonValue.complex(first.value(), second.value());
     }
-    return first instanceof BigInteger integer
-        ? PythonValue.atom((sign < 0 ? integer.negate() : integer).toString())
-        : PythonValue.real(real);
+    return first.magnitude() instanceof BigInteger integer
+        ? PythonValue.atom((first.sign() < 0 ? integer.negate() : integer).toString())
+        : PythonValue.real(first.value());
+  }
+
+  /** A term with at most one sign, such as {@code (-(1))}; null for anything else. */
+  private NumberTerm signedTerm() {
+    return in.take("(") ? parenthesized(this::signedTerm) : termAfter(sign() < 0 ? -1 : 1);
+  }
+
+  private NumberTerm termAfter(int sign) {
+    if (in.take("(")) {
+      return parenthesized(() -> termAfter(sign));
+    }
+    Number magnitude = in.number();
+    return magnitude == null ? null : new NumberTerm(sign, magnitude, isImaginary(magnitude));
+  }
+
+  private NumberTerm parenthesized(Supplier<NumberTerm> content) {
+    NumberTerm term = nested(content);
+    in.skipSpace();
+    return in.take(")") ? term : null;
   }
 
   private boolean isImaginary(Number number) {

@@ -3,6 +3,7 @@ package ariadne.cli;
 import ariadne.command.BadInput;
 import java.math.BigInteger;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -46,6 +47,16 @@ final class PythonScanner {
     }
     at = match.end();
     return match;
+  }
+
+  /** Runs a rule, and consumes nothing if it returns null. */
+  <T> T attempt(Supplier<T> rule) {
+    int start = at;
+    T result = rule.get();
+    if (result == null) {
+      at = start;
+    }
+    return result;
   }
 
   /** Skips spaces and comments, and returns whether there were any. */
@@ -165,7 +176,7 @@ final class PythonScanner {
     try {
       return code.group(1) == null
           ? Integer.parseInt(code.group().substring(1), 16)
-          : Character.codePointOf(code.group(1));
+          : UnicodeNames.codePointOf(code.group(1));
     } catch (IllegalArgumentException e) {
       throw error("unknown character name");
     }

@@ -26,6 +26,21 @@ class PythonParserTest {
   }
 
   @Test
+  void aNumberMayContainParentheses() {
+    assertThat(PythonParser.split("-(1) (1)+2j ((-( 1 )) - (2j)) (1) +2j ((1),)"))
+        .containsExactly("-1", "(1+2j)", "(-1-2j)", "1", "2j", "(1,)");
+  }
+
+  @Test
+  void aCharacterMayHaveAnAliasOrADerivedName() {
+    assertThat(
+            PythonParser.split(
+                "'\\N{nbsp}\\N{LINE FEED}'"
+                    + " '\\N{HANGUL SYLLABLE HAN}\\N{CJK UNIFIED IDEOGRAPH-4E00}'"))
+        .containsExactly("'\\xa0\\n'", "'한一'");
+  }
+
+  @Test
   void anythingElseIsBadInput() {
     for (String text :
         List.of(
@@ -33,6 +48,14 @@ class PythonParserTest {
             "{a: 1}",
             "1 2",
             "1+1",
+            "-(-1)",
+            "-(1,)",
+            "-(1+2j)",
+            "1+(-2j)",
+            "(1+2j)+3j",
+            "'\\N{VS257}'",
+            "'\\N{CJK UNIFIED IDEOGRAPH-0041}'",
+            "(".repeat(100_000),
             "{[]: 1}",
             "'a",
             "f()",

@@ -1,7 +1,6 @@
 """Prints random literals and near misses, each with Python's own canonical form or "invalid"."""
 import ast
 import random
-import re
 import struct
 import sys
 import warnings
@@ -10,7 +9,8 @@ warnings.simplefilter("ignore")
 random.seed(int(sys.argv[1]))
 SCALARS = r"""0 -0 00 1 +1 1.0 True False None ... set() 0x_fF 0o17 0B11 1_000 .5 5. 1e16 1E-5 -0.0
 01.5 5e-324 1e23 123456789012345678901234567890 2j 01J 1+2j -1.5-0j '' '1' "it's" '\'"' u'é😀'
-'\x00\t\7\q' b'\xff\u1' Rb'\n' r'\'' '''a'b''' 'a'"b" '\N{BULLET}' '#'""".split()
+'\x00\t\7\q' b'\xff\u1' Rb'\n' r'\'' '''a'b''' 'a'"b" '\N{BULLET}' '#'
+-(1) (1)+2j ((-(.5))-((2j))) +(2j) '\N{NBSP}' '\N{vs17}'""".split()
 FIXED = r"""'\ud83d\ude00' '\u202e\xa0\U0001F600' '\U00110000' 1e999 b'é' f'a' b'\777'""".split()
 
 
@@ -47,8 +47,6 @@ def mutated(text):
 
 count = int(sys.argv[2])
 for text in FIXED + [literal(3) if i % 2 else mutated(literal(2)) for i in range(count)]:
-    if re.search(r"[-+]\s*\(|\)\s*[-+]", text):
-        continue  # Ariadne takes no parentheses within a number.
     text = f"[{text}\n]"
     try:
         expected = canonical(ast.literal_eval(text))
