@@ -15,11 +15,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The file system of this machine. */
@@ -162,16 +164,25 @@ public class LocalFileSystem implements FileSystem {
   @Override
   public String fileId(Path file) throws IOException {
     try {
-      FileTime modified = Files.getLastModifiedTime(file);
-      // A system that knows no creation time returns the modification time, which is 0 now.
-      Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-      Map<String, Object> attributes = Files.readAttributes(file, "unix:ino,creationTime");
-      Files.setLastModifiedTime(file, modified);
-      FileTime created = (FileTime) attributes.get("creationTime");
-      return created.toMillis() == 0 ? "" : attributes.get("ino") + " " + created;
+      Object inode = Files.getAttribute(file, "unix:ino");
+      return creationTime(Files.getFileAttributeView(file, BasicFileAttributeView.class))
+          .map(created -> inode + " " + created)
+          .orElse("");
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       return ""; // No inodes here.
     }
+  }
+
+  /** Empty on a system without creation times, which reports 0 or the modification time instead. */
+  static Optional<FileTime> creationTime(BasicFileAttributeView file) throws IOException {
+    BasicFileAttributes before = file.readAttributes();
+    FileTime modified = before.lastModifiedTime();
+    // Probe with a later time: macOS lowers the creation time to an earlier modification time.
+    file.setTimes(FileTime.fromMillis(modified.toMillis() + 60_000), null, null);
+    boolean isFixed = file.readAttributes().creationTime().equals(before.creationTime());
+    file.setTimes(modified, null, null);
+    FileTime created = file.readAttributes().creationTime(); // Restoring may have rounded it down.
+    return isFixed && created.toMillis() != 0 ? Optional.of(created) : Optional.empty();
   }
 
   @Override
