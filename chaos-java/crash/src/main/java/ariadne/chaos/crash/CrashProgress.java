@@ -35,7 +35,7 @@ public record CrashProgress(long format, CrashScope scope, long millis, CrashRes
    *
    * @throws BadInput if it is missing or malformed
    */
-  static CrashProgress read(Path folder) {
+  public static CrashProgress read(Path folder) {
     Path file = folder.resolve(FILE);
     BadInput.require(
         Files.exists(file),
@@ -80,7 +80,7 @@ public record CrashProgress(long format, CrashScope scope, long millis, CrashRes
     for (CrashEvidence example : results.evidence()) {
       String name = "part" + scope.parts().getFirst() + "-" + example.folder();
       SystemTool.runLong(
-          folder, List.of("cp", "-aT", example.folder(), target.resolve(name).toString()));
+          folder, List.of("cp", "-a", example.folder() + "/.", target.resolve(name).toString()));
       names.put(example.folder(), name);
     }
     return results.renamed(names);

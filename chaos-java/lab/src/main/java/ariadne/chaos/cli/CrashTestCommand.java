@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.crash.CrashPlan;
+import ariadne.chaos.crash.CrashProgress;
 import ariadne.chaos.crash.CrashScope;
 import ariadne.chaos.crash.CrashTestFolder;
 import ariadne.chaos.crash.CrashTestRun;
@@ -232,6 +233,9 @@ public final class CrashTestCommand implements Subcommand {
         repair == null || (targetOptions.isGiven() && nodes == 1),
         "--repair belongs to --start, --target or --image, with one node");
     targetOptions.warnAboutFaultSeconds();
+    if (worker == null) {
+      checkInputs();
+    }
     Optional<String> obstacle = NetworkNamespaces.unavailableReason();
     if (obstacle.isPresent()) {
       return reported(
@@ -286,6 +290,29 @@ public final class CrashTestCommand implements Subcommand {
         workers == null || workers >= 1 && workers <= 1000, "--workers " + workers + ": 1 to 1000");
   }
 
+  /** Runs before the host is checked, so that a mistake gets the same message on every host. */
+  private void checkInputs() throws IOException, InterruptedException {
+    MachinePart.parse(part);
+    SpecRules.requireStartSeconds(startTimeoutSeconds());
+    if (target == null) {
+      declarations.over(Contract.NONE, null);
+      targetOptions.variables();
+    } else if (target instanceof OwnTarget) {
+      DefaultDatabase.find().programForCopies(mutant);
+    }
+    if (resume != null) {
+      CrashProgress.read(resume);
+    } else if (replay != null) {
+      int kept = KeptState.read(replay).nodes().orElse(1);
+      require(kept == nodes, "--replay " + replay + " needs --nodes " + kept);
+    }
+  }
+
+  private int startTimeoutSeconds() {
+    TargetFolder folder = target == null ? TargetFolder.NONE : target.folder();
+    return startSeconds != null ? startSeconds : folder.startSeconds();
+  }
+
   private CrashPlan.DatabaseProgram database() throws IOException, InterruptedException {
     LocalLabChoice labs = LocalLabChoice.of("namespaces");
     if (target instanceof OwnTarget) {
@@ -319,9 +346,6 @@ public final class CrashTestCommand implements Subcommand {
   private CrashPlan plan() throws IOException, InterruptedException {
     MachinePart machine = MachinePart.parse(part);
     CrashPlan.WorkShare share = new CrashPlan.WorkShare(machine.number() - 1L, machine.count());
-    TargetFolder folder = target == null ? TargetFolder.NONE : target.folder();
-    int timeoutSeconds = startSeconds != null ? startSeconds : folder.startSeconds();
-    SpecRules.requireStartSeconds(timeoutSeconds);
     return new CrashPlan(
         switch (target) {
           case null -> "commands";
@@ -335,7 +359,7 @@ public final class CrashTestCommand implements Subcommand {
         target == null ? declarations.over(Contract.NONE, null) : target.contract(),
         seconds,
         writes == null ? OptionalInt.empty() : OptionalInt.of(writes),
-        timeoutSeconds,
+        startTimeoutSeconds(),
         share,
         minCoverage);
   }
@@ -389,8 +413,6 @@ public final class CrashTestCommand implements Subcommand {
   }
 
   private int replay(CrashPlan plan) throws Exception {
-    int kept = KeptState.read(replay).nodes().orElse(1);
-    require(kept == nodes, "--replay " + replay + " needs --nodes " + kept);
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();
     return LabLauncher.runInNamespaces(target, arguments, () -> recover(plan));
   }

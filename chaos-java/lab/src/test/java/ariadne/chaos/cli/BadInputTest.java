@@ -88,6 +88,10 @@ final class BadInputTest {
           crash-test --setup x --start y     | --setup belongs to --run
           crash-test --run x --check y --start z | --run and --check replace --target
           crash-test --run x --check y --port 1  | --port belongs to --start
+          crash-test --start x --part 3/2    | --part 3/2
+          crash-test --start x --start-seconds 0 | --start-seconds 0
+          crash-test --start x --replay nowhere  | --replay nowhere is not the folder of a finding
+          crash-test --start x --resume nowhere  | nowhere has no progress.edn
           crash-test --start x --nodes 2     | --nodes 2: 1, or 3 to 9
           test --start x --nodes 2 --nemesis corruption | --nodes 2: corruption damages only
           crash-test --start x --mutant y    | is a bug of Ariadne's own database
