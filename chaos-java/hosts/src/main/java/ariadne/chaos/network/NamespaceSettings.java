@@ -15,14 +15,21 @@ public record NamespaceSettings(Path root, boolean isRoot) {
   public static final NamespaceSettings HERE =
       new NamespaceSettings(Path.of("/proc/sys"), isRoot(Path.of("/proc/self")));
 
-  private record NamespaceRefusal(String setting, String value, String by) {}
+  private record NamespaceRefusal(String setting, String value, String allowing, String by) {
+    String advice() {
+      String name = setting.replace('/', '.');
+      return "%s refuses them to ordinary users (sysctl %s=%s); ".formatted(by, name, value)
+          + "use sudo, or run \"sudo sysctl -w %s=%s\" to allow them".formatted(name, allowing);
+    }
+  }
 
   private static final List<NamespaceRefusal> REFUSALS =
       List.of(
           // Ubuntu since 24.04. One may make a user namespace, and gets no rights in it.
-          new NamespaceRefusal("kernel/apparmor_restrict_unprivileged_userns", "1", "AppArmor"),
-          new NamespaceRefusal("kernel/unprivileged_userns_clone", "0", "this kernel"),
-          new NamespaceRefusal("user/max_user_namespaces", "0", "this kernel"));
+          new NamespaceRefusal(
+              "kernel/apparmor_restrict_unprivileged_userns", "1", "0", "AppArmor"),
+          new NamespaceRefusal("kernel/unprivileged_userns_clone", "0", "1", "this kernel"),
+          new NamespaceRefusal("user/max_user_namespaces", "0", "10000", "this kernel"));
 
   /** Who refuses namespaces to ordinary users, and the way out; empty if none of these does. */
   public String advice() {
@@ -33,14 +40,7 @@ public record NamespaceSettings(Path root, boolean isRoot) {
                     && refusal.value.equals(
                         KernelFiles.read(root.resolve(refusal.setting)).strip()))
         .findFirst()
-        .map(
-            refusal ->
-                refusal.by
-                    + " refuses them to ordinary users (sysctl "
-                    + refusal.setting.replace('/', '.')
-                    + "="
-                    + refusal.value
-                    + "); with sudo it works")
+        .map(NamespaceRefusal::advice)
         .orElse("");
   }
 

@@ -22,7 +22,8 @@ final class NamespaceSettingsTest {
     assertThat(new NamespaceSettings(root, false).advice())
         .isEqualTo(
             "AppArmor refuses them to ordinary users (sysctl"
-                + " kernel.apparmor_restrict_unprivileged_userns=1); with sudo it works");
+                + " kernel.apparmor_restrict_unprivileged_userns=1); use sudo, or run \"sudo"
+                + " sysctl -w kernel.apparmor_restrict_unprivileged_userns=0\" to allow them");
     assertThat(new NamespaceSettings(root, true).advice()).isEmpty();
   }
 }

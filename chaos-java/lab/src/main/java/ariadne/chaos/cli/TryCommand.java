@@ -74,6 +74,9 @@ public final class TryCommand implements Subcommand {
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("ariadne-try");
     try (TestOutput output = TestOutput.ofSystem()) {
+      if (labs.name().equals("proxy")) { // A fixed port fails there; the reason has the remedy.
+        output.print("lab", labs.name() + ": " + labs.reason());
+      }
       boolean works = new DatabaseTrial(program, labs, directory, output).run(nodes);
       if (works) {
         FileTrees.delete(directory);
