@@ -28,7 +28,9 @@ public final class PlainPath {
 
   private static Path link(Path path) {
     try {
-      Path folder = Files.createTempDirectory("ariadne-");
+      String temporary = System.getProperty("java.io.tmpdir");
+      Path parent = Path.of(SPLIT.matcher(temporary).find() ? "/tmp" : temporary);
+      Path folder = Files.createTempDirectory(parent, "ariadne-");
       Path link = folder.resolve("link");
       Files.createSymbolicLink(link, path.toAbsolutePath());
       folder.toFile().deleteOnExit(); // The last one is deleted first.
