@@ -56,12 +56,12 @@
       delegate_to: localhost
       become: false
 
-    - name: Unpack the archive on the control machine
-      ansible.builtin.unarchive:
-        src: "{{ collect_directory }}/node.tar.gz"
-        dest: "{{ collect_directory }}/files"
-        remote_src: true
-        extra_opts: [--no-same-owner]
+    # The module unarchive needs GNU tar, which macOS lacks.
+    - name: Unpack the archive on the control machine  # noqa: command-instead-of-module
+      ansible.builtin.command:
+        cmd: tar -xzf node.tar.gz --no-same-owner -C files
+        chdir: "{{ collect_directory }}"
+      changed_when: true
       delegate_to: localhost
       become: false
 
