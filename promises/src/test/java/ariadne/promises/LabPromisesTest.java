@@ -51,12 +51,16 @@ final class LabPromisesTest {
             directory.resolve("faults"), "ariadne schedule 1\n0.1 pause n1 for 0.3\n");
     CommandRun run =
         CommandRun.of(
-            "test --lab proxy --nodes 3 --time-limit 1 --concurrency 3 --rate 100 --target "
-                + target
-                + " --schedule "
-                + schedule
-                + " --store "
-                + directory);
+            "",
+            "test",
+            "--lab=proxy",
+            "--nodes=3",
+            "--time-limit=1",
+            "--concurrency=3",
+            "--rate=100",
+            "--target=" + target,
+            "--schedule=" + schedule,
+            "--store=" + directory);
     assertThat(run.exitCode()).as(run.output()).isEqualTo(1);
   }
 

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,7 @@ final class NodePromisesTest {
         Files.writeString(
             directory.resolve("n1.properties"),
             settings("node=n1\ndata=" + directory.resolve("n1") + "\n"));
-    assertThat(CommandRun.of("format --config " + config).exitCode()).isZero();
+    assertThat(CommandRun.of("", "format", "--config", config.toString()).exitCode()).isZero();
     node =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -85,11 +86,13 @@ final class NodePromisesTest {
   /** Runs a command on this cluster, or on a recorded history. Behind < stands what is typed. */
   private static CommandRun run(String command) {
     String[] parts = command.split(" < ");
-    String words =
-        parts[0].startsWith("check ")
-            ? parts[0].replace("check ", "check " + HISTORIES)
-            : parts[0] + " --cluster-file " + directory.resolve("n1.properties");
-    return CommandRun.of(parts.length == 1 ? "" : parts[1], words.split(" "));
+    List<String> words = new ArrayList<>(List.of(parts[0].split(" ")));
+    if (parts[0].startsWith("check ")) {
+      words.set(1, HISTORIES + words.get(1));
+    } else {
+      words.addAll(List.of("--cluster-file", directory.resolve("n1.properties").toString()));
+    }
+    return CommandRun.of(parts.length == 1 ? "" : parts[1], words.toArray(String[]::new));
   }
 
   /** The last request halts the node. */
@@ -149,7 +152,8 @@ final class NodePromisesTest {
                   // The settings are read before the time limit, which is refused.
                   Files.writeString(
                       target.resolve("target.properties"), parts[1].replace("; ", "\n"));
-                  yield CommandRun.of("test --time-limit 0 --target " + target)
+                  yield CommandRun.of(
+                          "", "test", "--time-limit", "0", "--target", target.toString())
                       .output()
                       .startsWith("ariadne: --time-limit 0");
                 }

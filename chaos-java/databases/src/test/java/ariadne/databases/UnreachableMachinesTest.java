@@ -40,7 +40,7 @@ final class UnreachableMachinesTest {
                 ansible_host=127.0.0.1
                 ansible_user=nobody
                 ansible_ssh_private_key_file={{ inventory_dir }}/key
-                ansible_ssh_common_args=-oUserKnownHostsFile={{inventory_dir}}/hosts
+                ansible_ssh_common_args=-o'UserKnownHostsFile="{{inventory_dir}}/hosts"'
                 """);
     PrintStream before = System.err;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();

@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators, probes and dashboards ask, of a member whose memory is full. */
@@ -165,9 +166,11 @@ class OperatorPagesTest {
             "etcd_server_quota_backend_bytes",
             "grpc_server_handled_total",
             "grpc_server_handling_seconds_bucket",
-            "grpc_server_started_total",
-            "process_resident_memory_bytes")) {
+            "grpc_server_started_total")) {
       assertThat(text).containsPattern("(?m)^" + name + "[ {]");
+    }
+    if (OS.LINUX.isCurrentOs()) { // The value comes from /proc.
+      assertThat(text).contains("\nprocess_resident_memory_bytes ");
     }
     for (String ofPeers :
         List.of(

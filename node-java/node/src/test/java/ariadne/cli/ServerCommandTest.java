@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Sha256Hasher;
+import ariadne.command.ShellQuotes;
 import ariadne.paxos.Ballot;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
@@ -232,7 +233,8 @@ class ServerCommandTest {
         .contains(
             "made " + dir.resolve("new/folder/cluster.secret"),
             "Copy this file to the other machines first",
-            "next: ./ariadne server --config " + dir.resolve("n1.properties"));
+            "next: ./ariadne server --config "
+                + ShellQuotes.quote(dir.resolve("n1.properties").toString()));
     settings.put("data", dir.resolve("new/folder/data2").toString());
     settings.put("node", "n2");
     assertThat(CommandOutput.of("format", "--config", config().toString()).out())

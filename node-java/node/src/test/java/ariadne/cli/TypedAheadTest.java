@@ -2,12 +2,15 @@ package ariadne.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.command.ShellQuotes;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a terminal a line counts that was typed before the prompt appeared. */
@@ -22,15 +25,18 @@ class TypedAheadTest {
 
   @Test
   @Timeout(60)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the program script of util-linux")
   void aLineTypedAheadIsRead() throws Exception {
-    String java = System.getProperty("java.home") + "/bin/java -Xmx64m -Dariadne.terminal=true";
     String shell =
-        "%s -cp '%s' %s '%s'"
-            .formatted(
-                java,
+        ShellQuotes.words(
+            List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx64m",
+                "-Dariadne.terminal=true",
+                "-cp",
                 System.getProperty("java.class.path"),
                 TypedAheadTest.class.getName(),
-                dir.resolve("history"));
+                dir.resolve("history").toString()));
     ProcessBuilder script = new ProcessBuilder("script", "-qec", shell, "/dev/null");
     script.environment().put("TERM", "xterm");
     Process process = script.redirectErrorStream(true).start();

@@ -6,6 +6,7 @@ import ariadne.paxos.Hash;
 import ariadne.paxos.Incarnation;
 import ariadne.transport.Connection;
 import ariadne.transport.ConnectionHandler;
+import ariadne.transport.LoopbackClients;
 import ariadne.transport.TcpTransport;
 import ariadne.transport.TransportLimits;
 import ariadne.wire.Frame;
@@ -79,8 +80,7 @@ class InboundConnectionsTest {
   }
 
   private Connection from(String client) throws IOException {
-    sockets.add(
-        new Socket(address.getAddress(), address.getPort(), InetAddress.getByName(client), 0));
+    sockets.add(LoopbackClients.connect(client, address));
     nanos++;
     for (int i = 0; i < POLLS && accepted.size() < sockets.size(); i++) {
       network.poll(1);

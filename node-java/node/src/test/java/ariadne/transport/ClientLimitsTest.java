@@ -3,7 +3,6 @@ package ariadne.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -41,7 +40,7 @@ class ClientLimitsTest {
   }
 
   private Socket dialFrom(String client) throws IOException {
-    return new Socket(address.getAddress(), address.getPort(), InetAddress.getByName(client), 0);
+    return LoopbackClients.connect(client, address);
   }
 
   private static long bufferedBytes(Connection connection) {

@@ -49,7 +49,7 @@ final class InventoryTest {
             ansible_user = vagrant
             ansible_ssh_private_key_file={{ inventory_dir }}/../vagrant/keys/ariadne
             ansible_ssh_common_args='-o IdentitiesOnly=yes \
-            -o UserKnownHostsFile={{ inventory_dir }}/../vagrant/keys/known_hosts'
+            -o UserKnownHostsFile=../vagrant/keys/known_hosts'
             """);
     assertThat(inventory.nodes()).containsExactly("n1", "n2", "n3");
     assertThat(inventory.hosts())
@@ -78,6 +78,16 @@ final class InventoryTest {
                 Optional.of(keys.resolve("ariadne")),
                 keys.resolve("known_hosts"),
                 7003));
+  }
+
+  @Test
+  void theBundledInventoryWorksInAPathWithASpace() throws IOException {
+    directory = directory.resolve("my clone");
+    createDirectories();
+    InventoryHost host =
+        read(Files.readString(Path.of("../../ansible/inventory.ini"))).hosts().getFirst();
+    assertThat(host.key()).contains(keys.resolve("ariadne"));
+    assertThat(host.knownHosts()).isEqualTo(keys.resolve("known_hosts"));
   }
 
   @Test

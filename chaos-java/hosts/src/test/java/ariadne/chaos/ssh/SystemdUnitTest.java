@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.command.ShellQuotes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Feeds a unit with the output of systemctl and journalctl. */
@@ -99,6 +102,7 @@ final class SystemdUnitTest {
 
   /** Runs the real commands, on a local file. */
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "runs commands for Linux machines: GNU sed")
   void theLabsSnapshotSettingIsRemovedAfterTheTest(@TempDir Path dir) throws Exception {
     Path config = Files.writeString(dir.resolve("config"), "node=n1\nsnapshot.blocks=9\n");
     for (int blocks : new int[] {200, 200, 0, 200}) {
@@ -120,7 +124,9 @@ final class SystemdUnitTest {
       if (command.startsWith("sed ")) {
         assertThat(
                 new ProcessBuilder(
-                        "sh", "-c", command.replace(Deployment.CONFIG, config.toString()))
+                        "sh",
+                        "-c",
+                        command.replace(Deployment.CONFIG, ShellQuotes.quote(config.toString())))
                     .inheritIO()
                     .start()
                     .waitFor())

@@ -131,8 +131,9 @@ final class TestCommandTest {
         List.of(
             "",
             "--start 'a \"$B\"' --value-at '' --header 'Key: s3cret' --env 'A=-x y'",
-            "--target " + folder,
-            "--target " + folder + " --lab ssh --inventory " + inventory,
+            ShellQuotes.words(List.of("--target", folder.toString())),
+            ShellQuotes.words(
+                List.of("--target=" + folder, "--lab=ssh", "--inventory=" + inventory)),
             "--image x:1 --argument '' --argument=-- --argument=--seed --volume /a");
     List<String> options =
         List.of(

@@ -52,7 +52,7 @@ final class TestProcessTest {
     TestProcess.TestResult result = run(java);
     assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.sentence()).isEqualTo("Found by mine. Much.");
-    assertThat(result.directory()).isEqualTo(store.resolve("mine").toRealPath());
+    assertThat(result.directory()).isEqualTo(store.resolve("mine"));
   }
 
   private TestProcess.TestResult run(Path java) throws Exception {
