@@ -76,13 +76,13 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - env:
           ARGUMENTS: ${{ matrix.arguments }}
         # The runner sets HOME to /github/home, but Java and Maven use the home in /etc/passwd.
         run: echo "$ARGUMENTS" | HOME=/root xargs .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: failed-${{ strategy.job-index }}
           path: |
@@ -90,9 +90,33 @@ jobs:
             **/target/surefire-reports
             **/target/test.log
 
-  # macOS has bash 3.2, in which the launcher has to work.
-  macos:
-    runs-on: macos-15
+  # The README's commands, as an ordinary user. Ubuntu restricts user namespaces; macOS has BSD
+  # tools and bash 3.2.
+  plain:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 21
       - run: /bin/bash ariadne --version && /bin/bash ariadne help
+      - run: ./ariadne test
+      - if: ${{ !cancelled() }}
+        run: mvn -B -ntp verify
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: failed-${{ matrix.os }}
+          path: |
+            store
+            target/*.log
+            **/target/surefire-reports
+            **/target/test.log
