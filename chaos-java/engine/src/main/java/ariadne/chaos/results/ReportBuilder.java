@@ -5,6 +5,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.page.CounterexampleOperations;
+import ariadne.chaos.page.HistorySpans;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.CounterexampleDrawing;
 import ariadne.chaos.report.FileLink;
@@ -19,20 +20,16 @@ import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
-import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
-import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 
 /** Turns the result of a test into the data of the report page. */
@@ -65,12 +62,16 @@ final class ReportBuilder {
   }
 
   void write() throws IOException {
-    List<OperationSpan> operations = operations();
+    List<OperationSpan> operations = HistorySpans.of(result.analysis().history());
     ReportPage.write(
         result.directory().resolve("index.html"),
         new ReportData(
             new TestTitle(
-                plan.testName(), plan.workload(), plan.concurrency(), plan.seed(), version()),
+                plan.testName(),
+                plan.workload(),
+                plan.concurrency(),
+                OptionalLong.of(plan.seed()),
+                version()),
             result.test(),
             summary.verdict(),
             counterexample(operations.size()),
@@ -84,43 +85,6 @@ final class ReportBuilder {
                     + ShellQuotes.quote(result.directory().resolve("history.edn").toString())),
             files(),
             new NodeFactsBuilder(result, summary).build()));
-  }
-
-  /** A value that is formatted only if the page shows it: a test may have millions. */
-  private record PageValue(Object value) {
-    @Override
-    public String toString() {
-      return CallFormatter.value(value);
-    }
-  }
-
-  private List<OperationSpan> operations() {
-    List<OperationSpan> operations = new ArrayList<>();
-    Map<Object, Op> open = new HashMap<>();
-    Map<Object, String> keys = new HashMap<>();
-    for (Op op : result.analysis().history().ops()) {
-      if (!op.byClient()) {
-        continue;
-      }
-      if (op.type() == OpType.INVOKE) {
-        open.put(op.process(), op);
-        continue;
-      }
-      Op invocation = open.remove(op.process());
-      operations.add(
-          new OperationSpan(
-              (Long) op.process(),
-              op.f(),
-              CounterexampleOperations.outcome(op.type()),
-              invocation.timeNanos(),
-              op.timeNanos(),
-              op.key() == null ? "" : keys.computeIfAbsent(op.key(), Edn::print),
-              op.value() != null ? new PageValue(op.value()) : op.type() == OpType.OK ? "nil" : "",
-              op.node(),
-              op.position(),
-              op.error() == null ? "" : op.error().toString()));
-    }
-    return operations;
   }
 
   private Optional<CounterexampleDrawing> counterexample(long historySize) throws IOException {

@@ -60,6 +60,15 @@ public final class CounterexampleOperations {
             : proof; // The sentence calls the first one A.
   }
 
+  /** Draws a counterexample from the history alone, without leaders, logs or messages. */
+  public static CounterexampleDrawing drawing(
+      Counterexample found, History history, SequentialModel model) {
+    CounterexampleOperations drawn = new CounterexampleOperations(found, history, model);
+    Object key = model.isTransactional() ? null : found.key();
+    return new CounterexampleDrawing(
+        found.sentence(), key == null ? "" : Edn.print(key), drawn.operations(), drawn.arrows(), 0);
+  }
+
   /** A step of a transaction. Of a long list only the end, which is where the others differ. */
   private static String text(Step step) {
     String value =

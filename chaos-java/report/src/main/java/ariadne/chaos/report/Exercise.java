@@ -35,6 +35,10 @@ public record Exercise(
   /** The {@code elections} of a database that does not say who leads. */
   public static final int UNKNOWN = -1;
 
+  /** For a test that another harness ran. The page then shows none of these figures. */
+  public static final Exercise NOT_MEASURED =
+      new Exercise(Double.NaN, Double.NaN, false, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
+
   public Exercise {
     silences = List.copyOf(silences);
   }
@@ -58,6 +62,10 @@ public record Exercise(
         restarts,
         OptionalDouble.empty(),
         List.of());
+  }
+
+  boolean isMeasured() {
+    return !equals(NOT_MEASURED);
   }
 
   /** {@code 62 % of the time; a majority of running nodes could reach each other in 71 %}. */

@@ -14,6 +14,7 @@ import java.util.Locale;
  * @param endNanos when it ended, or {@link OperationSpan#NEVER}
  * @param notReal why it was no fault, as a node that still answered after its kill; else empty
  * @param look of its kind
+ * @param measured the effect that the test measured, in words; may be empty
  */
 public record FaultRecord(
     String kind,
@@ -24,9 +25,24 @@ public record FaultRecord(
     long startNanos,
     long endNanos,
     String notReal,
-    FaultLook look) {
+    FaultLook look,
+    String measured) {
   /** A leader elected this long after the fault still counts as its effect. */
   private static final long ELECTION_NANOS = 1_000_000_000L;
+
+  /** A fault whose effect the page derives from the nodes' samples. */
+  public FaultRecord(
+      String kind,
+      String shape,
+      String target,
+      List<String> nodes,
+      String mechanism,
+      long startNanos,
+      long endNanos,
+      String notReal,
+      FaultLook look) {
+    this(kind, shape, target, nodes, mechanism, startNanos, endNanos, notReal, look, "");
+  }
 
   /** A fault of a kind that nobody described. */
   public FaultRecord(
@@ -63,12 +79,14 @@ public record FaultRecord(
   }
 
   /**
-   * The change of leader that the fault caused, according to the samples, or why it was no fault;
-   * empty if neither.
+   * Why it was no fault, its measured effect, or the change of leader in the samples; else empty.
    */
   String effect(List<NodeState> samples) {
     if (!notReal.isEmpty()) {
       return notReal;
+    }
+    if (!measured.isEmpty()) {
+      return measured;
     }
     String highest = null;
     for (NodeState state : samples) {

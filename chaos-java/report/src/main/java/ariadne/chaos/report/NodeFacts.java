@@ -9,10 +9,23 @@ import java.util.Optional;
  * @param findings the most important first
  * @param processes of all nodes, each node's in the order of their starts
  * @param downtimes when nodes were not there for their clients
+ * @param clockReadings occasional measurements, for a test that did not sample the nodes' status
  */
 public record NodeFacts(
-    List<FindingCard> findings, List<ProcessRow> processes, List<Downtime> downtimes) {
+    List<FindingCard> findings,
+    List<ProcessRow> processes,
+    List<Downtime> downtimes,
+    List<ClockReading> clockReadings) {
   public static final NodeFacts NONE = new NodeFacts(List.of(), List.of(), List.of());
+
+  /** The facts of a test whose clock offsets are in its {@link TestRecord#samples}. */
+  public NodeFacts(
+      List<FindingCard> findings, List<ProcessRow> processes, List<Downtime> downtimes) {
+    this(findings, processes, downtimes, List.of());
+  }
+
+  /** A node's wall clock minus the correct time. */
+  public record ClockReading(String node, long timeNanos, long offsetMillis) {}
 
   /**
    * One process.

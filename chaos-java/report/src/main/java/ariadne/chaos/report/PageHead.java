@@ -37,7 +37,7 @@ final class PageHead {
             + counted(test.nodes().size(), "node")
             + "</span>");
     details.add(counted(title.clients(), "client"));
-    details.add("seed " + title.seed());
+    title.seed().ifPresent(seed -> details.add("seed " + seed));
     details.add(html(MINUTES.format(test.start())));
     details.add(html(test.lab()));
     return VerdictHead.verdict(page.verdict(), title.test(), details.toString());
@@ -63,14 +63,16 @@ final class PageHead {
     tile(tiles, count(facts.failed()), "fail", "failed: did not take effect");
     tile(tiles, count(facts.indeterminate()), "info", indeterminate(facts));
     Exercise exercise = page.test().exercise();
-    tile(
-        tiles,
-        Exercise.percent(exercise.servedShare()),
-        "",
-        "of the time available"
-            + (page.test().faults().isEmpty()
-                ? ""
-                : " (" + exercise.possible().replace(" %", "&nbsp;%") + ")"));
+    if (exercise.isMeasured()) {
+      tile(
+          tiles,
+          Exercise.percent(exercise.servedShare()),
+          "",
+          "of the time available"
+              + (page.test().faults().isEmpty()
+                  ? ""
+                  : " (" + exercise.possible().replace(" %", "&nbsp;%") + ")"));
+    }
     silence(tiles, page.test());
     List<FaultRecord> real =
         page.test().faults().stream().filter(it -> it.notReal().isEmpty()).toList();
@@ -79,7 +81,18 @@ final class PageHead {
         tiles,
         count(real.size()),
         "",
-        faults(real, exercise) + (idle == 0 ? "" : "; " + count(idle) + " more had no effect"));
+        faults(real, exercise)
+            + (idle == 0 ? "" : "; " + count(idle) + " more had no observed effect"));
+    if (exercise.isMeasured()) {
+      recoveries(tiles, exercise);
+    }
+    if (!facts.checks().isEmpty()) {
+      tile(tiles, html(facts.checks().getFirst().outcome()), "", checks(facts.checks()));
+    }
+    return "<section class=\"facts\" aria-label=\"Numbers\">\n" + tiles + "</section>\n";
+  }
+
+  private static void recoveries(StringBuilder tiles, Exercise exercise) {
     if (exercise.elections() == Exercise.UNKNOWN) {
       tile(
           tiles,
@@ -94,10 +107,6 @@ final class PageHead {
           (exercise.elections() == 1 ? "election; " : "elections; ")
               + counted(exercise.restarts(), "node restart"));
     }
-    if (!facts.checks().isEmpty()) {
-      tile(tiles, html(facts.checks().getFirst().outcome()), "", checks(facts.checks()));
-    }
-    return "<section class=\"facts\" aria-label=\"Numbers\">\n" + tiles + "</section>\n";
   }
 
   /** The longest time without an answer to any operation, or to one kind if that is longer. */
@@ -160,9 +169,9 @@ final class PageHead {
         : noun
             + ": "
             + String.join(", ", counts)
-            + "; "
-            + count(exercise.faultsThatMetAWrite())
-            + " overlapped an in-flight write";
+            + (exercise.isMeasured()
+                ? "; " + count(exercise.faultsThatMetAWrite()) + " overlapped an in-flight write"
+                : "");
   }
 
   private static String checks(List<TestFacts.CheckFact> checks) {

@@ -26,7 +26,7 @@ final class VerdictHead {
     Ariadne <span>%s</span></p>
     <div class="result"><svg class="icon" viewBox="0 0 48 48" role="img" aria-label="%s">
     <circle cx="24" cy="24" r="22"/><path d="%s"/></svg>
-    <div><h1>%s</h1><p>%s</p></div></div>
+    <div><h1>%s</h1><p>%s</p>%s</div></div>
     %s
     </header>
     """
@@ -38,7 +38,21 @@ final class VerdictHead {
             icon(kind),
             html(verdict.headline()),
             html(verdict.sentence()),
+            parts(verdict),
             details);
+  }
+
+  private static String parts(ReportVerdict verdict) {
+    StringBuilder items = new StringBuilder();
+    for (ReportVerdict part : verdict.parts()) {
+      items.append(
+          "<li class=\"%s\"><b>%s</b> %s</li>"
+              .formatted(
+                  part.kind().name().toLowerCase(Locale.ROOT),
+                  html(part.headline()),
+                  html(part.sentence())));
+    }
+    return items.isEmpty() ? "" : "<ul class=\"checkers\">" + items + "</ul>";
   }
 
   /** The logo: Ariadne's thread, wound to a labyrinth. */

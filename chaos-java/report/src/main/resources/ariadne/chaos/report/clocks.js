@@ -17,13 +17,17 @@
       Axes.values(g, y, [0], size.range, () => "");
       g.append("text").attr("class", "ink").attr("text-anchor", "end")
         .attr("x", size.range[0] - 7).attr("y", top + (lane - 10) / 2 + 4).text(clock.node);
-      const line = d3.line().x(s => x(s.time)).y(s => y(s.millis));
-      const area = d3.area().x(s => x(s.time)).y0(y(0)).y1(s => y(s.millis));
+      const curve = clock.sparse ? d3.curveStepAfter : d3.curveLinear;
+      const line = d3.line().curve(curve).x(s => x(s.time)).y(s => y(s.millis));
+      const area = d3.area().curve(curve).x(s => x(s.time)).y0(y(0)).y1(s => y(s.millis));
       // There is no line for a time when the node was down.
       for (const segment of clock.segments) {
         inner.append("path").attr("class", "offset-area").attr("d", area(segment));
         inner.append("path").attr("class", "offset").attr("d", line(segment));
       }
+      inner.selectAll(null).data(clock.sparse ? clock.samples : []).join("circle")
+        .attr("class", "offset-dot").attr("r", 2.5)
+        .attr("cx", s => x(s.time)).attr("cy", s => y(s.millis));
       peak(inner, clock, x, y);
     });
   }
@@ -41,6 +45,10 @@
   }
 
   function offset(clock, t) {
+    if (clock.sparse) {
+      const last = clock.samples.findLast(s => s.time <= t);
+      return last ? Format.offset(last.millis) : "not measured";
+    }
     const samples = clock.segments
       .find(s => t >= s[0].time && t <= s[s.length - 1].time);
     if (!samples) return "down";
@@ -57,7 +65,7 @@
   Charts.add({
     id: "clocks",
     title: "Clock offsets",
-    note: "each node on its own scale",
+    note: "each node on its own scale" + (skewed[0].sparse ? "; measured only at the dots" : ""),
     label: "Offset of each node's clock over time. "
       + skewed.map(c => `${c.node} up to ${Format.latency(maxOffset(c))}`).join(", "),
     height: () => Bands.top + 12 + skewed.length * lane + 22,

@@ -51,7 +51,7 @@ const Data = (() => {
     clocks: raw.clocks.map(c => {
       const segments = c.segments
         .map(s => s.time.map((t, i) => ({ time: seconds(t), millis: s.millis[i] })));
-      return { node: c.node, segments, samples: segments.flat() };
+      return { node: c.node, sparse: c.sparse, segments, samples: segments.flat() };
     }),
     timelines: spans(raw.timelines)
       .map(t => ({ ...t, at: seconds(t.at), operations: operations(t.operations) })),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -134,7 +135,7 @@ final class OperationTimelineTest {
     }
     return ReportPageTest.with(
         SampleReports.run(VerdictKind.VALID),
-        new TestTitle("register", "register", 1_000, 1, "0.1.0"),
+        new TestTitle("register", "register", 1_000, OptionalLong.of(1), "0.1.0"),
         operations);
   }
 

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,7 @@ final class ReportPageTest {
         new NodeState(HOSTILE, 1, 1, 1, HOSTILE, HOSTILE, 1, 1, HOSTILE, HOSTILE, 2);
     ReportData run =
         new ReportData(
-            new TestTitle(HOSTILE, HOSTILE, 1, 1, HOSTILE),
+            new TestTitle(HOSTILE, HOSTILE, 1, OptionalLong.of(1), HOSTILE),
             new TestRecord(
                 Instant.EPOCH,
                 60_000_000_000L,
@@ -178,7 +179,7 @@ final class ReportPageTest {
 
   static ReportData empty(FileLink... files) {
     return new ReportData(
-        new TestTitle("nothing", "register", 0, 1, "0.1.0"),
+        new TestTitle("nothing", "register", 0, OptionalLong.of(1), "0.1.0"),
         new TestRecord(
             Instant.EPOCH,
             1_000_000_000,

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -97,7 +98,7 @@ final class SampleReports {
     long fail = all.stream().filter(o -> o.outcome() == OperationOutcome.FAIL).count();
     long info = all.size() - ok - fail;
     return new ReportData(
-        new TestTitle("register", "register", CLIENTS, SEED, "0.1.0"),
+        new TestTitle("register", "register", CLIENTS, OptionalLong.of(SEED), "0.1.0"),
         new TestRecord(
             Instant.parse("2026-11-23T14:03:00Z"),
             60 * SECOND,
