@@ -1,4 +1,4 @@
-;; Ariadne's client and checker come from the build in this clone, which site.yml deploys.
+;; Ariadne's client, checker and report come from the build in this clone, which site.yml deploys.
 (require '[clojure.java.io :as io]
          '[clojure.java.shell :as shell]
          '[clojure.string :as str])
@@ -11,19 +11,21 @@
   (let [{:keys [exit out err]} (apply shell/sh (str (io/file home program)) args)]
     (if (zero? exit) (str/trim out) (leiningen.core.main/abort err))))
 
-(defn jars [directory]
+(defn jars [[directory pattern]]
   (->> (.listFiles (io/file home directory))
+       (filter #(re-matches pattern (.getName %)))
        (map str)
-       (filter #(re-find #"(?<!-tests)[.]jar$" %))
        sort))
 
 (def ariadne-jars
-  (let [directories ["node-java/node/target" "node-java/node/target/lib"
-                     "chaos-java/checker/target" "chaos-java/faults/target"]]
-    (when (some (comp empty? jars) directories)
+  ;; The build removes the jars of earlier versions from these directories.
+  (let [places [["node-java/node/target" #".*(?<!-tests)[.]jar"]
+                ["node-java/node/target/lib" #".*[.]jar"]
+                ["chaos-java/databases/target/lib" #"(ariadne-(checker|faults|report)|d3)-.*"]]]
+    (when (some (comp empty? jars) places)
       (leiningen.core.main/warn "building Ariadne ...")
       (run-program "node-java/archive/deployable"))
-    (vec (mapcat jars directories))))
+    (vec (mapcat jars places))))
 
 (def java-21
   "JAVA_CMD if the user has set it; the script lein sets it to java."

@@ -6,7 +6,7 @@
             [clojure.test :as test]))
 
 (def without-jepsen '[anomalies conversions coverage database deployment effects grudge inventory
-                      logs operations own-checker targets])
+                      logs operations own-checker page targets])
 (def with-jepsen '[checker client clock generator knossos last-reads members nemesis options outside
                    preflight transactions])
 

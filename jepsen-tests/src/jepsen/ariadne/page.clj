@@ -1,0 +1,101 @@
+(ns jepsen.ariadne.page
+  "Writes a test's verdicts, counterexample and charts as the lab's report page. Needs no Jepsen."
+  (:require
+   [clojure.java.io :as io]
+   [clojure.string :as str]
+   [jepsen.ariadne.coverage :as coverage]
+   [jepsen.ariadne.deployment :as deployment]
+   [jepsen.ariadne.own-checker :as own-checker]
+   [jepsen.ariadne.page-faults :as page-faults])
+  (:import
+   (ariadne.chaos.page CounterexampleOperations HistorySpans)
+   (ariadne.chaos.report Exercise FileLink ReportData ReportPage ReportVerdict TestFacts TestRecord TestTitle TimeSpan VerdictKind)
+   (java.time OffsetDateTime)
+   (java.util Optional OptionalLong)))
+
+(defn- kind [valid?]
+  (case valid? true VerdictKind/VALID, false VerdictKind/INVALID, VerdictKind/UNKNOWN))
+
+(defn- word [valid?]
+  (case valid? true "valid", false "invalid", "unknown"))
+
+(defn- explanation [results {:keys [checker valid? why]}]
+  (let [{by-key :results, :keys [failures]} (results checker)
+        checked (count by-key)]
+    (cond
+      (not (and (= :knossos checker) (boolean? valid?) (pos? checked))) (str why)
+      valid? (str "Each key is linearizable; " checked " checked.")
+      :else  (str (count failures) " of " checked " keys not linearizable: "
+                  (str/join ", " (sort failures)) "."))))
+
+(defn- verdict [test results verdicts]
+  (ReportVerdict. (kind (:valid? results))
+                  (str/capitalize (word (:valid? results)))
+                  (str "Jepsen tested " (deployment/describe (dissoc (:tested test) :sha256)) ".")
+                  (for [{:keys [title valid?] :as part} verdicts]
+                    (ReportVerdict. (kind valid?) (str title ": " (word valid?))
+                                    (explanation results part)))))
+
+(defn- counterexample [results]
+  (let [{found :counterexample, :keys [history model]} (meta (:ariadne results))]
+    (Optional/ofNullable (some-> found (CounterexampleOperations/drawing history model)))))
+
+(defn- longest-outage
+  "The longest time without a successful operation, from the first of `ops` to the last."
+  [ops]
+  (let [times (map #(:time % 0)
+                   (concat [(first ops)] (filter #(= :ok (:type %)) ops) [(last ops)]))
+        [from to] (apply max-key (fn [[from to]] (- to from)) (partition 2 1 times))]
+    (TimeSpan. from to)))
+
+(defn- test-record [test history client-ops]
+  (TestRecord. (.toInstant (OffsetDateTime/parse (str (:start-time test))))
+               (long (* 1e9 (:time-limit test)))
+               "Jepsen" (vec (:nodes test)) (page-faults/records history) [] [] []
+               (longest-outage (remove :last-read? client-ops))
+               Exercise/NOT_MEASURED))
+
+(def ^:private linked-files
+  "Patterns of paths in a test's directory, in the order of their links."
+  [[#".*linear\.svg" "Knossos's counterexample"]
+   [#"elle/[^/]*\.txt" "Elle's explanation"]
+   [#"history\.(edn|txt)" "all operations"]
+   [#"[^/]*\.png" "Jepsen's chart"]
+   [#"jepsen\.log" "Jepsen's log"]
+   [#"independent|knossos|elle" "each checker's details"]
+   [#"[^/]*/node\.log" "a node's log"]
+   [#"[^/]*/chain[^/]*\.edn" "a node's chain"]])
+
+(defn- links [directory]
+  (let [root (io/file directory)
+        paths (sort (map #(str (.relativize (.toPath root) (.toPath %))) (file-seq root)))]
+    ;; Jepsen writes results.edn after this page.
+    (cons (FileLink. "results.edn" "the result of each checker")
+          (for [[pattern description] linked-files
+                path paths
+                :when (re-matches pattern path)]
+            (FileLink. path description)))))
+
+(defn write!
+  "Writes index.html to the test's directory, and returns that file. `history` has plain maps, and
+  `verdicts` are those of checker/verdicts. Throws if the page can't be written."
+  [directory test history results verdicts]
+  (let [file (io/file directory "index.html")
+        ops (filter (comp integer? :process) history)
+        counts (frequencies (map :type ops))]
+    (ReportPage/write
+      (.toPath file)
+      (ReportData. (TestTitle. (:name test) (name (:workload test)) (:concurrency test)
+                               (OptionalLong/empty) (str (:version (:tested test))))
+                   (test-record test history ops)
+                   (verdict test results verdicts)
+                   (counterexample results)
+                   (TestFacts. (counts :ok 0) (counts :fail 0) (counts :info 0)
+                               TestFacts/NOT_SEARCHED [])
+                   (if (seq ops) (HistorySpans/of (own-checker/history ops)) [])
+                   true
+                   (coverage/lines results)
+                   []
+                   (links directory)
+                   (page-faults/node-facts history)))
+    file))

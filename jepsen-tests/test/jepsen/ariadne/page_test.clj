@@ -1,0 +1,93 @@
+(ns jepsen.ariadne.page-test
+  {:plain true}
+  (:require
+   [clojure.java.io :as io]
+   [clojure.string :as str]
+   [clojure.test :refer [deftest is]]
+   [jepsen.ariadne.histories :as histories]
+   [jepsen.ariadne.own-checker :as own-checker]
+   [jepsen.ariadne.page :as page]
+   [jepsen.ariadne.page-faults :as page-faults])
+  (:import
+   (java.nio.file Files)
+   (java.nio.file.attribute FileAttribute)))
+
+(def ^:private test-map
+  {:name "ariadne-register", :workload :register, :concurrency 5, :nodes ["n1" "n2" "n3"]
+   :time-limit 10, :start-time "2026-01-02T03:04:05.678+01:00", :tested {:version "1.2.3"}})
+
+(defn- history
+  "One entry each second."
+  [& calls]
+  (for [op (apply histories/serial calls)]
+    (cond-> (update op :time * 1000000000)
+      (= [:invoke :read] [(:type op) (:f op)]) (assoc :value [7 nil]))))
+
+(defn- page-of [ops valid? knossos & other-verdicts]
+  (let [directory (.toFile (Files/createTempDirectory "my store" (make-array FileAttribute 0)))
+        ours (own-checker/report ops :register {})]
+    (try
+      (doseq [path ["rate.png" "independent/7/linear.svg"]]
+        (doto (io/file directory path) io/make-parents (spit "")))
+      (slurp (page/write! (str directory) test-map ops
+                          {:valid? valid?, :knossos knossos, :ariadne ours}
+                          (list* {:checker :knossos, :title "Knossos", :valid? (:valid? knossos)}
+                                 {:checker :ariadne, :title "Ours", :valid? (:valid? ours)}
+                                 other-verdicts)))
+      (finally (run! io/delete-file (reverse (file-seq directory)))))))
+
+(defn- missing
+  "The first of these texts that does not follow the others in `html`."
+  [html & texts]
+  (loop [from 0, [text & more] texts]
+    (when text
+      (if-let [at (str/index-of html text from)] (recur (long at) more) text))))
+
+(def ^:private writes [[:ok :write [7 1]] [:ok :write [7 2]]])
+(def ^:private rejected {:valid? false, :results {7 {}, 8 {}}, :failures [7]})
+
+(deftest shows-verdicts-then-counterexample-charts-and-files
+  (let [html (page-of (apply history (conj writes [:ok :read [7 1]])) false rejected)]
+    (is (nil? (missing html "<h1>Invalid</h1>" "Knossos: invalid" "1 of 2 keys" "Ours: invalid"
+                       ">Counterexample</h2>" "all on key 7" "id=\"charts\"" "\"./results.edn"
+                       "\"./independent/7/linear.svg" "\"./rate.png" "\"allPoints\":3")))
+    (doseq [unknown ["clock-skew.png" "<li>seed" "of the time available" "node restart"]]
+      (is (missing html unknown)))))
+
+(deftest the-headline-is-jepsens-verdict-when-checkers-disagree
+  (is (nil? (missing (page-of (apply history writes) false rejected)
+                     "<h1>Invalid</h1>" "Knossos: invalid" "Ours: valid")))
+  (is (nil? (missing (page-of (apply history writes) :unknown {:valid? true}
+                              {:title "coverage", :valid? :unknown, :why "no <b>effect"})
+                     "<h1>Unknown</h1>" "Knossos: valid" "coverage: unknown" "no &lt;b&gt;eff"))))
+
+(deftest an-empty-history-has-a-page
+  (is (nil? (missing (page-of [] :unknown {:valid? true}) "<h1>Unknown</h1>"))))
+
+(deftest the-wait-for-the-final-reads-is-no-outage
+  (let [ops (concat (history [:ok :write [7 1]] [:fail :write [7 2]] [:ok :write [7 3]])
+                    (for [op (history [:ok :read [7 3]])]
+                      (-> (assoc op :last-read? true)
+                          (update :index + 6)
+                          (update :time + 60000000000))))]
+    (is (nil? (missing (page-of ops true {:valid? true}) "successful operation, from 1.0")))))
+
+(def ^:private faults
+  (history [:nemesis :kill {"n1" :killed, "n2" :killed}
+            {:observed? true, :effect {"n1" {:before "S"}, "n2" {:before "S", :after "S"}}}]
+           [:nemesis :start :all]
+           [:nemesis :bump-clock {"n3" -500}
+            {:observed? false, :effect {"n3" {:shift 2, :error 3, :expected -500}}
+             :clock-offsets {"n3" 0.002}}]
+           [:nemesis :start-partition [:one :one-way {"n1" #{"n3"}, "n2" #{"n3"}}]
+            {:observed? true, :effect {"n1" {:dropped 4, :replies 0}}}]))
+
+(deftest faults-show-what-was-measured-and-not-what-was-ordered
+  (is (= [["n1, n2" "" "n1 died"]
+          ["n3 -500 ms" "no effect was observed" ""]
+          ["n1, n2 cannot hear n3" "" "n1 dropped 4 packets"]]
+         (for [fault (page-faults/records faults)]
+           [(.target fault) (.notReal fault) (.measured fault)])))
+  (is (= ["n1"] (map #(.node %) (.downtimes (page-faults/node-facts faults)))))
+  (is (nil? (missing (page-of faults true {:valid? true})
+                     "1 kill, 1 partition; 1 more had no" "\"millis\":[2]"))))
