@@ -342,7 +342,7 @@ public final class NamespaceNetwork implements LocalNetwork {
         new FaultCapability.Available(
             intercepted
                 ? "a wrong link-layer address (ip neigh) in the sender's network namespace:"
-                    + " a relay keeps the packets of a held cut, and the kernel drops those of others"
+                    + " a held cut leads packets to a relay, and any other cut drops them"
                 : "a wrong link-layer address (ip neigh) in the sender's network"
                     + " namespace: the kernel loses each packet, silently and in one direction"),
         FaultKind.DELAY,
