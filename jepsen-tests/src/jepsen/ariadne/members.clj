@@ -75,7 +75,7 @@
   "The result of a change: the new members, or why it was not done."
   [change]
   (when change
-    (try @change
+    (try (into {} @change) ; A sorted map of names throws when it is asked for :not-done.
          (catch java.util.concurrent.ExecutionException e
            {:not-done (ex-message (ex-cause e))}))))
 

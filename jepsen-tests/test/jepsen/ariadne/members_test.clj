@@ -13,7 +13,7 @@
     (with-redefs [members/change-members! (fn [_ _ _ f node]
                                   (swap! requested conj [f node])
                                   (deref @finish 10000 :late)
-                                  {"n1" 1})]
+                                  (sorted-map "n1" 1))]
       (f (members/->Operator nil (atom {}) (atom {})) requested finish))))
 
 (defn- invoke [operator f]
