@@ -110,3 +110,10 @@
         report #(own-checker/report (lists %) :list-append {})]
     (is (true? (:valid? (report [1 2]))))
     (is (= "G-single-realtime" (get-in (report [1]) [:counterexample :kind])))))
+
+(deftest a-dropped-block-leaves-the-witness-undecided
+  (let [ops (history [0 :write [7 1] :info [7 1] {:id [9 9], :error "timeout"}]
+                     [1 :read [7 nil] :ok [7 1] {:position [4]}])
+        witness #(check-outcome (own-checker/report ops :register {"n1" %}) "witness")]
+    (is (= :undecided (witness (subvec chain 3))))
+    (is (= :failed (witness chain)))))

@@ -3,6 +3,7 @@ package ariadne.checker;
 import ariadne.checker.CheckResult.CheckOutcome;
 import ariadne.checker.checks.ChainIntegrity;
 import ariadne.checker.checks.KeyCheck;
+import ariadne.checker.checks.NodeChain;
 import ariadne.checker.checks.SetOrder;
 import ariadne.checker.checks.Witness;
 import ariadne.checker.checks.Zones;
@@ -452,7 +453,7 @@ public final class Checker {
       }
       case Witness.WitnessResult.Refuted refuted -> {
         long notLocated =
-            options.chains().isEmpty()
+            options.chains().stream().noneMatch(NodeChain::complete)
                 ? calls.stream().filter(c -> !c.certain() && c.position() == null).count()
                 : 0;
         if (notLocated > 0) {
@@ -461,7 +462,9 @@ public final class Checker {
               CheckOutcome.UNDECIDED,
               notLocated
                   + (notLocated == 1 ? " operation is" : " operations are")
-                  + " indeterminate, and no chains were given in which to look for them",
+                  + " indeterminate, and no "
+                  + (options.chains().isEmpty() ? "chains were" : "complete chain was")
+                  + " given in which to look for them",
               since);
         } else {
           addResult(WITNESS, CheckOutcome.FAILED, refuted.reason(), since);
