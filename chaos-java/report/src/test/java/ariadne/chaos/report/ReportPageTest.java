@@ -22,6 +22,15 @@ final class ReportPageTest {
   private static final String HOSTILE = "</script><script>alert(1)</script>\u2028[[data]] & \"'";
 
   @Test
+  void everyStyleVariableIsDefined() throws Exception {
+    String page = ReportPage.of(empty());
+    assertThat(
+            Pattern.compile("var\\((--[a-z-]+)\\)").matcher(page).results().map(it -> it.group(1)))
+        .isNotEmpty()
+        .allMatch(name -> page.contains(name + ":"));
+  }
+
+  @Test
   void thePageLoadsNothing() throws Exception {
     for (VerdictKind kind : VerdictKind.values()) {
       String page = ReportPage.of(SampleReports.run(kind));
