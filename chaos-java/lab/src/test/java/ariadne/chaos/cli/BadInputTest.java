@@ -51,7 +51,7 @@ final class BadInputTest {
           test --start x --answer-seconds 2s | --answer-seconds 2s: a number from 0.1 to 60
           test --start x --nemesis kill:primaries | these faults target the leader
           test --schedule nowhere            | can't read the schedule nowhere: there is no such
-          test --workload set:keys=5         | set has no setting "keys=5"
+          test --workload set:size=5         | set has no setting "size=5"
           try                                | which database? ./ariadne try FOLDER
           try nowhere                        | --target nowhere is not a folder; the bundled targets
           try redis --target y               | --target y and redis: name one database
