@@ -6,7 +6,7 @@
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.effects :as effects])
   (:import
-   (ariadne.chaos.report FaultLook FaultRecord NodeFacts NodeFacts$ClockReading NodeFacts$Downtime)
+   (ariadne.chaos.report FaultLook FaultRecord NodeFacts NodeFacts$Downtime NodeFacts$MeasuredOffset)
    (ariadne.faults FaultKind)))
 
 (defn- look
@@ -83,4 +83,4 @@
               (vec (distinct
                      (for [op (coverage/plotted history)
                            [node seconds] (:clock-offsets op)]
-                       (NodeFacts$ClockReading. node (:time op) (Math/round (* 1e3 seconds))))))))
+                       (NodeFacts$MeasuredOffset. node (:time op) (Math/round (* 1e3 seconds))))))))

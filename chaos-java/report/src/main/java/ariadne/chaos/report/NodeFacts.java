@@ -15,7 +15,7 @@ public record NodeFacts(
     List<FindingCard> findings,
     List<ProcessRow> processes,
     List<Downtime> downtimes,
-    List<ClockReading> clockReadings) {
+    List<MeasuredOffset> clockReadings) {
   public static final NodeFacts NONE = new NodeFacts(List.of(), List.of(), List.of());
 
   /** The facts of a test whose clock offsets are in its {@link TestRecord#samples}. */
@@ -25,7 +25,7 @@ public record NodeFacts(
   }
 
   /** A node's wall clock minus the correct time. */
-  public record ClockReading(String node, long timeNanos, long offsetMillis) {}
+  public record MeasuredOffset(String node, long timeNanos, long offsetMillis) {}
 
   /**
    * One process.

@@ -1,6 +1,6 @@
 package ariadne.chaos.report;
 
-import ariadne.chaos.report.NodeFacts.ClockReading;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class PageData {
         "leaderships",
         Leadership.of(page.test().samples()).stream().map(PageData::leadership).toList());
     tree.put("down", page.nodes().downtimes().stream().map(it -> down(it, endNanos)).toList());
-    List<ClockReading> readings = page.nodes().clockReadings();
+    List<MeasuredOffset> readings = page.nodes().clockReadings();
     tree.put("clocks", readings.isEmpty() ? clocks(page.test().samples()) : sparseClocks(readings));
     List<OperationTimeline> timelines = OperationTimeline.of(page, bands, endNanos);
     tree.put("timelines", timelines.stream().map(timeline -> timeline(timeline, columns)).toList());
@@ -118,14 +118,14 @@ final class PageData {
   }
 
   /** Each node's readings as one segment, which the chart draws as dots and steps. */
-  private static List<Map<String, Object>> sparseClocks(List<ClockReading> all) {
+  private static List<Map<String, Object>> sparseClocks(List<MeasuredOffset> all) {
     List<Map<String, Object>> trees = new ArrayList<>();
-    for (String node : all.stream().map(ClockReading::node).distinct().sorted().toList()) {
-      List<ClockReading> readings = all.stream().filter(it -> it.node().equals(node)).toList();
+    for (String node : all.stream().map(MeasuredOffset::node).distinct().sorted().toList()) {
+      List<MeasuredOffset> readings = all.stream().filter(it -> it.node().equals(node)).toList();
       Map<String, Object> segment =
           Map.of(
               "time", readings.stream().mapToLong(it -> it.timeNanos() / 1000).toArray(),
-              "millis", readings.stream().mapToLong(ClockReading::offsetMillis).toArray());
+              "millis", readings.stream().mapToLong(MeasuredOffset::offsetMillis).toArray());
       trees.add(Map.of("node", node, "sparse", true, "segments", List.of(segment)));
     }
     return trees;
