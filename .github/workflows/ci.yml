@@ -18,8 +18,8 @@ permissions:
   contents: read
 
 jobs:
-  # A change is one job. The other tiers get a job for each step. Knossos always gets one:
-  # a step that is run by name fails if it skips a check.
+  # A change is one job, and one more for each long step that covers it. The other tiers get a job
+  # for each step. Knossos always gets one.
   plan:
     runs-on: ubuntu-24.04
     outputs:
@@ -38,7 +38,7 @@ jobs:
           if [[ -n $TIER ]]; then
             jobs=$(.ci/run --list "--$TIER" | cut -d ' ' -f 1)
           elif git cat-file -e "$BASE^{commit}"; then
-            jobs="--base $BASE"
+            jobs=$(echo "--base $BASE" && .ci/run --list --longer --base "$BASE" | cut -d ' ' -f 1)
           fi
           jobs=$(jq -cRn '[inputs] - ["knossos"] + ["knossos"]' <<<"${jobs:-}")
           echo "jobs=$jobs" >>"$GITHUB_OUTPUT"

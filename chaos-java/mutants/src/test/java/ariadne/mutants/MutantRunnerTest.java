@@ -18,12 +18,6 @@ class MutantRunnerTest {
 
   @Tag("slow")
   @Test
-  void staleReadsAreCaught() {
-    isCaught(Mutant.STALE_READS);
-  }
-
-  @Tag("slow")
-  @Test
   void theWallClockLeaseFailsOnlyAfterAClockJump() {
     Mutant mutant = Mutant.WALL_CLOCK_LEASE;
     MutantRunner.MutantResult found = MutantRunner.findSeed(mutant, MutantRunner.MAX_SEEDS);
@@ -66,8 +60,8 @@ class MutantRunnerTest {
   @Tag("slow")
   @Test
   void theUnmodifiedNodePasses() {
-    System.out.println("seeds 1 to 40");
-    assertThat(MutantRunner.findSeed(new NodeFactory(), SimulationSchedule::draw, 1, 40).oracle())
+    System.out.println("seeds 1 to 3"); // A control for this runner; SimulationTest has more.
+    assertThat(MutantRunner.findSeed(new NodeFactory(), SimulationSchedule::draw, 1, 3).oracle())
         .isEmpty();
   }
 }

@@ -79,6 +79,7 @@ class HostileClientProcessTest {
 
   @Test
   @Timeout(300)
+  @Tag("exhaustive") // Its latency limits need an idle machine: .ci/run latency.
   void otherClientsAreNotDelayed() throws Exception {
     try (ProcessCluster cluster = new ProcessCluster(dir, NODES, new Random());
         HostileSockets hostile = new HostileSockets("127.0.0.2");
