@@ -228,9 +228,7 @@
         (= :reset-clock f)
         (do (on-nodes! test mechanisms value (fn [mechanism _] (reset-clock! mechanism)))
             (Thread/sleep 25) ; The node reads its clock file every 20 ms.
-            ;; A node that is down reports no offset, but its clock was reset, too.
-            (assoc op :clock-offsets (merge (zipmap value (repeat 0.0))
-                                            (offsets (readings @cluster (keys before))))))
+            (assoc op :clock-offsets (offsets (readings @cluster (keys before)))))
         (not-any? before (keys value)) (assoc op :value :not-now, :clock-offsets (offsets before))
         :else (do (case f
                     :bump-clock   (each! bump!)

@@ -94,7 +94,7 @@
        (case kind
          :clock      "no node's clock moved measurably (is a time service running?)"
          :partition  "no link was cut (does a firewall rule accept the packets first?)"
-         :packet     "pings between the nodes showed no effect (is ICMP blocked?)"
+         :packet     "pings showed no effect (is ping missing, or ICMP blocked?)"
          :kill       "no process died"
          :pause      "no process stopped"
          :damage     "no byte changed"
