@@ -14,7 +14,9 @@ public enum FaultPace implements NamedOption {
   SERIAL,
 
   /** A sequence of faults on one node; see {@link AimedDraw}. */
-  AIMED;
+  AIMED,
+  /** One failover after another, timed by the cluster's reactions; see {@link FailoverPacer}. */
+  FAILOVER;
 
   /** The first seed that implies {@link #STANDARD}. */
   public static final long FIRST_STANDARD_SEED = 1_000_000_000;
@@ -47,6 +49,6 @@ public enum FaultPace implements NamedOption {
 
   /** Whether hunts use this pace. */
   public boolean isHunted() {
-    return this == DENSE || this == SERIAL || this == AIMED;
+    return this == DENSE || this == SERIAL || this == AIMED || this == FAILOVER;
   }
 }

@@ -75,7 +75,7 @@ public record FaultSchedule(List<ScheduledFault> faults, int leftOut, List<Strin
     return of(seed, FaultPace.impliedBy(seed), choices, timing, nodes, durationMillis);
   }
 
-  /** The same at a given pace. */
+  /** The same at a given pace, without the faults that a {@link FailoverPacer} times. */
   public static FaultSchedule of(
       long seed,
       FaultPace pace,
@@ -87,6 +87,10 @@ public record FaultSchedule(List<ScheduledFault> faults, int leftOut, List<Strin
       return new AimedDraw(seed, choices, nodes, kind -> List.of()).draw(timing, durationMillis);
     } else if (pace == FaultPace.SERIAL) {
       return new FaultSchedule(SerialDraw.draw(seed, choices, timing, nodes, durationMillis));
+    } else if (pace == FaultPace.FAILOVER) {
+      List<NemesisChoice> others =
+          choices.stream().filter(choice -> !FailoverDraw.KINDS.contains(choice.kind())).toList();
+      return new FaultSchedule(ScheduleDraw.draw(seed, others, timing, nodes, durationMillis));
     }
     FaultTiming paced =
         pace.cutsOften(choices)

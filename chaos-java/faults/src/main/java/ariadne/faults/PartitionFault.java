@@ -86,7 +86,7 @@ public record PartitionFault(
     return nodes.stream().filter(node -> !excluded.contains(node)).toList();
   }
 
-  private static PartitionFault splitGroups(
+  static PartitionFault splitGroups(
       String name,
       CutDirection direction,
       List<String> minority,

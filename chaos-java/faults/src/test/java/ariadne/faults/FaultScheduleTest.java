@@ -313,6 +313,8 @@ class FaultScheduleTest {
       for (FaultPace pace : FaultPace.values()) {
         if (pace == FaultPace.AIMED && !List.of("kill", "power").contains(kind)) {
           continue; // That pace has no step for the others, and the lab refuses them.
+        } else if (pace == FaultPace.FAILOVER) {
+          continue; // Two nodes have no minority.
         }
         assertThat(
                 FaultSchedule.of(1, pace, NemesisChoice.parse(kind), TIMING, two, 300_000).faults())

@@ -17,6 +17,11 @@ public interface ClientFactory {
     return ProgramDatabase.ANSWER_MILLIS;
   }
 
+  /** Whether a client costs no more than a socket, so that a test can have hundreds. */
+  default boolean isLightweight() {
+    return false;
+  }
+
   /** Downloads what the clients need. It is called while the network can still be reached. */
   default void fetch() throws IOException, InterruptedException {}
 
@@ -41,6 +46,7 @@ public interface ClientFactory {
   static ClientFactory ofRedis() {
     return of(
         RedisDatabase.ANSWER_MILLIS,
+        true,
         site ->
             new RedisDatabase(
                 site.node(), site.address(), site.answerMillis(), site.nodeAddresses()));
@@ -49,10 +55,11 @@ public interface ClientFactory {
   static ClientFactory ofJava(TestedStore store) {
     return of(
         JavaDatabase.ANSWER_MILLIS,
+        false,
         site -> new JavaDatabase(store, site.node(), site.address(), site.answerMillis()));
   }
 
-  private static ClientFactory of(long answerMillis, ClientFactory clients) {
+  private static ClientFactory of(long answerMillis, boolean isLightweight, ClientFactory clients) {
     return new ClientFactory() {
       @Override
       public Database connect(ClientSite site) {
@@ -62,6 +69,11 @@ public interface ClientFactory {
       @Override
       public long answerMillis() {
         return answerMillis;
+      }
+
+      @Override
+      public boolean isLightweight() {
+        return isLightweight;
       }
     };
   }

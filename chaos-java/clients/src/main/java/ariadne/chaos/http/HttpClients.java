@@ -29,6 +29,11 @@ final class HttpClients implements ClientFactory {
   }
 
   @Override
+  public boolean isLightweight() {
+    return true;
+  }
+
+  @Override
   public void beginCluster() {
     pool.clear();
   }

@@ -10,6 +10,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.report.TestRecord;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
+import ariadne.faults.FailoverCounts;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param ops what clients called and were told
  * @param schedule the faults that occurred, as a file that causes them again
  * @param missedEvents a sentence for each fault whose event never came
+ * @param skippedFaults how many faults were due, but were not injected
  * @param events how often the nodes logged each event that the target declares
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
@@ -29,6 +31,8 @@ public record RecordedTest(
     List<Op> ops,
     String schedule,
     List<String> missedEvents,
+    int skippedFaults,
+    FailoverCounts failovers,
     Map<String, Long> events,
     List<NodeChain> chains,
     CarriedMessages messages,

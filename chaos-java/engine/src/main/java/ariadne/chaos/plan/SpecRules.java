@@ -6,11 +6,13 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.AimedDraw;
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.LifecycleFault;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.PowerLoss;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +23,19 @@ public final class SpecRules {
   public static final String ONLY_CONNECTS =
       ": without --start, the lab only connects to a database that is already running";
 
+  /** Why the failover pace can't run with the faults of a test. */
+  public static final String NEEDS_ISOLATION =
+      "--pace failover needs --nemesis with partition, pause, kill or power";
+
+  /** These stop no node, so they can run on their own timers beside the failover pace. */
+  private static final Set<FaultKind> BESIDE_FAILOVERS =
+      EnumSet.of(
+          FaultKind.DELAY,
+          FaultKind.LOSS,
+          FaultKind.CLIENT_RESET,
+          FaultKind.CLIENT_HALF,
+          FaultKind.CLIENT_SLOW);
+
   private SpecRules() {}
 
   /** Checks the test. The result spares a majority if its workload needs that. */
@@ -29,6 +44,9 @@ public final class SpecRules {
         Workloads.areSeveral(asked.workload()) ? asked : asked.withWorkload(asked.workload());
     requireTimeLimit(test.timeLimitSeconds());
     requireStartSeconds(test.startSeconds());
+    if (test.pacesFailovers()) {
+      requireFailover(test);
+    }
     requirePrograms(test);
     requireLifecycle(test);
     if (test.sparesMajority()) {
@@ -58,6 +76,20 @@ public final class SpecRules {
     int clients = test.concurrency();
     require(clients >= 1 && clients <= 1000, "--concurrency " + clients + ": 1 to 1000");
     return test;
+  }
+
+  private static void requireFailover(TestSpec test) {
+    require(
+        test.nodes() >= 3, "--pace failover isolates a minority, so it needs --nodes 3 or more");
+    for (NemesisChoice choice : test.choices()) {
+      require(
+          FailoverDraw.KINDS.contains(choice.kind()) || BESIDE_FAILOVERS.contains(choice.kind()),
+          "--pace failover can't be combined with " + choice.kind().label() + "; use another pace");
+      require(
+          choice.shapes().stream().noneMatch(it -> it.name().equals(PowerLoss.YOUNG.label())),
+          "--pace failover can't be combined with power:young; use another pace");
+    }
+    require(FailoverDraw.ISOLATING.stream().anyMatch(test.faultKinds()::contains), NEEDS_ISOLATION);
   }
 
   private static void requirePrograms(TestSpec test) {

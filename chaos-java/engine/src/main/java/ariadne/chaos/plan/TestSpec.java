@@ -14,6 +14,7 @@ import ariadne.faults.FaultSchedule;
 import ariadne.faults.NemesisChoice;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -122,6 +123,23 @@ public record TestSpec(
     return pace.isHunted();
   }
 
+  /** Whether the reactions of the cluster time the faults. A replay has them in a file instead. */
+  public boolean pacesFailovers() {
+    return pace == FaultPace.FAILOVER && schedule.isEmpty() && !choices().isEmpty();
+  }
+
+  /** The same without these kinds of drawn faults. */
+  public TestSpec without(Collection<FaultKind> kinds) {
+    List<String> rest =
+        nemeses.stream()
+            .filter(
+                nemesis ->
+                    NemesisChoice.parse(nemesis).stream()
+                        .noneMatch(choice -> kinds.contains(choice.kind())))
+            .toList();
+    return with(it -> it.nemeses = rest);
+  }
+
   /** The same with the next of the seeds that start the nodes in the same way. */
   public TestSpec next() {
     TestSpec next = withSeed(seed + 1);
@@ -168,13 +186,25 @@ public record TestSpec(
     Set<String> overridden = target.folder().properties().keySet();
     List<String> words = new ArrayList<>(option("--workload", workload));
     words.addAll(targetOptions);
+    boolean hasOtherDefaults = pace == FaultPace.FAILOVER;
     addIf(
-        nodes != DEFAULT_NODES || overridden.contains("nodes") || hosts.isRemote(),
+        nodes != DEFAULT_NODES
+            || hasOtherDefaults
+            || overridden.contains("nodes")
+            || hosts.isRemote(),
         words,
         "--nodes",
         nodes);
-    addIf(rate != DEFAULT_RATE, words, "--rate", rate == (long) rate ? "" + (long) rate : rate);
-    addIf(concurrency != DEFAULT_CONCURRENCY, words, "--concurrency", concurrency);
+    addIf(
+        rate != DEFAULT_RATE || hasOtherDefaults,
+        words,
+        "--rate",
+        rate == (long) rate ? "" + (long) rate : rate);
+    addIf(
+        concurrency != DEFAULT_CONCURRENCY || hasOtherDefaults,
+        words,
+        "--concurrency",
+        concurrency);
     boolean isUsual =
         startSeconds == DEFAULT_START_SECONDS && !overridden.contains("start-seconds");
     addIf(!isUsual, words, "--start-seconds", startSeconds);
@@ -212,6 +242,8 @@ public record TestSpec(
   public final class TestVariation {
     public String workload = workload();
     public int timeLimitSeconds = timeLimitSeconds();
+    public double rate = rate();
+    public int concurrency = concurrency();
     public List<String> nemeses = nemeses();
     public boolean sparesMajority = sparesMajority();
     public String schedule = schedule();
@@ -230,8 +262,8 @@ public record TestSpec(
         it.workload,
         nodes,
         it.timeLimitSeconds,
-        rate,
-        concurrency,
+        it.rate,
+        it.concurrency,
         it.nemeses,
         it.sparesMajority,
         it.schedule,

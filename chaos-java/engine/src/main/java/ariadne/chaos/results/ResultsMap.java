@@ -57,6 +57,10 @@ final class ResultsMap {
         judged.unsynced().notable().stream().map(ResultsMap::unsynced).toList());
     map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
     map.put(Keyword.of("missed-events"), judged.recorded().missedEvents());
+    map.put(Keyword.of("skipped-faults"), (long) judged.recorded().skippedFaults());
+    if (judged.plan().pacesFailovers()) {
+      map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
+    }
     map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(ResultsMap::fault).toList());
     return map;
   }
@@ -119,6 +123,9 @@ final class ResultsMap {
     map.put(Keyword.of("affects-verdict?"), finding.affectsVerdict());
     map.put(Keyword.of("tags"), FindingTags.of(finding));
     map.put(Keyword.of("nodes"), finding.nodes());
+    if (finding.nanos() < Long.MAX_VALUE) {
+      map.put(Keyword.of("time-nanos"), finding.nanos());
+    }
     map.put(Keyword.of("title"), judged.text().title(finding));
     map.put(Keyword.of("sentence"), summary.sentence(finding));
     map.put(Keyword.of("group"), FindingGroup.of(finding, judged.evidence()));

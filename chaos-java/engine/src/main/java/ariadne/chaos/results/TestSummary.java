@@ -12,6 +12,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultCauses;
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.VerdictKind;
@@ -30,6 +31,7 @@ import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
+import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,6 +107,7 @@ public final class TestSummary {
                   faultsInWords(),
                   errors().sentence(),
                   explanation())
+              + recoveries().map(text -> " The test saw " + text + ".").orElse("")
               + result.test().exercise().warning()
               + servedRemark();
       case INVALID ->
@@ -145,6 +148,40 @@ public final class TestSummary {
             + " for a verdict."
             + (errors().areMajority() ? " " + errors().sentence() : "")
             + slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty());
+  }
+
+  private Optional<String> recoveries() {
+    FailoverCounts counts = result.recorded().failovers();
+    if (counts.isolations() == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        counts.recoveries()
+            + (counts.recoveries() == 1 ? " recovery in " : " recoveries in ")
+            + ReportFormatter.counted(counts.isolations(), "isolation")
+            + " of a minority"
+            + (counts.recoveries() == 0
+                ? ""
+                : String.format(Locale.ROOT, " (slowest: %.1f s)", counts.slowestMillis() / 1e3)));
+  }
+
+  /** The failover pace injects two faults by default that not every database means to tolerate. */
+  private Optional<String> optionalFaults() {
+    List<FaultKind> kinds =
+        Stream.of(FaultKind.CLOCK, FaultKind.POWER)
+            .filter(kind -> faultCounts().containsKey(kind.label()))
+            .toList();
+    List<String> rest = plan.without(kinds).nemeses();
+    if (!plan.pacesFailovers() || kinds.isEmpty() || rest.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "if the database need not tolerate "
+            + kinds.stream()
+                .map(kind -> kind == FaultKind.CLOCK ? "clock steps" : "power cuts")
+                .collect(Collectors.joining(" or "))
+            + ", leave them out with --nemesis "
+            + String.join(",", rest));
   }
 
   private String servedRemark() {
@@ -354,6 +391,9 @@ public final class TestSummary {
     if (idle > 0) {
       counts.add(idle + " without effect");
     }
+    if (result.recorded().skippedFaults() > 0) {
+      counts.add(result.recorded().skippedFaults() + " skipped");
+    }
     List<String> absent = absentKinds();
     if (!absent.isEmpty()) {
       counts.add("none of " + String.join(", ", absent) + ": a longer --time-limit injects more");
@@ -396,6 +436,7 @@ public final class TestSummary {
     if (!faults.isEmpty()) {
       output.print("faults", faults);
     }
+    recoveries().ifPresent(text -> output.print("failover", text));
     missedDisks().ifPresent(warning -> output.print("warning", warning));
     if (!result.test().exercise().events().isEmpty()) {
       output.print("exercised", result.test().exercise().events());
@@ -420,6 +461,7 @@ public final class TestSummary {
               Locale.ROOT, "%s (%.2f s)", clients(check.summary()), check.elapsedNanos() / 1e9));
     }
     printFindings(output);
+    result.decisive().flatMap(it -> optionalFaults()).ifPresent(text -> output.print("hint", text));
     output.printWhole("report", result.directory().resolve("index.html").toString());
     if (result.decisive().isPresent()) {
       output.printWhole("next", nextCommand());

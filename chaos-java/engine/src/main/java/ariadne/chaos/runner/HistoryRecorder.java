@@ -1,12 +1,15 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.ExerciseMeter;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 
 /** Records the history in real-time order, and counts what the progress line needs. */
 final class HistoryRecorder {
@@ -27,6 +30,7 @@ final class HistoryRecorder {
   private volatile boolean full;
   private volatile boolean stopped;
   private volatile BadAnswer badAnswer;
+  private volatile ObjLongConsumer<String> writeListener = (node, invokedNanos) -> {};
 
   /** A recorder for as many entries as this heap can check and draw. */
   HistoryRecorder() {
@@ -75,6 +79,19 @@ final class HistoryRecorder {
   synchronized void end(long timeNanos) {
     unavailableUntil(timeNanos);
     ended = true;
+  }
+
+  /** The listener gets the node, if known, and the invocation time of each acknowledged write. */
+  void watchWrites(ObjLongConsumer<String> listener) {
+    writeListener = listener;
+  }
+
+  /** Adds the completion of a client's operation. */
+  void complete(Op invocation, Op completion) {
+    add(completion);
+    if (completion.type() == OpType.OK && ExerciseMeter.isWrite(invocation)) {
+      writeListener.accept(Objects.toString(completion.node(), ""), invocation.timeNanos());
+    }
   }
 
   synchronized void add(Op op) {

@@ -6,6 +6,7 @@ import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.nemesis.FaultProbe;
 import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisEvent;
@@ -20,6 +21,8 @@ import ariadne.checker.history.Op;
 import ariadne.command.BadInput;
 import ariadne.command.TextFile;
 import ariadne.faults.ClientFault;
+import ariadne.faults.FailoverCounts;
+import ariadne.faults.FailoverPacer;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
@@ -38,6 +41,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.logging.log4j.LogManager;
@@ -63,6 +68,7 @@ final class NemesisRecorder implements NemesisListener {
 
   private final FaultSchedule planned;
   private final NemesisRunner runner;
+  private final Optional<FailoverWatch> failover;
   private final Lab lab;
   private final HistoryRecorder recorder;
   private final ClusterUnderTest cluster;
@@ -75,6 +81,7 @@ final class NemesisRecorder implements NemesisListener {
   private final boolean replacesItself;
   private final long maxStallNanos;
   private final Map<NemesisEvent, FaultProcedure> procedures = new ConcurrentHashMap<>();
+  private final Map<String, Lock> nodeLocks = new ConcurrentHashMap<>();
 
   /** The starts of the faults that last. */
   private final List<NemesisEvent> active = new ArrayList<>();
@@ -116,7 +123,7 @@ final class NemesisRecorder implements NemesisListener {
     this.cutsOften =
         plan.schedule().isEmpty()
             && plan.pace().cutsOften(NemesisChoice.parse(String.join(",", plan.nemeses())));
-    this.isHunted = plan.schedule().isEmpty() && plan.isHunted();
+    this.isHunted = plan.schedule().isEmpty() && plan.isHunted() && !plan.pacesFailovers();
     this.planned = planned;
     this.runner =
         new NemesisRunner(
@@ -126,6 +133,21 @@ final class NemesisRecorder implements NemesisListener {
             cluster::leaders,
             this,
             NemesisClock.system());
+    this.failover =
+        plan.pacesFailovers()
+            ? Optional.of(new FailoverWatch(pacer(plan, lab.nodes()), lab, clockNanos))
+            : Optional.empty();
+    failover.ifPresent(watch -> recorder.watchWrites(watch::onWrite));
+  }
+
+  private static FailoverPacer pacer(TestSpec plan, List<String> nodes) {
+    return new FailoverPacer(
+        plan.seed(),
+        plan.choices(),
+        plan.program().timing(),
+        nodes,
+        plan.sparesMajority(),
+        plan.timeLimitSeconds() * 1000L);
   }
 
   /** The faults of a test, drawn or from its file. */
@@ -156,7 +178,15 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   void start() {
-    runner.start();
+    failover.ifPresentOrElse(runner::start, runner::start);
+  }
+
+  FailoverCounts failovers() {
+    return failover.map(FailoverWatch::counts).orElse(FailoverCounts.NONE);
+  }
+
+  int skippedCount() {
+    return runner.skippedCount();
   }
 
   /**
@@ -172,18 +202,30 @@ final class NemesisRecorder implements NemesisListener {
     }
   }
 
-  /** Runs an action for each node that no fault keeps down. No fault starts meanwhile. */
-  synchronized void forEachFreeNode(Consumer<String> action) {
-    lab.nodes().stream()
-        .filter(
-            node ->
-                unfinished.keySet().stream()
-                    .noneMatch(
-                        event ->
-                            NemesisRunner.holdsDown(event.fault(), node)
-                                || runsAlone(event.fault())
-                                    && event.fault().nodes().contains(node)))
-        .forEach(action);
+  /** Runs an action for each node that no fault keeps down. No such fault starts meanwhile. */
+  void forEachFreeNode(Consumer<String> action) {
+    for (String node : lab.nodes()) {
+      lockOf(node).lock();
+      try {
+        if (isFree(node)) {
+          action.accept(node);
+        }
+      } finally {
+        lockOf(node).unlock();
+      }
+    }
+  }
+
+  private Lock lockOf(String node) {
+    return nodeLocks.computeIfAbsent(node, name -> new ReentrantLock());
+  }
+
+  private synchronized boolean isFree(String node) {
+    return unfinished.keySet().stream().noneMatch(event -> keepsDown(event.fault(), node));
+  }
+
+  private boolean keepsDown(Fault fault, String node) {
+    return NemesisRunner.holdsDown(fault, node) || runsAlone(fault) && fault.nodes().contains(node);
   }
 
   synchronized int endedCount() {
@@ -252,7 +294,21 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   @Override
-  public synchronized void onFaultStart(NemesisEvent event) {
+  public void onFaultStart(NemesisEvent event) {
+    List<Lock> locks =
+        lab.nodes().stream()
+            .filter(node -> keepsDown(event.fault(), node))
+            .map(this::lockOf)
+            .toList();
+    locks.forEach(Lock::lock);
+    try {
+      recordStart(event);
+    } finally {
+      locks.forEach(Lock::unlock);
+    }
+  }
+
+  private synchronized void recordStart(NemesisEvent event) {
     active.add(event);
     unfinished.put(event, new FaultMeter(lab, event.fault()));
     eventListener.accept(
@@ -435,7 +491,7 @@ final class NemesisRecorder implements NemesisListener {
             ? start + 1000
             : hasProcedure(event.fault())
                 ? scheduleMillis(end)
-                : start + end / 1_000_000 - event.startNanos() / 1_000_000,
+                : start + Math.max(1, end / 1_000_000 - event.startNanos() / 1_000_000),
         event.fault());
   }
 

@@ -73,6 +73,7 @@ final class TestRounds {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
         if (now.pace() == FaultPace.AIMED
+            || now.pace() == FaultPace.FAILOVER
             || now.contract().mayLagSeconds() > 0
             || NemesisRecorder.schedule(now, lab.nodes()).kinds().stream()
                 .anyMatch(LOSING::contains)) {

@@ -198,6 +198,8 @@ final class TestRunner {
         ops,
         nemesis.schedule(),
         nemesis.missedEvents(),
+        nemesis.skippedCount(),
+        nemesis.failovers(),
         events.counts(),
         chains,
         cluster.messages(),

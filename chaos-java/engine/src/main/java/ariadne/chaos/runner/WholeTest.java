@@ -8,6 +8,7 @@ import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.lab.TrafficSource;
+import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.StoreDirectory;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /** A whole test: it runs the cluster, checks the history, and writes everything to the store. */
@@ -130,6 +132,7 @@ public final class WholeTest {
             : plan.nemeses().isEmpty()
                 ? "none"
                 : String.join(", ", plan.nemeses())
+                    + (plan.pacesFailovers() ? "; one failover after another" : "")
                     + (plan.sparesMajority() ? "; at most a minority at a time" : ""));
     output.print("lab", labFactory.name() + ": " + labFactory.reason());
     if (!plan.schedule().isEmpty()) {
@@ -150,9 +153,10 @@ public final class WholeTest {
                 "lab-" + plan.seed(),
                 store.path(),
                 plan.snapshotBlocks())) {
-      plan.choices().forEach(it -> lab.mechanism(it.kind()));
+      TestSpec supported = withoutUnsupportedDefaults(lab);
+      supported.choices().forEach(it -> lab.mechanism(it.kind()));
       Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class); // Later rounds may draw others.
-      plan.choices().forEach(it -> kinds.add(it.kind()));
+      supported.choices().forEach(it -> kinds.add(it.kind()));
       FaultSchedule schedule = NemesisRecorder.schedule(plan, lab.nodes());
       schedule.awaited().forEach(fault -> lab.requireEvent(fault.event().kind()));
       kinds.addAll(schedule.kinds());
@@ -162,11 +166,27 @@ public final class WholeTest {
         traffic.interceptTraffic();
       }
       TestRounds.RoundRecord last =
-          new TestRounds(plan, lab, connector, output).run(round -> mayGoOn(round, store));
+          new TestRounds(supported, lab, connector, output).run(round -> mayGoOn(round, store));
       // Now, so that nothing is lost if the lab can't be closed or the check fails.
       new TestFiles(last.plan(), store).write(last.recorded());
       return last;
     }
+  }
+
+  /** Only an open lab knows whether this machine lets it step clocks and cut the power. */
+  private TestSpec withoutUnsupportedDefaults(Lab lab) {
+    Set<FaultKind> omitted = EnumSet.noneOf(FaultKind.class);
+    for (FaultKind kind : List.of(FaultKind.CLOCK, FaultKind.POWER)) {
+      if (FailoverDefaults.hasDefaultFaults(plan) && plan.faultKinds().contains(kind)) {
+        try {
+          lab.prepare(Set.of(kind));
+        } catch (BadInput e) {
+          omitted.add(kind);
+          output.print("omitted", e.getMessage());
+        }
+      }
+    }
+    return plan.without(omitted);
   }
 
   /** Judges a round if others may follow, and notes it if they do. */

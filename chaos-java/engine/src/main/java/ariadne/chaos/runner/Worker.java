@@ -186,7 +186,7 @@ final class Worker implements Runnable {
       if (completion == null) {
         completion = invocation.info("interrupted", clock.getAsLong());
       }
-      recorder.add(isFinal ? completion.asFinal() : completion);
+      recorder.complete(invocation, isFinal ? completion.asFinal() : completion);
       if (completion.type() == OpType.INFO) {
         close();
         process += concurrency;

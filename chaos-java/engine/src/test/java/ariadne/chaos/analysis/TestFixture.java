@@ -26,6 +26,7 @@ import ariadne.checker.history.OpId;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.disk.UnforcedFile;
+import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +56,8 @@ public final class TestFixture {
   private List<NodeRun> runs = List.of();
   private List<FaultRecord> faults = List.of(PARTITION, KILL, PARTITION);
   private long workedNanos = 20 * SECOND;
+  private int skippedFaults;
+  private FailoverCounts failovers = FailoverCounts.NONE;
   private Exercise exercise = new Exercise(0.62, 0.71, false, 3, 2, 2, 1);
   private List<UnsyncedFile> unsynced = List.of();
   private LabException failure;
@@ -65,6 +68,12 @@ public final class TestFixture {
           leads("n2", "0.2.2", 3),
           leads("n1", "0.1.1", 3),
           leads("n3", "0.3.3", 7));
+
+  public TestFixture withFailovers(FailoverCounts counts, int skipped) {
+    failovers = counts;
+    skippedFaults = skipped;
+    return this;
+  }
 
   public static TestSpec plan(String workload) {
     return plan(workload, 3);
@@ -295,6 +304,8 @@ public final class TestFixture {
             ops,
             "",
             List.of(),
+            skippedFaults,
+            failovers,
             Map.of(),
             chains,
             (operations, values) -> MessageDrawing.NONE,

@@ -9,6 +9,8 @@ import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.disk.UnforcedFile;
 import ariadne.disk.UnforcedFile.LaterUse;
+import ariadne.faults.FailoverCounts;
+import ariadne.faults.FaultPace;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +38,36 @@ final class TestSummaryTest {
   void anUndecidedSecondCheckIsNotSaidToAgree() {
     assertThat(summary(TestFixture.repeatedValue()).sentence())
         .endsWith(" The order in the chain explains every response.");
+  }
+
+  @Test
+  void recoveriesAndSkippedFaultsAreCounted() {
+    TestFixture run = TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200), 4);
+    assertThat(summary(run).sentence())
+        .endsWith("saw 7 recoveries in 9 isolations of a minority (slowest: 1.2 s).");
+    assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
+  }
+
+  @Test
+  void aFailureAtTheFailoverPaceSaysHowToOmitPowerCuts() {
+    FaultRecord power = new FaultRecord("power", "one", "n1", List.of("n1"), "SIGKILL", 1, 2);
+    assertThat(printedAtFailoverPace(TestFixture.stale().withFaults(power)))
+        .containsIgnoringWhitespaces(
+            "tolerate power cuts, leave them out with --nemesis kill report");
+    assertThat(printedAtFailoverPace(TestFixture.stale())).doesNotContain("--nemesis");
+    assertThat(printedAtFailoverPace(TestFixture.valid().withFaults(power)))
+        .doesNotContain("--nemesis");
+  }
+
+  private static String printedAtFailoverPace(TestFixture run) {
+    TestSpec plan =
+        TestFixture.PLAN
+            .with(it -> it.pace = FaultPace.FAILOVER)
+            .with(it -> it.nemeses = List.of("kill", "power"));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    new TestSummary(run.result(DIRECTORY, plan))
+        .print(TestOutput.plain(new PrintStream(bytes, true, StandardCharsets.UTF_8)));
+    return bytes.toString(StandardCharsets.UTF_8);
   }
 
   @Test

@@ -4,28 +4,35 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.faults.CorruptionFault;
 import ariadne.faults.DrawnFault;
+import ariadne.faults.FailoverStep;
 import ariadne.faults.Fault;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.Majority;
 import ariadne.faults.OverlappingFaults;
 import ariadne.faults.PauseFault;
 import ariadne.faults.ScheduledFault;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Causes the faults of a schedule, on its own thread.
+ * Causes the faults of a schedule, on its own thread. Nodes are killed and restarted in the
+ * background, so only faults on those same nodes wait for that.
  *
  * <p>In the end all faults are over, and the nodes that they had stopped are started. This also
  * holds after {@link #stop}, and after an error, which ends the schedule.
@@ -34,6 +41,15 @@ public final class NemesisRunner {
   private static final Logger LOG = LogManager.getLogger(NemesisRunner.class);
 
   private static final long BUSY_POLL_NANOS = 20_000_000;
+  private static final long POLL_NANOS = 4_000_000;
+
+  /** Faults with the same start keep their order, unless a kill takes longer than this. */
+  private static final long KILL_WAIT_MILLIS = 100;
+
+  private static final Set<FaultKind> IN_BACKGROUND =
+      Set.of(FaultKind.KILL, FaultKind.POWER, FaultKind.CORRUPTION);
+  private static final Set<FaultKind> OF_LINKS =
+      Set.of(FaultKind.PARTITION, FaultKind.DELAY, FaultKind.LOSS);
 
   private final Lab lab;
 
@@ -56,11 +72,22 @@ public final class NemesisRunner {
 
   private int nextFault;
 
+  /** Faults that are due, in order. They stay here while the lab works on one of their nodes. */
+  private final List<DueFault> waiting = new ArrayList<>();
+
+  private final AtomicInteger skipped = new AtomicInteger();
+  private Optional<FailoverWatch> failover = Optional.empty();
+
+  /** The faults of the current step of the failover pace. */
+  private final List<ActiveFault> stepFaults = new ArrayList<>();
+
   /** The times during which the schedule waited for a busy fault: the end of each, by its start. */
   private final Map<Long, Long> stalls = new ConcurrentHashMap<>();
 
   private volatile boolean stopped;
   private volatile Throwable failure;
+
+  private record DueFault(Fault fault, String cause, boolean isDrawn, long endNanos) {}
 
   private static final class ActiveFault {
     final Fault fault;
@@ -73,8 +100,12 @@ public final class NemesisRunner {
 
     final String mechanism;
     final long startNanos;
-    final long endNanos;
+    long endNanos;
     long ticks;
+    boolean isEnding;
+
+    /** Its start or end in the background, with what to do afterwards; null if there is none. */
+    CompletableFuture<Runnable> work;
 
     ActiveFault(Fault fault, String cause, String mechanism, long startNanos, long endNanos) {
       this.fault = fault;
@@ -140,6 +171,17 @@ public final class NemesisRunner {
     thread.start();
   }
 
+  /** Starts the schedule, and beside it the steps of the failover pace. */
+  public void start(FailoverWatch watch) {
+    failover = Optional.of(watch);
+    start();
+  }
+
+  /** How many faults were due, but were not injected. Any thread may ask. */
+  public int skippedCount() {
+    return skipped.get();
+  }
+
   /**
    * Skips the rest of the schedule, and returns when all faults have ended. After the end of the
    * schedule it does nothing.
@@ -174,12 +216,15 @@ public final class NemesisRunner {
   private void run() {
     long originNanos = clock.nanos();
     try {
-      while (!stopped && dueNanos(originNanos) < Long.MAX_VALUE) {
-        clock.waitUntil(dueNanos(originNanos));
+      for (long due = dueNanos(originNanos);
+          !stopped && due < Long.MAX_VALUE;
+          due = dueNanos(originNanos)) {
+        clock.waitUntil(due);
         originNanos += awaitBusyFaults();
         if (!stopped) {
           events.look((clock.nanos() - originNanos) / 1_000_000).forEach(this::insert);
           runDue(originNanos);
+          failover.ifPresent(watch -> watch.runDue(this::startStep));
         }
       }
     } catch (RuntimeException | Error e) {
@@ -236,10 +281,12 @@ public final class NemesisRunner {
     if (lookMillis < Long.MAX_VALUE) {
       due = Math.min(due, originNanos + lookMillis * 1_000_000);
     }
+    long pollNanos = clock.nanos() + POLL_NANOS;
     for (ActiveFault activeFault : activeFaults) {
-      due = Math.min(due, activeFault.dueNanos());
+      due = Math.min(due, isBlocked(activeFault.fault) ? pollNanos : activeFault.dueNanos());
     }
-    return due;
+    boolean isPacing = failover.filter(watch -> watch.remainingNanos() > 0).isPresent();
+    return isPacing || !waiting.isEmpty() ? Math.min(due, pollNanos) : due;
   }
 
   private long startNanos(long originNanos) {
@@ -256,28 +303,104 @@ public final class NemesisRunner {
     if (nextFault < faults.size() && clock.nanos() >= startNanos(originNanos)) {
       ScheduledFault scheduled = faults.get(nextFault++);
       long endNanos = originNanos + scheduled.endMillis() * 1_000_000;
-      if (clock.nanos() < endNanos) {
-        startFault(scheduled, endNanos);
-      } else if (scheduled.startMillis() < scheduled.endMillis()) {
-        tellSkipped(scheduled, "the lab was busy until its end");
+      if (scheduled.startMillis() < scheduled.endMillis()) {
+        Fault fault = scheduled.resolve(lab.nodes(), knownLeaders());
+        waiting.add(
+            new DueFault(fault, scheduled.cause(), scheduled instanceof DrawnFault, endNanos));
+      }
+    }
+    List<Fault> ahead = new ArrayList<>();
+    for (DueFault due : List.copyOf(waiting)) {
+      if (clock.nanos() >= due.endNanos) {
+        waiting.remove(due);
+        skip(due, "the lab was busy until its end");
+      } else if (isBlocked(due.fault)
+          || ahead.stream().anyMatch(it -> needsNodeOf(due.fault, it))) {
+        ahead.add(due.fault);
+      } else {
+        waiting.remove(due);
+        startFault(due);
       }
     }
   }
 
+  /** The old cut ends after the new one has started, so that nothing passes in between. */
+  private void startStep(FailoverStep step) {
+    stepFaults.forEach(old -> old.endNanos = Math.min(old.endNanos, clock.nanos()));
+    stepFaults.clear();
+    if (maxNodes < lab.nodes().size()) {
+      endAndTick(); // Two minorities would be too many nodes.
+    }
+    for (FailoverStep.StepFault next : step.faults()) {
+      long lengthNanos =
+          Math.min(next.lengthMillis() * 1_000_000, failover.orElseThrow().remainingNanos());
+      DueFault due = new DueFault(next.fault(), "", false, clock.nanos() + lengthNanos);
+      if (isBlocked(due.fault)) {
+        skip(due, "the lab was still restarting a node");
+      } else {
+        startFault(due).ifPresent(stepFaults::add);
+      }
+    }
+    endAndTick();
+  }
+
+  /** Whether the lab is killing or restarting a node that the fault needs. */
+  private boolean isBlocked(Fault fault) {
+    return activeFaults.stream().anyMatch(it -> it.work != null && needsNodeOf(fault, it.fault));
+  }
+
+  private static boolean needsNodeOf(Fault fault, Fault other) {
+    return !OF_LINKS.contains(fault.kind()) && !Collections.disjoint(fault.nodes(), other.nodes());
+  }
+
+  /** Starts or ends a fault. The action that the work returns runs on this thread afterwards. */
+  private void perform(ActiveFault activeFault, long waitMillis, Supplier<Runnable> work) {
+    if (IN_BACKGROUND.contains(activeFault.fault.kind())) {
+      activeFault.work = clock.runInBackground(work, waitMillis);
+      collectIfDone(activeFault);
+    } else {
+      work.get().run();
+    }
+  }
+
+  private void collectIfDone(ActiveFault activeFault) {
+    if (activeFault.work != null && activeFault.work.isDone()) {
+      collect(activeFault);
+    }
+  }
+
+  /** Waits for the background work of a fault. */
+  private void collect(ActiveFault activeFault) {
+    CompletableFuture<Runnable> work = activeFault.work;
+    activeFault.work = null;
+    work.join().run();
+  }
+
   private void endAndTick() {
+    List.copyOf(activeFaults).forEach(this::collectIfDone);
     for (ActiveFault activeFault : List.copyOf(activeFaults)) {
       Fault fault = activeFault.fault;
-      List<Fault> active = active(each -> true);
+      if (clock.nanos() < activeFault.dueNanos() || isBlocked(fault)) {
+        continue;
+      }
       int place = activeFaults.indexOf(activeFault);
-      List<Fault> later = active.subList(place + 1, active.size());
+      List<Fault> earlier = active(each -> activeFaults.indexOf(each) < place);
+      List<Fault> later = active(each -> activeFaults.indexOf(each) > place);
       if (clock.nanos() >= activeFault.endNanos) {
         if (isOverdue(activeFault)) {
           continue;
         }
         listener.onFaultEnding(activeFault.event(OptionalLong.empty()));
-        OverlappingFaults.end(fault, active.subList(0, place), later, lab);
-        finishFault(activeFault);
-      } else if (clock.nanos() >= activeFault.dueNanos()) {
+        activeFault.isEnding = true;
+        starting.add(fault);
+        perform(
+            activeFault,
+            0,
+            () -> {
+              OverlappingFaults.end(fault, earlier, later, lab);
+              return () -> finishFault(activeFault);
+            });
+      } else {
         OverlappingFaults.tick(fault, ++activeFault.ticks, later, lab);
         // Ticks that come too late are skipped.
         long passed = (clock.nanos() - activeFault.startNanos) / (fault.tickMillis() * 1_000_000);
@@ -286,35 +409,41 @@ public final class NemesisRunner {
     }
   }
 
-  /** Of drawn faults, nobody knows what they would have been. */
-  private void tellSkipped(ScheduledFault scheduled, String why) {
-    if (!(scheduled instanceof DrawnFault)) {
-      listener.onFaultSkipped(scheduled.resolve(lab.nodes(), knownLeaders()), why);
+  /** Drawn faults are only counted: the user has never seen them. */
+  private void skip(DueFault due, String why) {
+    skipped.incrementAndGet();
+    LOG.debug("nemesis {} is skipped: {}", due.fault.description(), why);
+    if (!due.isDrawn || !listener.hasTimeFor(due.fault)) {
+      listener.onFaultSkipped(due.fault, why);
     }
   }
 
-  private void startFault(ScheduledFault scheduled, long endNanos) {
-    Fault fault = scheduled.resolve(lab.nodes(), knownLeaders());
-    Set<String> hit = new HashSet<>(fault.nodes());
-    activeFaults.forEach(active -> hit.addAll(active.fault.nodes()));
+  /** Why the fault must not start now; empty if it may. */
+  private String obstacle(DueFault due) {
+    Set<String> hit = new HashSet<>(due.fault.nodes());
+    activeFaults.stream().filter(it -> !it.isEnding).forEach(it -> hit.addAll(it.fault.nodes()));
     if (hit.size() > maxNodes) {
-      LOG.debug("nemesis {} is skipped, {} nodes would be hit", fault.description(), hit.size());
-      tellSkipped(scheduled, "it would hit " + hit.size() + " nodes at a time");
-      return;
-    }
-    if (!listener.hasTimeFor(fault)) {
-      listener.onFaultSkipped(fault, "earlier faults have prolonged the test too much");
-      return;
+      return "it would hit " + hit.size() + " nodes at a time";
+    } else if (!listener.hasTimeFor(due.fault)) {
+      return "earlier faults have prolonged the test too much";
     }
     // Those of a file come as they are written.
-    if (scheduled instanceof DrawnFault && isTooEarly(fault)) {
-      LOG.debug("nemesis {} is skipped, the nodes still recover", fault.description());
-      return;
+    return due.isDrawn && isTooEarly(due.fault) ? "the nodes still recover" : "";
+  }
+
+  /** Returns nothing if the fault is skipped. */
+  private Optional<ActiveFault> startFault(DueFault due) {
+    String obstacle = obstacle(due);
+    if (!obstacle.isEmpty()) {
+      skip(due, obstacle);
+      return Optional.empty();
     }
+    Fault fault = due.fault;
+    long endNanos = due.endNanos;
     ActiveFault activeFault =
         new ActiveFault(
             fault,
-            scheduled.cause(),
+            due.cause,
             lab.mechanism(fault.kind()),
             clock.nanos(),
             listener.runsAlone(fault) ? clock.nanos() : endNanos);
@@ -333,10 +462,17 @@ public final class NemesisRunner {
     NemesisEvent event = activeFault.event(OptionalLong.empty());
     listener.onFaultStart(event);
     if (leavesMostWhole(fault)) {
-      listener.onFaultCaused(event, cause(fault, idleBecause));
+      perform(
+          activeFault,
+          KILL_WAIT_MILLIS,
+          () -> {
+            String noEffect = cause(fault, idleBecause);
+            return () -> listener.onFaultCaused(event, noEffect);
+          });
     } else {
       listener.onFaultCaused(event, "a quorum must keep intact disks");
     }
+    return Optional.of(activeFault);
   }
 
   /** Returns why it changes nothing; empty if it does. */
@@ -369,7 +505,11 @@ public final class NemesisRunner {
 
   /** Those of the active faults, in the order of their starts. */
   private List<Fault> active(Predicate<ActiveFault> which) {
-    return activeFaults.stream().filter(which).map(each -> each.lasting).toList();
+    return activeFaults.stream()
+        .filter(each -> !each.isEnding)
+        .filter(which)
+        .map(each -> each.lasting)
+        .toList();
   }
 
   private List<String> knownLeaders() {
@@ -383,7 +523,7 @@ public final class NemesisRunner {
 
   private void finishFault(ActiveFault activeFault) {
     activeFaults.remove(activeFault);
-    starting.add(activeFault.fault);
+
     LOG.debug(
         "nemesis {} ends: {}", activeFault.fault.kind().label(), activeFault.fault.description());
     listener.onFaultEnd(activeFault.event(OptionalLong.of(clock.nanos())));
@@ -391,6 +531,12 @@ public final class NemesisRunner {
 
   // Not by the end method of each fault: that may be the method that failed.
   private void healAll() {
+    failover.ifPresent(FailoverWatch::close);
+    for (ActiveFault activeFault : List.copyOf(activeFaults)) {
+      if (activeFault.work != null) {
+        tryTo(() -> collect(activeFault));
+      }
+    }
     activeFaults.forEach(
         active -> tryTo(() -> listener.onFaultEnding(active.event(OptionalLong.empty()))));
     tryTo(lab::healAll);
@@ -419,7 +565,8 @@ public final class NemesisRunner {
     }
   }
 
-  private void recordFailure(Throwable e) {
+  private void recordFailure(Throwable thrown) {
+    Throwable e = thrown instanceof CompletionException ? thrown.getCause() : thrown;
     LOG.error("nemesis: {}", e.toString());
     LOG.debug("nemesis", e);
     if (failure == null) {

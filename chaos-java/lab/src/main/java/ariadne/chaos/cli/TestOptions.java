@@ -2,6 +2,7 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.ExternalTarget;
@@ -78,8 +79,9 @@ public final class TestOptions {
       description =
           "The workload: register or set; with --target, as far as the database allows, any of"
               + " ${COMPLETION-CANDIDATES}. register:reads=85+keys=20 makes 85 %% of the operations"
-              + " reads, on 20 keys at a time. queue:twice allows duplicate deliveries. Given a"
-              + " list such as set,lock, or the word any, the seed picks one;"
+              + " reads, on 20 keys at a time. queue:twice allows duplicate deliveries."
+              + " register:skewed uses hot and cold keys, and append:sorted avoids deadlocks."
+              + " Given a list such as set,lock, or the word any, the seed picks one;"
               + " with each:set,lock the rounds take them in order (default:"
               + " ${DEFAULT-VALUE}).")
   private String workload;
@@ -223,7 +225,10 @@ public final class TestOptions {
       description =
           "Timing of faults: standard; spaced (power cuts are also several seconds apart); dense"
               + " (the next fault starts as soon as the cluster is available again); serial (one"
-              + " at a time, through all kinds); or aimed (a sequence on one node)."
+              + " at a time, through all kinds); aimed (a sequence on one node); or failover (for"
+              + " replicated databases: isolates one minority after another, as soon as the others"
+              + " recover or during their election, and has its own defaults for nodes, faults and"
+              + " load)."
               + " A seed below 1000000000 implies spaced; a seed of"
               + " 10000000000 or more implies dense.")
   private String pace;
@@ -293,6 +298,10 @@ public final class TestOptions {
     return set("--nemesis", () -> nemeses = List.of(value.split(",")));
   }
 
+  public TestOptions pace(FaultPace value) {
+    return set("--pace", () -> pace = value.label());
+  }
+
   public TestOptions seed(Long value) {
     return set("--seed", () -> seed = value);
   }
@@ -327,6 +336,11 @@ public final class TestOptions {
         maelstrom.isGiven()
             ? target.resolve(maelstrom, overrides)
             : target.resolve(mutant, level.name(), hosts.isRemote(), overrides);
+    boolean namesWorkload = isGiven("--workload");
+    boolean isFailover = FaultPace.FAILOVER.label().equals(pace);
+    if (isFailover) {
+      useFailoverCluster(tested, hosts.isRemote());
+    }
     switch (tested) {
       case OwnTarget own -> {}
       case MaelstromTarget program -> nemesis("none");
@@ -340,6 +354,9 @@ public final class TestOptions {
       require(!expectRestarts, "--expect-restarts belongs to --lab ssh");
     }
     try {
+      if (isFailover) {
+        useFailoverLoad(tested, namesWorkload);
+      }
       return SpecRules.checked(build(hosts, tested));
     } catch (IllegalArgumentException e) {
       throw new BadInput(e.getMessage());
@@ -369,6 +386,34 @@ public final class TestOptions {
         startSeconds,
         rounds,
         paced);
+  }
+
+  private void useFailoverCluster(Target tested, boolean isRemote) {
+    require(!(tested instanceof ExternalTarget), "--pace failover" + SpecRules.ONLY_CONNECTS);
+    nodes = isGiven("--nodes") ? nodes : FailoverDefaults.NODES;
+    if (isGiven("--nemesis") || schedule != null) {
+      return;
+    }
+    String named = tested.folder().property("nemesis", "");
+    List<String> faults;
+    try {
+      faults =
+          named.isEmpty()
+              ? FailoverDefaults.faults(tested, isRemote)
+              : FailoverDefaults.faults(tested.contract(), List.of(named.split(",")));
+    } catch (IllegalArgumentException e) {
+      throw new BadInput(e.getMessage());
+    }
+    require(!faults.isEmpty(), SpecRules.NEEDS_ISOLATION);
+    nemesis(String.join(",", faults));
+  }
+
+  private void useFailoverLoad(Target tested, boolean namesWorkload) {
+    if (!namesWorkload && tested.folder().property("workload", "").isEmpty()) {
+      workload = Workloads.withSetting(workload, Workloads.SKEWED);
+    }
+    set("--concurrency", () -> concurrency = FailoverDefaults.concurrency(tested, nodes));
+    set("--rate", () -> rate = FailoverDefaults.rate(tested));
   }
 
   private void useProperties(TargetFolder folder, boolean isRemote) {

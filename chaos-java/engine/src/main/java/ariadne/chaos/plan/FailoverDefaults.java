@@ -1,0 +1,78 @@
+package ariadne.chaos.plan;
+
+import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.LossAllowance.CutScope;
+import ariadne.faults.FailoverDraw;
+import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
+import ariadne.faults.NemesisChoice;
+import java.util.List;
+
+/** The cluster, faults and load of {@code --pace failover}, unless a user or target names them. */
+public final class FailoverDefaults {
+  /** With one of three nodes isolated, every vote and every acknowledgement is decisive. */
+  public static final int NODES = 3;
+
+  /** Many slow clients, so that some still ask a node on which all writes hang. */
+  private static final int CLIENTS = 150;
+
+  private static final int RATE = 240;
+
+  /** Clients that are processes need much more memory, and restart after each timeout. */
+  private static final int PROCESS_CLIENTS = 30;
+
+  private static final int PROCESS_RATE = 90;
+
+  private FailoverDefaults() {}
+
+  /** A multiple of the number of nodes, so that a client stays with its node after a timeout. */
+  public static int concurrency(Target target, int nodes) {
+    int clients = hasCostlyClients(target) ? PROCESS_CLIENTS : CLIENTS;
+    return nodes < 1 ? clients : Math.ceilDiv(clients, nodes) * nodes;
+  }
+
+  public static int rate(Target target) {
+    return hasCostlyClients(target) ? PROCESS_RATE : RATE;
+  }
+
+  private static boolean hasCostlyClients(Target target) {
+    return target.program().clients() != null && !target.program().clients().isLightweight();
+  }
+
+  /** The default faults. The clocks of remote machines are set only on request. */
+  public static List<String> faults(Target target, boolean isRemote) {
+    List<String> all =
+        FailoverDraw.KINDS.stream()
+            .filter(kind -> !(isRemote && kind == FaultKind.CLOCK))
+            .map(kind -> kind == FaultKind.CLOCK ? "clock:jump" : kind.label())
+            .toList();
+    return faults(target.contract(), all);
+  }
+
+  /** Those of the faults that the pace times, and whose effects the contract does not excuse. */
+  public static List<String> faults(Contract contract, List<String> nemeses) {
+    return nemeses.stream()
+        .filter(
+            nemesis ->
+                NemesisChoice.parse(nemesis).stream()
+                    .map(NemesisChoice::kind)
+                    .anyMatch(
+                        kind -> FailoverDraw.KINDS.contains(kind) && !excuses(contract, kind)))
+        .toList();
+  }
+
+  private static boolean excuses(Contract contract, FaultKind kind) {
+    boolean mayLoseWrites =
+        contract.mayLose().seconds() > 0 || contract.mayLose().scope() == CutScope.ALONE;
+    return contract.mayExit().kinds().contains(kind)
+        || contract.needsRestart().kinds().contains(kind)
+        || kind == FaultKind.CLOCK && contract.clockMayBreakIt()
+        || kind == FaultKind.POWER && (mayLoseWrites || excuses(contract, FaultKind.KILL));
+  }
+
+  /** Whether the test has the default faults, and so omits those that its lab does not support. */
+  public static boolean hasDefaultFaults(TestSpec test) {
+    return test.pace() == FaultPace.FAILOVER
+        && test.nemeses().equals(faults(test.target(), test.hosts().isRemote()));
+  }
+}

@@ -1,0 +1,13 @@
+package ariadne.faults;
+
+/**
+ * The observations of the failover pace.
+ *
+ * @param isolations how often a minority was isolated
+ * @param recoveries after how many of those the other nodes acknowledged a new write
+ * @param slowestMillis the longest time until such a write
+ */
+public record FailoverCounts(int isolations, int recoveries, long slowestMillis) {
+  /** The counts of a test at another pace. */
+  public static final FailoverCounts NONE = new FailoverCounts(0, 0, 0);
+}

@@ -1,0 +1,213 @@
+package ariadne.faults;
+
+import ariadne.faults.FailoverStep.StepFault;
+import ariadne.faults.NemesisChoice.FaultShape;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Draws the faults of each step of the failover pace. {@link FailoverPacer} decides when. */
+public final class FailoverDraw {
+  /** The kinds of faults that the pace times. */
+  public static final List<FaultKind> KINDS =
+      List.of(
+          FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.CLOCK, FaultKind.POWER);
+
+  /** The first of these kinds that a test has isolates the minority. */
+  public static final List<FaultKind> ISOLATING =
+      List.of(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.KILL, FaultKind.POWER);
+
+  private static final double AIM_CHANCE = 0.85;
+  private static final double ONE_WAY_CHANCE = 0.15;
+  private static final double VOTER_CRASH_CHANCE = 0.5;
+  private static final double ELECTION_CRASH_CHANCE = 0.1;
+  private static final double WHOLE_QUORUM_CHANCE = 0.85;
+  private static final double MINORITY_CRASH_CHANCE = 0.08;
+  private static final double PAUSE_CHANCE = 0.1;
+  private static final double CLOCK_CHANCE = 0.6;
+  private static final double CLOCK_BACK_CHANCE = 0.85;
+  private static final long MIN_CLOCK_STEP_MILLIS = 10_000;
+
+  /** Every so many recoveries, the nodes that have just acknowledged writes crash. */
+  private static final int RECOVERIES_PER_CRASH = 8;
+
+  private final Map<FaultKind, List<FaultShape>> shapes = new EnumMap<>(FaultKind.class);
+  private final boolean sparesMajority;
+  private final Random random;
+  private final FaultKind isolating;
+
+  /** All nodes. The one that has been connected for longest comes first: it probably leads. */
+  private final List<String> nodes;
+
+  private List<String> minority = List.of();
+  private int recoveriesUntilCrash;
+
+  FailoverDraw(
+      List<NemesisChoice> choices, List<String> nodes, boolean sparesMajority, Random random) {
+    choices.forEach(choice -> shapes.put(choice.kind(), choice.shapes()));
+    this.nodes = new ArrayList<>(nodes);
+    this.sparesMajority = sparesMajority;
+    this.random = random;
+    isolating = ISOLATING.stream().filter(shapes::containsKey).findFirst().orElseThrow();
+    recoveriesUntilCrash = 3 + random.nextInt(RECOVERIES_PER_CRASH / 2);
+    Collections.shuffle(this.nodes, random);
+  }
+
+  /** A step while the cluster acknowledges writes. A crash tests whether they are durable. */
+  FailoverStep afterRecovery(boolean mayCrash, long failoverMillis) {
+    List<String> quorum = majority();
+    rotate(nodes.getFirst());
+    Optional<Fault> crash = Optional.empty();
+    if (--recoveriesUntilCrash <= 0 && mayCrash) {
+      recoveriesUntilCrash = RECOVERIES_PER_CRASH;
+      crash = crash(FaultKind.POWER, quorum);
+    } else if (mayCrash && chance(MINORITY_CRASH_CHANCE)) {
+      crash = crash(FaultKind.KILL, minority);
+    }
+    return step(crash, failoverMillis);
+  }
+
+  /**
+   * A step that interrupts an election. A crash tests whether the voters remember it.
+   *
+   * @param isJustWon whether the sender has probably just won, and no other node knows that yet
+   */
+  FailoverStep inElection(String sender, boolean isJustWon, boolean mayCrash, long failoverMillis) {
+    rotate(sender);
+    Optional<Fault> crash = Optional.empty();
+    if (mayCrash && chance(isJustWon ? VOTER_CRASH_CHANCE : ELECTION_CRASH_CHANCE)) {
+      crash =
+          crash(
+              random.nextBoolean() ? FaultKind.KILL : FaultKind.POWER,
+              chance(WHOLE_QUORUM_CHANCE) ? majority() : List.of(oneOf(majority())));
+    }
+    return step(crash, failoverMillis);
+  }
+
+  /** A step whose time has come, although no write was acknowledged and no message points to it. */
+  FailoverStep inOutage(boolean mayCrash, long failoverMillis) {
+    return inElection(nodes.getFirst(), false, mayCrash, failoverMillis);
+  }
+
+  private List<String> majority() {
+    return nodes.stream().filter(node -> !minority.contains(node)).sorted().toList();
+  }
+
+  /** Takes the next minority from the connected nodes, usually with the presumed leader. */
+  private void rotate(String leader) {
+    List<String> candidates = new ArrayList<>(majority());
+    Collections.shuffle(candidates, random);
+    candidates.remove(leader);
+    candidates.add(chance(AIM_CHANCE) ? 0 : candidates.size(), leader);
+    boolean isSingle = hasOnlyShape(isolating, FaultTargets.ONE);
+    minority = candidates.stream().limit(isSingle ? 1 : (nodes.size() - 1) / 2).sorted().toList();
+    nodes.removeAll(minority);
+    nodes.addAll(minority);
+  }
+
+  private FailoverStep step(Optional<Fault> crash, long failoverMillis) {
+    CutDirection direction = direction(crash.isEmpty() && chance(ONE_WAY_CHANCE));
+    List<StepFault> faults = new ArrayList<>();
+    Fault isolation =
+        isolating == FaultKind.PARTITION ? partition(direction) : stop(isolating, minority);
+    faults.add(new StepFault(isolation, StepFault.WHOLE_STEP));
+    crash.ifPresent(it -> faults.add(new StepFault(it, 0)));
+    boolean hitsMinority =
+        crash.filter(it -> !Collections.disjoint(it.nodes(), minority)).isPresent();
+    if (shapes.containsKey(FaultKind.CLOCK) && !hitsMinority && chance(CLOCK_CHANCE)) {
+      // A clock must be set before its node is stopped.
+      faults.add(
+          isolating == FaultKind.PARTITION ? faults.size() : 0,
+          new StepFault(clockStep(failoverMillis), StepFault.WHOLE_STEP));
+    }
+    if (crash.isEmpty()
+        && isolating == FaultKind.PARTITION
+        && shapes.containsKey(FaultKind.PAUSE)
+        && chance(PAUSE_CHANCE)) {
+      long lengthMillis = (long) (failoverMillis * random.nextDouble(0.75, 1.5));
+      faults.add(new StepFault(stop(FaultKind.PAUSE, minority), lengthMillis));
+    }
+    return new FailoverStep(minority, direction != CutDirection.SYMMETRIC, faults);
+  }
+
+  private CutDirection direction(boolean prefersOneWay) {
+    List<CutDirection> allowed =
+        shapes.get(isolating).stream().map(FaultShape::direction).distinct().toList();
+    List<CutDirection> preferred =
+        allowed.stream().filter(it -> (it != CutDirection.SYMMETRIC) == prefersOneWay).toList();
+    return oneOf(preferred.isEmpty() ? allowed : preferred);
+  }
+
+  private Fault partition(CutDirection direction) {
+    String shape = (minority.size() == 1 ? PartitionShape.ONE : PartitionShape.MAJORITY).label();
+    String name = direction == CutDirection.SYMMETRIC ? shape : shape + ", " + direction.label();
+    return PartitionFault.splitGroups(name, direction, minority, majority(), random).held();
+  }
+
+  /** Crashes as many of these nodes as the test allows, by the preferred kind if it has that. */
+  private Optional<Fault> crash(FaultKind preferred, List<String> wanted) {
+    FaultKind other = preferred == FaultKind.KILL ? FaultKind.POWER : FaultKind.KILL;
+    FaultKind kind = shapes.containsKey(preferred) ? preferred : other;
+    List<String> victims =
+        (sparesMajority ? minority : wanted)
+            .stream()
+                .filter(node -> isolating == FaultKind.PARTITION || !minority.contains(node))
+                .toList();
+    if (!shapes.containsKey(kind) || victims.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isSingle =
+        shapes.get(kind).stream().allMatch(shape -> kind.traits().sparesMajority(shape.name()));
+    return Optional.of(stop(kind, isSingle ? List.of(oneOf(victims)) : victims));
+  }
+
+  private Fault stop(FaultKind kind, List<String> victims) {
+    FaultTargets group =
+        2 * victims.size() > nodes.size() ? FaultTargets.MAJORITY : FaultTargets.MINORITY;
+    String shape = (victims.size() == 1 ? FaultTargets.ONE : group).label();
+    return switch (kind) {
+      case PAUSE -> new PauseFault(shape, victims);
+      case KILL -> new KillFault(shape, victims);
+      default -> new PowerFault(shape, victims, powerLoss(), "");
+    };
+  }
+
+  /** Only a test that names nothing but kinds of loss, as {@code power:torn}, gets those. */
+  private PowerLoss powerLoss() {
+    List<String> names = shapes.get(FaultKind.POWER).stream().map(FaultShape::name).toList();
+    return NamedOption.labels(PowerLoss.class).containsAll(names)
+        ? NamedOption.of(PowerLoss.class, "power shape", oneOf(names))
+        : PowerLoss.UNFORCED;
+  }
+
+  /** A step back makes a lease that the wall clock measures outlast the failover. */
+  private Fault clockStep(long failoverMillis) {
+    List<FaultShape> allowed = shapes.get(FaultKind.CLOCK);
+    if (!allowed.contains(new FaultShape(ClockShape.JUMP.label()))) {
+      return FaultKind.CLOCK.traits().draw(oneOf(allowed), minority, List.of(), random);
+    }
+    long millis = Math.max(MIN_CLOCK_STEP_MILLIS, 4 * failoverMillis);
+    ClockSetting setting = ClockSetting.bump(chance(CLOCK_BACK_CHANCE) ? -millis : millis);
+    SortedMap<String, ClockSetting> settings = new TreeMap<>();
+    minority.forEach(node -> settings.put(node, setting));
+    return new ClockSkewFault(ClockShape.JUMP.label(), settings);
+  }
+
+  private boolean hasOnlyShape(FaultKind kind, NamedOption shape) {
+    return shapes.get(kind).stream().allMatch(it -> it.name().equals(shape.label()));
+  }
+
+  private boolean chance(double probability) {
+    return random.nextDouble() < probability;
+  }
+
+  <T> T oneOf(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}

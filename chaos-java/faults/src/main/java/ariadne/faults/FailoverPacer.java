@@ -1,0 +1,254 @@
+package ariadne.faults;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/**
+ * Decides when the failover pace isolates the next minority: soon after the other nodes have
+ * acknowledged a new write, or in the middle of their election. All waits scale with the failover
+ * time that it measures.
+ *
+ * <p>It reads no clock: times are milliseconds since the start of the test. Not thread-safe.
+ */
+public final class FailoverPacer {
+  /** The turns of an election that are interrupted; see {@link ElectionDetector}. */
+  private static final List<Integer> TURNS = List.of(2, 3, 3, 3, 3, 3, 4, 5, 5, 7);
+
+  /** A winner announces itself in these turns, without and with a pre-vote. */
+  private static final List<Integer> WINNING_TURNS = List.of(3, 5);
+
+  /** The next election usually gets this many more turns, so its winner repairs part of a log. */
+  private static final List<Integer> FURTHER_TURNS = List.of(0, 2, 4, 4, 4, 6);
+
+  private static final double FOLLOW_UP_CHANCE = 0.8;
+
+  private static final double INTERRUPT_CHANCE = 0.65;
+  private static final int MAX_INTERRUPTS_IN_A_ROW = 4;
+
+  /** A faster recovery had no failover: the leader was not isolated. */
+  private static final long MIN_FAILOVER_MILLIS = 150;
+
+  private static final long ASSUMED_FAILOVER_MILLIS = 500;
+  private static final int MAX_SAMPLES = 9;
+  private static final long MIN_SILENCE_MILLIS = 80;
+  private static final long MAX_LINGER_MILLIS = 1_500;
+  private static final long WARM_UP_MILLIS = 1_000;
+  private static final long MIN_TIMEOUT_MILLIS = 20_000;
+
+  /** The cluster stays available for this share of the time. A verdict needs a fifth. */
+  private static final double AVAILABLE_SHARE = 0.3;
+
+  /** Below this share, no election is interrupted. */
+  private static final double CRITICAL_SHARE = 0.25;
+
+  /** Availability is measured in half-seconds, so about this much of each outage does not count. */
+  private static final long UNNOTICED_MILLIS = 400;
+
+  /** Nodes that start slowly crash less often, so that their restarts take at most this share. */
+  private static final double RESTART_SHARE = 0.4;
+
+  private enum StepPhase {
+    /** The lab is injecting the faults of a step. */
+    CHANGING,
+    /** No write that began in this step has been acknowledged. */
+    OUTAGE,
+    /** The election has reached the turn to interrupt. */
+    ELECTION,
+    AVAILABLE
+  }
+
+  private final Random random;
+  private final FailoverDraw draw;
+  private final long durationMillis;
+  private final long timeoutMillis;
+  private final Deque<Long> failoverSamples = new ArrayDeque<>();
+
+  private FailoverStep step = FailoverStep.REST;
+  private StepPhase phase = StepPhase.OUTAGE;
+  private long beganMillis;
+  private long recoveredMillis;
+  private long dueMillis;
+
+  /** Whether reaching {@link #dueMillis} in an outage means that the cluster needs a rest. */
+  private boolean awaitsRecovery;
+
+  private ElectionDetector election;
+  private int turnToInterrupt;
+  private String sender = "";
+  private int interruptsInARow;
+  private boolean seesTraffic;
+
+  private long availableMillis;
+  private long restartMillis;
+  private int isolations;
+  private int recoveries;
+  private long slowestMillis;
+
+  /**
+   * @param choices with at least one of {@link FailoverDraw#ISOLATING}
+   * @param timing its longest fault extends the wait for a recovery
+   * @param nodes at least three
+   */
+  public FailoverPacer(
+      long seed,
+      List<NemesisChoice> choices,
+      FaultTiming timing,
+      List<String> nodes,
+      boolean sparesMajority,
+      long durationMillis) {
+    this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+    this.draw = new FailoverDraw(choices, nodes, sparesMajority, random);
+    this.durationMillis = durationMillis;
+    timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
+    dueMillis = timeoutMillis;
+  }
+
+  /** Returns the next step if it is due. The caller injects it, and then calls {@link #began}. */
+  public Optional<FailoverStep> poll(long nowMillis) {
+    if (phase == StepPhase.CHANGING || nowMillis < dueMillis || nowMillis >= durationMillis) {
+      return Optional.empty();
+    }
+    boolean hasRecovered = phase == StepPhase.AVAILABLE;
+    availableMillis += hasRecovered ? nowMillis - recoveredMillis : 0;
+    if (step.restartsNodes()) {
+      restartMillis += (hasRecovered ? recoveredMillis : nowMillis) - beganMillis;
+    }
+    interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
+    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
+      step = FailoverStep.REST;
+    } else if (hasRecovered) {
+      step = draw.afterRecovery(mayCrash, failoverMillis());
+    } else if (phase == StepPhase.ELECTION) {
+      step =
+          draw.inElection(
+              sender, WINNING_TURNS.contains(turnToInterrupt), mayCrash, failoverMillis());
+    } else {
+      step = draw.inOutage(mayCrash, failoverMillis());
+    }
+    phase = StepPhase.CHANGING;
+    return Optional.of(step);
+  }
+
+  /** The faults of the step are in effect. */
+  public void began(long nowMillis) {
+    phase = StepPhase.OUTAGE;
+    beganMillis = nowMillis;
+    int previousTurn = turnToInterrupt;
+    boolean isFollowUp = interruptsInARow == 1 && previousTurn > 0 && !step.restartsNodes();
+    turnToInterrupt = 0;
+    awaitsRecovery = !isResting();
+    long failoverMillis = failoverMillis();
+    dueMillis = nowMillis + Math.max(timeoutMillis, 3 * failoverMillis);
+    if (isResting()) {
+      return;
+    }
+    isolations++;
+    // The first failover is measured undisturbed, unless all are too fast to notice.
+    boolean knowsFailover = !failoverSamples.isEmpty() || recoveries >= MAX_SAMPLES;
+    boolean mayInterrupt =
+        knowsFailover
+            && interruptsInARow < MAX_INTERRUPTS_IN_A_ROW
+            && availableMillis >= CRITICAL_SHARE * (nowMillis + failoverMillis);
+    if (step.isOneWay()) {
+      dueMillis = nowMillis + 2 * failoverMillis;
+      awaitsRecovery = interruptsInARow >= MAX_INTERRUPTS_IN_A_ROW;
+    }
+    // Only a recovery shows the damage of earlier interruptions, so further ones get rarer.
+    double chance = isFollowUp ? FOLLOW_UP_CHANCE : INTERRUPT_CHANCE / (1 + interruptsInARow);
+    if (mayInterrupt && random.nextDouble() < chance) {
+      turnToInterrupt = isFollowUp ? previousTurn + draw.oneOf(FURTHER_TURNS) : draw.oneOf(TURNS);
+      election = new ElectionDetector(nowMillis, Math.max(MIN_SILENCE_MILLIS, failoverMillis / 5));
+      if (!seesTraffic && !step.restartsNodes()) {
+        dueMillis = nowMillis + (long) (failoverMillis * random.nextDouble(0.8, 1.2));
+        awaitsRecovery = false;
+      }
+    }
+    dueMillis = Math.min(dueMillis, lastHealMillis());
+  }
+
+  /**
+   * A client's write was acknowledged.
+   *
+   * @param node that the client asked; empty if that is unknown
+   */
+  public void onWrite(String node, long invokedMillis, long nowMillis) {
+    if (phase != StepPhase.OUTAGE
+        || invokedMillis <= beganMillis
+        || step.minority().contains(node)) {
+      return;
+    }
+    phase = StepPhase.AVAILABLE;
+    recoveredMillis = nowMillis;
+    long outageMillis = nowMillis - beganMillis;
+    availableMillis += Math.min(outageMillis, UNNOTICED_MILLIS);
+    if (!isResting()) {
+      countRecovery(outageMillis);
+    }
+    // Clients need some time to write to the new leader, and to read from the old one.
+    double lingerMillis =
+        isResting()
+            ? WARM_UP_MILLIS
+            : Math.min(failoverMillis(), MAX_LINGER_MILLIS) * random.nextDouble(0.2, 1);
+    double owedMillis = (AVAILABLE_SHARE * nowMillis - availableMillis) / (1 - AVAILABLE_SHARE);
+    dueMillis = nowMillis + (long) (lingerMillis + Math.max(0, owedMillis));
+  }
+
+  private void countRecovery(long outageMillis) {
+    recoveries++;
+    slowestMillis = Math.max(slowestMillis, outageMillis);
+    if (outageMillis >= MIN_FAILOVER_MILLIS && !step.restartsNodes()) {
+      failoverSamples.addLast(outageMillis);
+      if (failoverSamples.size() > MAX_SAMPLES) {
+        failoverSamples.removeFirst();
+      }
+    }
+  }
+
+  /** Data is about to pass a link. Returns whether it must wait for the next step, now due. */
+  public boolean onData(DirectedLink link, int bytes, long nowMillis) {
+    seesTraffic = true;
+    if (phase != StepPhase.OUTAGE
+        || turnToInterrupt == 0
+        || step.minority().contains(link.from())
+        || step.minority().contains(link.to())
+        || election.turnOf(link, bytes, nowMillis) != turnToInterrupt) {
+      return false;
+    }
+    phase = StepPhase.ELECTION;
+    sender = link.from();
+    dueMillis = nowMillis;
+    return true;
+  }
+
+  public FailoverCounts counts() {
+    return new FailoverCounts(isolations, recoveries, slowestMillis);
+  }
+
+  /** When the last step ends. */
+  public long durationMillis() {
+    return durationMillis;
+  }
+
+  private boolean isResting() {
+    return step.minority().isEmpty();
+  }
+
+  /** The median of the latest failovers. */
+  private long failoverMillis() {
+    return failoverSamples.stream()
+        .sorted()
+        .skip(failoverSamples.size() / 2)
+        .findFirst()
+        .orElse(ASSUMED_FAILOVER_MILLIS);
+  }
+
+  /** When an outage must end, so that the rest of the test can provide the missing availability. */
+  private long lastHealMillis() {
+    long missingMillis = (long) (AVAILABLE_SHARE * durationMillis) - availableMillis;
+    return durationMillis - Math.max(0, missingMillis);
+  }
+}

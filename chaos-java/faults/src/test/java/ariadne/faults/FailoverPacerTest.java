@@ -1,0 +1,136 @@
+package ariadne.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class FailoverPacerTest {
+  private static final String ALL = "partition,kill,pause,clock,power";
+  private static final List<String> THREE = Nodes.named(3);
+  private static final int MINUTE = 60_000;
+  private static final int TICK_MILLIS = 10;
+
+  private static FailoverPacer pacer(long seed, String faults, List<String> nodes, boolean spares) {
+    return new FailoverPacer(
+        seed, NemesisChoice.parse(faults), FaultTiming.STANDARD, nodes, spares, MINUTE);
+  }
+
+  /** One minute of a cluster that elects a leader in ten messages after a fixed timeout. */
+  private static final class ModelCluster {
+    final List<FailoverStep> steps = new ArrayList<>();
+    int elections;
+    int interrupted;
+    long availableMillis;
+
+    ModelCluster(FailoverPacer pacer, List<String> nodes, long timeoutMillis) {
+      String leader = nodes.getFirst();
+      List<String> connected = nodes;
+      long changedMillis = 0;
+      for (long now = TICK_MILLIS; now < MINUTE; now += TICK_MILLIS) {
+        FailoverStep step = pacer.poll(now).orElse(null);
+        if (step != null) {
+          steps.add(step);
+          connected = nodes.stream().filter(node -> !step.minority().contains(node)).toList();
+          changedMillis = now;
+          pacer.began(now);
+        } else if (connected.contains(leader)) {
+          availableMillis += TICK_MILLIS;
+          pacer.onWrite(leader, now - 1, now);
+        } else if (now - changedMillis >= timeoutMillis) {
+          elections++;
+          List<String> before =
+              steps.size() < 2 ? List.of() : steps.get(steps.size() - 2).minority();
+          leader = connected.stream().filter(it -> !before.contains(it)).findFirst().orElseThrow();
+          String voter = connected.get(connected.getFirst().equals(leader) ? 1 : 0);
+          DirectedLink link = new DirectedLink(leader, voter);
+          for (int turn = 1; turn <= 10; turn++, link = link.reversed()) {
+            interrupted += pacer.onData(link, 50 + turn, now) ? 1 : 0;
+          }
+        }
+      }
+    }
+
+    Stream<Fault> faults() {
+      return steps.stream().flatMap(step -> step.faults().stream()).map(it -> it.fault());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, 90, 25", "1500, 15, 2", "10000, 2, 0"})
+  void thePaceAdaptsToTheFailoverTime(long timeoutMillis, int elections, int interrupted) {
+    for (int seed = 0; seed < 30; seed++) {
+      FailoverPacer pacer = pacer(seed, ALL, THREE, false);
+      ModelCluster cluster = new ModelCluster(pacer, THREE, timeoutMillis);
+      assertThat(cluster.elections).as("seed %d", seed).isGreaterThanOrEqualTo(elections);
+      assertThat(cluster.interrupted).as("seed %d", seed).isGreaterThanOrEqualTo(interrupted);
+      assertThat(cluster.availableMillis).as("seed %d", seed).isGreaterThan(MINUTE / 6);
+      assertThat(pacer.counts().slowestMillis()).isEqualTo(timeoutMillis + TICK_MILLIS);
+    }
+  }
+
+  @Test
+  void aClusterWithoutFailoverIsAvailableLongEnoughForAVerdict() {
+    for (int seed = 0; seed < 30; seed++) {
+      ModelCluster cluster = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, MINUTE);
+      assertThat(cluster.steps).contains(FailoverStep.REST);
+      assertThat(cluster.availableMillis).as("seed %d", seed).isGreaterThan(MINUTE / 4);
+    }
+  }
+
+  @Test
+  void onlyANewWriteOfTheMajorityIsARecovery() {
+    FailoverPacer pacer = pacer(1, "partition:symmetric", THREE, false);
+    pacer.onWrite("n1", 1, 2);
+    String isolated = pacer.poll(2_000).orElseThrow().minority().getFirst();
+    String other = isolated.equals("n1") ? "n2" : "n1";
+    pacer.began(2_010);
+    pacer.onWrite(other, 2_005, 2_020);
+    pacer.onWrite(isolated, 2_020, 2_030);
+    assertThat(pacer.poll(4_000)).isEmpty();
+    assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 0, 0));
+
+    pacer.onWrite(other, 4_000, 4_010);
+    assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 1, 2_000));
+    assertThat(pacer.poll(5_600).orElseThrow().minority()).hasSize(1).doesNotContain(isolated);
+  }
+
+  @Test
+  void everyKindOccursAndCanBeReadFromASchedule() {
+    List<String> five = Nodes.named(5);
+    ModelCluster cluster = new ModelCluster(pacer(1, ALL, five, false), five, 300);
+    assertThat(cluster.faults().map(Fault::kind)).hasSameElementsAs(FailoverDraw.KINDS);
+    assertThat(cluster.steps).allMatch(step -> step.minority().size() == 2);
+    assertThat(cluster.faults())
+        .anyMatch(it -> it.kind() == FaultKind.POWER && it.nodes().size() == 3)
+        .allMatch(it -> FaultParser.parse(it.text(), word -> word).text().equals(it.text()));
+  }
+
+  @Test
+  void namedShapesLimitTheFaults() {
+    FailoverPacer pacer = pacer(1, "partition:symmetric,power:torn", THREE, false);
+    assertThat(
+            new ModelCluster(pacer, THREE, 300).faults().map(it -> it.text().replaceAll("\\d", "")))
+        .containsOnly("cut held n-n n-n", "power torn n");
+  }
+
+  @Test
+  void withoutPartitionsAnotherFaultIsolates() {
+    assertThat(new ModelCluster(pacer(1, "kill", THREE, false), THREE, 300).steps)
+        .isNotEmpty()
+        .allMatch(it -> it.faults().getFirst().fault().equals(new KillFault("one", it.minority())));
+  }
+
+  @Test
+  void aSparedMajorityGetsNoFault() {
+    assertThat(new ModelCluster(pacer(1, ALL, THREE, true), THREE, 300).steps)
+        .anyMatch(FailoverStep::restartsNodes)
+        .allMatch(
+            step ->
+                step.faults().stream().allMatch(it -> it.fault().nodes().equals(step.minority())));
+  }
+}
