@@ -38,6 +38,7 @@ public record RunResult(
    * @param tags see {@link FindingTags}
    * @param group see {@link FindingGroup}
    * @param declaration the line of the contract that allows it, or would; may be empty
+   * @param nanos its time in the test; the greatest number if that is unknown
    */
   public record StoredFinding(
       Standing standing,
@@ -46,7 +47,8 @@ public record RunResult(
       String title,
       String sentence,
       String group,
-      String declaration) {}
+      String declaration,
+      long nanos) {}
 
   /**
    * How much a test exercised; empty for a crash test.
@@ -110,7 +112,8 @@ public record RunResult(
         map.text("title"),
         map.text("sentence"),
         FindingGroup.ofStored(map.text("group"), map.text("title")),
-        map.text("declaration"));
+        map.text("declaration"),
+        map.has("time-nanos") ? map.number("time-nanos") : Long.MAX_VALUE);
   }
 
   /** The findings that kept the run from passing. */

@@ -14,6 +14,7 @@ import ariadne.chaos.targets.DatabaseCache;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import java.io.File;
 import java.io.IOException;
@@ -104,8 +105,11 @@ final class ShrunkTest {
     if (runTest(none, test.seconds())) {
       return write(none, test.seconds(), 1, 1, 1, Optional.empty());
     }
+    FaultReducer reducer = new FaultReducer(this::fails, effort.tries(), effort.parallel());
     FaultSchedule fewest =
-        new FaultReducer(this::fails, effort.tries(), effort.parallel()).reduce(test.schedule());
+        spec.pace() == FaultPace.FAILOVER
+            ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
+            : reducer.reduce(test.schedule());
     int with;
     int without;
     Optional<Integer> withKills = Optional.empty();

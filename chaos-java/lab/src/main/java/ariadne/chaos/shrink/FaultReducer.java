@@ -1,11 +1,14 @@
 package ariadne.chaos.shrink;
 
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.Reduction;
 import ariadne.faults.ScheduledFault;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,6 +24,9 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
 
   /** The longest time without a fault that is kept. */
   private static final long LONGEST_REST_MILLIS = 2_000;
+
+  /** The first part of a long schedule that is tried. It fits into the shortest test. */
+  private static final long FIRST_WINDOW_MILLIS = 6_000;
 
   /** One test with these faults. */
   @FunctionalInterface
@@ -48,6 +54,36 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
     Function<List<ScheduledFault>, FaultSchedule> timed =
         failsOnce(compact(all.faults())) ? FaultReducer::compact : FaultSchedule::new;
     return timed.apply(Reduction.reduce(all.faults(), part -> failsOnce(timed.apply(part))));
+  }
+
+  /**
+   * The same for the failover pace, whose faults are too many to try each alone. Tries ever longer
+   * windows before the failure, first only their partitions, and reduces the first that fails.
+   *
+   * @param failedMillis when clients saw the failure; any later time if that is unknown
+   */
+  public FaultSchedule reduceBefore(FaultSchedule all, long failedMillis)
+      throws InterruptedException {
+    long endMillis = Math.min(failedMillis, all.endMillis());
+    Set<List<ScheduledFault>> windows = new LinkedHashSet<>();
+    long fromMillis = endMillis;
+    for (long length = FIRST_WINDOW_MILLIS; fromMillis > 0; length *= 2) {
+      long from = endMillis - length;
+      List<ScheduledFault> window =
+          all.faults().stream()
+              .filter(it -> it.endMillis() > from && it.startMillis() <= endMillis)
+              .toList();
+      windows.add(window.stream().filter(it -> it.kind() == FaultKind.PARTITION).toList());
+      windows.add(window);
+      fromMillis = from;
+    }
+    windows.add(all.faults()); // Other nodes lead in a replay, so later faults may be the ones.
+    for (List<ScheduledFault> window : windows) {
+      if (failsOnce(compact(window))) {
+        return compact(Reduction.reduce(window, part -> failsOnce(compact(part))));
+      }
+    }
+    return all;
   }
 
   private Optional<FaultSchedule> firstFailing(List<FaultSchedule> schedules)

@@ -41,6 +41,11 @@ public final class ShrinkGoal {
     provenKinds.add(kinds);
   }
 
+  /** When the original test failed; after its end if that is unknown. */
+  public long failedMillis() {
+    return wanted.map(StoredFinding::nanos).orElse(Long.MAX_VALUE) / 1_000_000;
+  }
+
   public boolean isSuspected() {
     return wanted.filter(it -> it.standing() == Standing.SUSPECTED).isPresent();
   }

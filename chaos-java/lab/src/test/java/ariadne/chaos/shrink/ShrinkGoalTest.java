@@ -22,7 +22,7 @@ final class ShrinkGoalTest {
   private static RunResult failed(String... groups) {
     List<StoredFinding> findings =
         Stream.of(groups)
-            .map(it -> new StoredFinding(Standing.PROVED, true, List.of(), "", "", it, ""))
+            .map(it -> new StoredFinding(Standing.PROVED, true, List.of(), "", "", it, "", 0))
             .toList();
     return new RunResult(Path.of(""), Validity.INVALID, "", "", findings, null);
   }
