@@ -6,6 +6,7 @@ import ariadne.chaos.plan.SpecRules;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
+import ariadne.faults.FaultPace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -79,15 +80,22 @@ public final class MutantsCommand implements Subcommand {
         missed |= !catches(mutant.getKey(), mutant.getValue());
       }
     }
-    return simulatorExitCode == 1 | missed | (names.isEmpty() && findsBugInUnmodifiedNode())
-        ? 1
-        : 0;
+    int unmodified = names.isEmpty() ? testUnmodifiedNode() : Main.DONE;
+    return exitCode(simulatorExitCode == Main.NOT_DONE || missed, unmodified);
+  }
+
+  /** Without a valid test of the unmodified node, a caught mutant may be a false positive. */
+  static int exitCode(boolean missed, int unmodifiedExitCode) {
+    if (missed || unmodifiedExitCode == Main.NOT_DONE) {
+      return Main.NOT_DONE;
+    }
+    return unmodifiedExitCode == Main.DONE ? Main.DONE : Main.UNKNOWN;
   }
 
   /**
    * Tests the unmodified node with the same faults. If the lab finds a bug there, no result counts.
    */
-  private boolean findsBugInUnmodifiedNode() throws Exception {
+  private int testUnmodifiedNode() throws Exception {
     long startNanos = System.nanoTime();
     int exitCode = runTest("", 1);
     System.out.printf(
@@ -96,7 +104,7 @@ public final class MutantsCommand implements Subcommand {
         exitCode == 0 ? "valid" : exitCode == 1 ? "ALARM" : "unknown",
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos),
         "none");
-    return exitCode == 1;
+    return exitCode;
   }
 
   /** False if the lab missed a mutant that it always catches. */
@@ -126,7 +134,8 @@ public final class MutantsCommand implements Subcommand {
   }
 
   private int runTest(String mutant, int seed) throws Exception {
-    TestOptions options = TestOptions.parse(List.of()).mutant(mutant).seconds(seconds);
+    TestOptions options =
+        TestOptions.parse(List.of()).mutant(mutant).pace(FaultPace.FAILOVER).seconds(seconds);
     return TestProcess.run(options.seed((long) seed).store(store).resolve()).exitCode();
   }
 }

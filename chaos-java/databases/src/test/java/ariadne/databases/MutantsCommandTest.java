@@ -22,6 +22,14 @@ final class MutantsCommandTest {
   }
 
   @Test
+  void successNeedsAValidTestOfTheUnmodifiedNode() {
+    assertThat(MutantsCommand.exitCode(false, Main.DONE)).isEqualTo(Main.DONE);
+    assertThat(MutantsCommand.exitCode(false, Main.UNKNOWN)).isEqualTo(Main.UNKNOWN);
+    assertThat(MutantsCommand.exitCode(false, Main.NOT_DONE)).isEqualTo(Main.NOT_DONE);
+    assertThat(MutantsCommand.exitCode(true, Main.UNKNOWN)).isEqualTo(Main.NOT_DONE);
+  }
+
+  @Test
   void aMutantNeedsBuiltModules() {
     System.setProperty("ariadne.home", directory.toString());
     try {
