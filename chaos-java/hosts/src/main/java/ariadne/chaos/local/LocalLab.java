@@ -181,6 +181,9 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
       interceptTraffic();
     }
     mechanisms.prepare(kinds);
+    // Links their code now, so that a fault that follows an event is not late.
+    killAll(List.of());
+    pauseAll(List.of());
   }
 
   @Override
