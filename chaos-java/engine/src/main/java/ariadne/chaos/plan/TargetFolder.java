@@ -46,7 +46,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"
                   + " may-lag level maintain programs lag-writes lag-bytes upgrade"
-                  + " upgrade-image hunt-faults hunt-workloads hunt-options")
+                  + " upgrade-image hunt-faults hunt-workloads hunt-options survives-corruption")
               .split(" "));
 
   /** Such a property holds if the variable behind it has the value behind that. */

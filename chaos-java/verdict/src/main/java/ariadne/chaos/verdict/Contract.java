@@ -37,6 +37,7 @@ public record Contract(
     NEEDS_RESTART,
     QUORUM,
     SERVED,
+    SURVIVES_CORRUPTION,
     CRASH;
 
     /** Its name in {@code target.properties}. */
@@ -64,6 +65,7 @@ public record Contract(
     require(value, ContractKey.MAY_BREAK, "clock", "it can only be clock");
     require(value, ContractKey.QUORUM, "majority|all|[1-9]", "majority, all, or a number of nodes");
     require(value, ContractKey.MAY_LAG, "\\d{1,3}", "0 to 999 seconds");
+    require(value, ContractKey.SURVIVES_CORRUPTION, "yes|unknown", "yes or unknown");
     return new Contract(
         Collections.unmodifiableSortedMap(keys),
         LossAllowance.parse(value.apply(ContractKey.MAY_LOSE)),
@@ -111,6 +113,11 @@ public record Contract(
   /** How long a recovered node may still return stale reads; 0 if reads must never be stale. */
   public int mayLagSeconds() {
     return Integer.parseInt(keys.getOrDefault(ContractKey.MAY_LAG.label(), "0"));
+  }
+
+  /** Whether the cluster must tolerate corrupt files on a minority, as it must by default. */
+  boolean survivesCorruption() {
+    return !"unknown".equals(keys.get(ContractKey.SURVIVES_CORRUPTION.label()));
   }
 
   /** How many of so many nodes it needs in order to be available. */

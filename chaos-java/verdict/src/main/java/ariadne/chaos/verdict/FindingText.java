@@ -26,7 +26,7 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   /** What was observed, and what the contract says or could say about it. */
   public String sentence(TestFinding finding) {
-    return plain(observation(finding) + contractRemark(finding));
+    return plain(observation(finding) + corruptionRemark(finding) + contractRemark(finding));
   }
 
   /** A few words without names of nodes, times or counts. */
@@ -258,6 +258,15 @@ public record FindingText(Evidence evidence, Contract contract) {
         + contract.minAvailablePercent().orElseThrow().toPlainString()
         + " %."
         + (silence.isEmpty() ? "" : " " + capitalized(silence) + ".");
+  }
+
+  private String corruptionRemark(TestFinding finding) {
+    return finding.standing() == Standing.SUSPECTED
+            && Judge.followsUnpromisedCorruption(finding, evidence, contract)
+        ? " This followed disk corruption, which the target does not promise to survive ("
+            + contract.declared(ContractKey.SURVIVES_CORRUPTION).line()
+            + ")."
+        : "";
   }
 
   private String contractRemark(TestFinding finding) {

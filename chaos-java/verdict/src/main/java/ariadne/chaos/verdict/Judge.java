@@ -66,6 +66,7 @@ public final class Judge {
     availability(evidence, contract).ifPresent(all::add);
     return all.stream()
         .map(finding -> underClockSkew(finding, evidence, contract))
+        .map(finding -> afterCorruption(finding, evidence, contract))
         .sorted(ORDER)
         .toList();
   }
@@ -179,5 +180,22 @@ public final class Judge {
     return contract.clockMayBreakIt() && wasSkewed && finding.standing() == Standing.PROVED
         ? finding.allowedBy(contract.declared(ContractKey.MAY_BREAK))
         : finding;
+  }
+
+  /** Corruption can spread from its node at any later time, so it may explain any later failure. */
+  private static TestFinding afterCorruption(
+      TestFinding finding, Evidence evidence, Contract contract) {
+    return finding.standing() == Standing.PROVED
+            && followsUnpromisedCorruption(finding, evidence, contract)
+        ? finding.suspected()
+        : finding;
+  }
+
+  static boolean followsUnpromisedCorruption(
+      TestFinding finding, Evidence evidence, Contract contract) {
+    return !contract.survivesCorruption()
+        && evidence.faults().stream()
+            .anyMatch(
+                it -> it.kind() == FaultKind.CORRUPTION && it.startNanos() <= finding.nanos());
   }
 }

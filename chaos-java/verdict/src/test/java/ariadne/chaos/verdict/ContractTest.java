@@ -28,6 +28,7 @@ final class ContractTest {
           quorum        | 0;most;-1;2.5
           served        | 0.9;0;101;100.1;-5;1e1;ninety;90,5
           crash         | (;[a-
+          survives-corruption | no;true;yes,unknown
           """)
   void aBadValueIsRefusedWithItsKey(String key, String values) {
     for (String value : values.split(";")) {
