@@ -1,8 +1,13 @@
 package ariadne.chaos.analysis;
 
+import ariadne.checker.CheckBudget;
+import ariadne.checker.CheckOptions;
+import ariadne.checker.Checker;
+import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
+import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,11 +24,33 @@ import java.util.stream.Stream;
  * proves nothing if staleness can explain it. The final reads still show a loss, and a read of
  * something that nobody has written stays an anomaly.
  */
-final class StaleReads {
+public final class StaleReads {
   private static final Set<SequentialModel> MODELS =
       Set.of(SequentialModel.CAS_REGISTER, SequentialModel.SET, SequentialModel.COUNTER);
 
+  /** A longer search would cost more than the wait that it can save. */
+  private static final long SEARCH_SECONDS = 2;
+
   private StaleReads() {}
+
+  public static boolean areExcusedIn(SequentialModel model) {
+    return MODELS.contains(model);
+  }
+
+  /** Whether the reads since this time all succeeded, and need no excuse. */
+  public static boolean haveEnded(List<Op> ops, SequentialModel model, long sinceNanos) {
+    return ops.stream()
+            .filter(op -> op.byClient() && op.timeNanos() >= sinceNanos)
+            .allMatch(op -> op.type() == OpType.INVOKE || op.type() == OpType.OK)
+        && LostWrites.keysToReread(ops, sinceNanos).isEmpty()
+        && Checker.check(
+                    History.of(excused(ops, model, sinceNanos)),
+                    model,
+                    CheckBudget.ofSeconds(SEARCH_SECONDS),
+                    CheckOptions.standard())
+                .verdict()
+            instanceof Verdict.Valid;
+  }
 
   /** The same history, in which those reads have failed. */
   static List<Op> excused(List<Op> ops, SequentialModel model, long finalReadsNanos) {

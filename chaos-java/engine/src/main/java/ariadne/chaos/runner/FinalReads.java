@@ -2,6 +2,7 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LostWrites;
+import ariadne.chaos.analysis.StaleReads;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.plan.TestSpec;
@@ -34,6 +35,8 @@ record FinalReads(
   /** A missing write counts as lost only if it is still missing after each of these pauses. */
   private static final List<Integer> REREAD_SECONDS = List.of(1, 2, 4, 5);
 
+  private static final int EARLY_PASS = REREAD_SECONDS.size() + 1;
+
   /**
    * Reads through the nodes that are readable. If there is none, the history gets one failed read.
    *
@@ -48,13 +51,32 @@ record FinalReads(
     } else if (isPatient && workload.isJudgedInTheEnd() && nodes.size() > 1) {
       awaitAgreement(nodes);
     }
-    clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.contract().mayLagSeconds()));
+    long recoveredNanos = clock.getAsLong();
     output.status(workload.finalWork());
-    long startNanos = clock.getAsLong();
-    for (String node : nodes) {
-      reader(node, 0).finalReads();
+    if (triesEarly()) {
+      readAll(nodes, EARLY_PASS);
+      if (StaleReads.haveEnded(recorder.ops(), workload.model(), recoveredNanos)) {
+        return new FinalReadPhase(recoveredNanos, 0);
+      }
     }
+    clock.waitUntil(recoveredNanos + TimeUnit.SECONDS.toNanos(plan.contract().mayLagSeconds()));
+    long startNanos = clock.getAsLong();
+    readAll(nodes, 0);
     return new FinalReadPhase(startNanos, isPatient ? readLossesAgain(nodes, startNanos) : 0);
+  }
+
+  /** A hunt waits for {@code may-lag} only if a node lags. The early reads are then excused. */
+  private boolean triesEarly() {
+    return plan.isHunted()
+        && plan.rounds() > 1
+        && plan.contract().mayLagSeconds() > 0
+        && StaleReads.areExcusedIn(workload.model());
+  }
+
+  private void readAll(List<String> nodes, int pass) throws InterruptedException {
+    for (String node : nodes) {
+      reader(node, pass).finalReads();
+    }
   }
 
   private long readLossesAgain(List<String> nodes, long startNanos) throws InterruptedException {

@@ -23,13 +23,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients use all nodes during a test, and in the end each node is read by itself. */
 final class EachNodeIsJudgedTest {
   @TempDir private Path directory;
+  private Contract contract = Contract.NONE;
+  private int rounds = 1;
+  private FaultPace pace = FaultPace.SPACED;
 
   private Validity verdict(NodesInMemory nodes, String schedule) throws Exception {
     Path file = Files.writeString(directory.resolve("schedule"), "ariadne schedule 1\n" + schedule);
@@ -47,13 +52,13 @@ final class EachNodeIsJudgedTest {
             file.toString(),
             42,
             new TestSpec.TestHosts("auto", null, false),
-            new ExternalTarget(program, Contract.NONE),
+            new ExternalTarget(program, contract),
             List.of(),
             directory.resolve("store"),
             IsolationLevel.STRICT_SERIALIZABLE,
             TestSpec.DEFAULT_START_SECONDS,
-            1,
-            FaultPace.SPACED);
+            rounds,
+            pace);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
@@ -119,5 +124,40 @@ final class EachNodeIsJudgedTest {
     assertThat(verdict(nodes, "0.4 pause n1 n3 for 60\n")).isEqualTo(Validity.VALID);
     assertThat(nodes.readDuringTheTest).containsExactly("n1", "n2", "n3");
     assertThat(nodes.readInTheEnd).containsExactly("n1", "n2", "n3");
+  }
+
+  private Validity huntedVerdict(NodesInMemory nodes, int mayLagSeconds) throws Exception {
+    contract = Contract.NONE.with(Contract.ContractKey.MAY_LAG, Integer.toString(mayLagSeconds));
+    rounds = 2;
+    pace = FaultPace.DENSE;
+    return verdict(nodes, "0 cut n1-n2 for 60\n");
+  }
+
+  @Test
+  @Timeout(120)
+  void aHuntDoesNotWaitForNodesThatAreUpToDate() throws Exception {
+    assertThat(huntedVerdict(new NodesInMemory(""), 999)).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, VALID", "999, INVALID"})
+  void aHuntReadsAgainIfANodeLags(int staleConnections, Validity expected) throws Exception {
+    NodesInMemory nodes =
+        new NodesInMemory("n2") {
+          private int connections;
+
+          @Override
+          public synchronized StoreClient connect(String address) {
+            connections += isOver ? 1 : 0;
+            return super.connect(address);
+          }
+
+          /** The early reads use the three connections of the probes. */
+          @Override
+          boolean isStale(String node) {
+            return super.isStale(node) && connections <= staleConnections;
+          }
+        };
+    assertThat(huntedVerdict(nodes, 1)).isEqualTo(expected);
   }
 }
