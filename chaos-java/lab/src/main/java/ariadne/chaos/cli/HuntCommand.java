@@ -8,6 +8,7 @@ import ariadne.chaos.hunt.HuntMerge;
 import ariadne.chaos.hunt.HuntNumbers;
 import ariadne.chaos.hunt.HuntRecord;
 import ariadne.chaos.hunt.HuntSummary;
+import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.Target.MaelstromTarget;
@@ -19,17 +20,22 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.Subcommand;
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
+import ariadne.faults.PowerLoss;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +57,12 @@ import picocli.CommandLine.Unmatched;
     })
 public final class HuntCommand implements Subcommand {
   private static final int ROUND_SECONDS = 30;
+
+  /** The highest value of {@code --rate}. */
+  private static final int FULL_RATE = 100_000;
+
+  /** At full speed, longer rounds would have histories that take long to check. */
+  private static final int FULL_SPEED_SECONDS = 10;
 
   /** What any database must stand, if the lab can do it here. */
   private static final List<FaultKind> KINDS =
@@ -145,6 +157,7 @@ public final class HuntCommand implements Subcommand {
     require(
         !plan.hosts().isRemote() || clusters <= 1,
         "--clusters " + clusters + ": the machines of --lab ssh run one cluster at a time");
+    Optional<TestSpec> failover = failover(plan);
     String database = plan.isOwnDatabase() ? "ariadne" : plan.program().name();
     Path folder = store.resolve("hunt-" + database);
     long first =
@@ -164,8 +177,9 @@ public final class HuntCommand implements Subcommand {
                   plan.hosts().isRemote() ? 1 : clusters,
                   FaultPace.FIRST_DENSE_SEED + first,
                   share.number(),
-                  share.count()),
-              new TestLab(plan),
+                  share.count(),
+                  variety(plan, failover)),
+              new TestLab(plan, failover),
               new HuntOutput(output));
       InterruptHandler.onFirst(
           () -> {
@@ -240,6 +254,33 @@ public final class HuntCommand implements Subcommand {
     return options.nemesis(checked).resolve().with(it -> it.nemeses = all);
   }
 
+  /** The test of the failover pace; empty if there is no minority, or no fault to isolate it. */
+  private Optional<TestSpec> failover(TestSpec plan) {
+    List<String> faults =
+        FailoverDefaults.faults(plan.contract(), plan.nemeses()).stream()
+            .filter(fault -> !fault.contains(PowerLoss.YOUNG.label()))
+            .toList();
+    Set<FaultKind> kinds = plan.with(it -> it.nemeses = faults).faultKinds();
+    if (plan.nodes() < FailoverDefaults.NODES
+        || Collections.disjoint(kinds, FailoverDraw.ISOLATING)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        options(plan.target().folder())
+            .workload(plan.workload())
+            .pace(FaultPace.FAILOVER)
+            .replaceNemeses(faults)
+            .resolve());
+  }
+
+  private Hunt.HuntVariety variety(TestSpec plan, Optional<TestSpec> failover) {
+    boolean isMaelstrom = plan.target() instanceof MaelstromTarget;
+    return new Hunt.HuntVariety(
+        failover.map(TestSpec::nemeses).orElse(List.of()),
+        !isMaelstrom,
+        !isMaelstrom && !options(plan.target().folder()).isGiven("--rate"));
+  }
+
   private static boolean applies(FaultKind kind, TestSpec test) {
     return switch (kind) {
       case CLOCK -> !test.contract().clockMayBreakIt();
@@ -296,14 +337,19 @@ public final class HuntCommand implements Subcommand {
   }
 
   /** Runs each test in a process of its own. */
-  private record TestLab(TestSpec plan) implements HuntLab {
+  private record TestLab(TestSpec plan, Optional<TestSpec> failover) implements HuntLab {
     private static final ShrunkTest.Effort EFFORT = new ShrunkTest.Effort(10, 2, 5, 3);
 
     @Override
     public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
+      TestSpec base = cluster.pace() == FaultPace.FAILOVER ? failover.orElseThrow() : plan;
       TestSpec test =
-          plan.with(
+          base.with(
               it -> {
+                if (cluster.isFullSpeed()) {
+                  it.rate = FULL_RATE;
+                  it.timeLimitSeconds = Math.min(it.timeLimitSeconds, FULL_SPEED_SECONDS);
+                }
                 it.workload = cluster.workload();
                 it.nemeses = cluster.faults();
                 it.seed = cluster.seed();

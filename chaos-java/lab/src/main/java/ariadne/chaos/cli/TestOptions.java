@@ -306,6 +306,13 @@ public final class TestOptions {
     return set("--seed", () -> seed = value);
   }
 
+  /** Unlike the setters, this overrides the user's argument. */
+  TestOptions replaceNemeses(List<String> value) {
+    nemeses = value;
+    chosen.add("--nemesis");
+    return this;
+  }
+
   public TestOptions store(Path value) {
     return set("--store", () -> store = value);
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param folder of the hunt; paths in the journal are relative to it
  */
-record ClusterResults(Path folder) {
+record ClusterResults(Path folder, RoundLoads loads) {
 
   /** A line for each round that the cluster has finished, even if it was cut off later. */
   List<EdnMap> rounds(long cluster, Path store) throws IOException {
@@ -36,11 +36,20 @@ record ClusterResults(Path folder) {
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
           Map<Object, Object> round = new LinkedHashMap<>(HuntLine.of(HuntLine.ROUND).map());
           round.putAll((Map<?, ?>) Edn.parse(line));
-          rounds.add(new EdnMap(round).with("cluster", cluster));
+          rounds.add(byWorkload(new EdnMap(round)).with("cluster", cluster));
         }
       }
     }
     return rounds;
+  }
+
+  private EdnMap byWorkload(EdnMap round) {
+    return round
+        .with("variant", round.text("workload"))
+        .with("workload", loads.workloadOf(round.text("workload")))
+        .with(
+            "workloads",
+            round.texts("workloads").stream().map(loads::workloadOf).distinct().toList());
   }
 
   /** A line for each group of findings of the last round; none if that was valid. */
@@ -65,7 +74,7 @@ record ClusterResults(Path folder) {
               .with(
                   "sentence",
                   lines.isEmpty() && !isSuspected ? result.summary() : finding.sentence())
-              .with("workload", options.text("workload"))
+              .with("workload", loads.workloadOf(options.text("workload")))
               .with("seed", options.number("seed"))
               .with("kinds", List.copyOf(result.coverage().faults().keySet()))
               .with("directory", relative(test))

@@ -6,7 +6,6 @@ import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
-import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,29 +15,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Breaks one cluster after the other, several at a time, until its time is over. A failure ends a
- * cluster and not the hunt. The first clusters go through all faults one at a time. Later, the
- * first failure of each cause is minimized beside the search.
+ * cluster and not the hunt. The first failure of each cause is minimized beside the search.
  */
 public final class Hunt {
-  /** Clusters live for some minutes, so that their start costs little. */
-  private static final int ROUNDS = 4;
-
-  /** An aimed round takes about twice as long as another. */
-  private static final int AIMED_ROUNDS = 2;
-
-  /** Each cluster has so many seeds. */
-  private static final long SEEDS = 1_000;
-
   /** The first rounds are the most likely to find something new. */
   static final int SEARCH_ROUNDS = 20;
 
@@ -51,12 +40,6 @@ public final class Hunt {
   /** If it worked before. The machine may be busy for some minutes. */
   private static final int MOST_LATER_FAILURES = 20;
 
-  /** The survey has so many faults for each kind; a disk can fail in five ways. */
-  private static final int SURVEY_FAULTS_PER_KIND = 4;
-
-  /** About how long a fault of the survey takes, with the quiet time after it. */
-  private static final int SURVEY_FAULT_SECONDS = 6;
-
   /** For each reason, so many clusters without a verdict keep their files. */
   private static final int MAX_KEPT = 20;
 
@@ -67,9 +50,10 @@ public final class Hunt {
   private final HuntLab lab;
   private final HuntListener listener;
   private final HuntJournal journal;
-  private final HuntDraw draw;
+  private final HuntScheduler scheduler;
   private final ClusterResults results;
   private final long pollMillis;
+  private final LongSupplier clockNanos;
 
   /** The failures that are shrunk now, by what looks the same. */
   private final Map<String, HuntFailure> shrinking = new HashMap<>();
@@ -80,14 +64,7 @@ public final class Hunt {
   private final Set<String> told = new HashSet<>();
   private final ClusterPlaces places = new ClusterPlaces();
   private final Map<Long, ClusterProgress> running = new HashMap<>();
-  private boolean isAimedTurn = true;
   private long nextCluster;
-
-  /** How many rounds of the survey are done, of how many, and whether a cluster is at it. */
-  private int surveyed;
-
-  private final int surveyRounds;
-  private boolean isSurveying;
 
   /** Doubles while no cluster has worked yet: its nodes may only need more time to start. */
   private int startFactor = 1;
@@ -99,10 +76,13 @@ public final class Hunt {
 
   /**
    * @param noted how many of its rounds are in the journal
+   * @param notedNanos when the last of them ended, or else when the cluster began
    */
-  private record ClusterProgress(HuntLab.HuntedCluster cluster, int noted) {
+  private record ClusterProgress(HuntLab.HuntedCluster cluster, int noted, long notedNanos) {
     Stream<String> plannedWorkloads() {
-      return Workloads.several(cluster.workload()).stream().limit(cluster.rounds()).skip(noted);
+      return cluster.pace() == FaultPace.FAILOVER || cluster.isFullSpeed()
+          ? Stream.empty()
+          : Workloads.several(cluster.workload()).stream().limit(cluster.rounds()).skip(noted);
     }
   }
 
@@ -139,24 +119,33 @@ public final class Hunt {
       int clusters,
       long seed,
       int part,
-      int parts) {}
+      int parts,
+      HuntVariety variety) {}
+
+  /**
+   * The kinds of rounds that the target and the user's options allow.
+   *
+   * @param failoverFaults the faults of the failover pace; empty if that does not apply
+   * @param workloadSettings whether the hunt may add settings to a workload
+   * @param fullSpeed whether some rounds may run without a rate limit
+   */
+  public record HuntVariety(
+      List<String> failoverFaults, boolean workloadSettings, boolean fullSpeed) {}
 
   public Hunt(HuntPlan plan, HuntLab lab, HuntListener listener) throws IOException {
-    this(plan, lab, listener, POLL_MILLIS);
+    this(plan, lab, listener, POLL_MILLIS, System::nanoTime);
   }
 
-  Hunt(HuntPlan plan, HuntLab lab, HuntListener listener, long pollMillis) throws IOException {
+  Hunt(HuntPlan plan, HuntLab lab, HuntListener listener, long pollMillis, LongSupplier clockNanos)
+      throws IOException {
+    this.clockNanos = clockNanos;
     this.pollMillis = pollMillis;
     this.plan = plan;
     this.lab = lab;
     this.listener = listener;
     this.journal = HuntJournal.open(plan.folder());
-    this.draw = new HuntDraw(plan.faults());
-    this.results = new ClusterResults(plan.folder());
-    this.surveyRounds =
-        Math.ceilDiv(
-            SURVEY_FAULTS_PER_KIND * Math.min(5, plan.faults().size()),
-            Math.max(1, plan.seconds() / SURVEY_FAULT_SECONDS));
+    this.scheduler = new HuntScheduler(plan, journal.record(), clockNanos);
+    this.results = new ClusterResults(plan.folder(), new RoundLoads(plan));
     this.nextCluster = journal.record().clusters() + 1;
     journal
         .record()
@@ -175,7 +164,7 @@ public final class Hunt {
    * @throws BadInput if no cluster can be tested at all
    */
   public HuntRecord run(long seconds) throws Exception {
-    long startNanos = System.nanoTime();
+    long startNanos = clockNanos.getAsLong();
     long endNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds);
     journal.add(
         HuntLine.of(HuntLine.BEGIN)
@@ -185,7 +174,7 @@ public final class Hunt {
     ClusterCount count = new ClusterCount(plan.clusters());
     ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
     try {
-      while (!stopped && problem == null && System.nanoTime() - endNanos < 0) {
+      while (!stopped && problem == null && clockNanos.getAsLong() - endNanos < 0) {
         startTasks(tasks, count, seconds, endNanos);
         TimeUnit.MILLISECONDS.sleep(pollMillis);
         noteProgress();
@@ -196,7 +185,7 @@ public final class Hunt {
       stopped = true;
       tasks.shutdownNow();
       var unused = tasks.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
-      long lasted = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+      long lasted = TimeUnit.NANOSECONDS.toSeconds(clockNanos.getAsLong() - startNanos);
       journal.add(HuntLine.of(HuntLine.END).with("seconds", lasted));
     }
     if (problem != null) {
@@ -207,13 +196,14 @@ public final class Hunt {
 
   private synchronized void startTasks(
       ExecutorService tasks, ClusterCount count, long seconds, long endNanos) {
-    long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - System.nanoTime());
+    long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - clockNanos.getAsLong());
+    boolean isLastQuarter = 4 * leftSeconds < seconds;
     int most = count.now(places.taken());
     int mostShrinking = Math.min(MOST_SHRINKING, Math.max(1, most / 2));
     for (HuntCause cause : journal.record().causes()) {
       String group = cause.first().group();
-      if (surveyed >= surveyRounds
-          && isDue(cause, 4 * leftSeconds < seconds)
+      if ((scheduler.hasSurveyed() || isLastQuarter)
+          && isDue(cause, isLastQuarter)
           && shrinking.size() < mostShrinking
           && !shrinking.containsKey(group)
           && !givenUp.contains(group)
@@ -222,15 +212,17 @@ public final class Hunt {
         tasks.execute(() -> shrink(cause.simplest()));
       }
     }
-    int rounds = (int) Math.min(ROUNDS, Math.max(1, leftSeconds / plan.seconds()));
     if (places.share(most)) {
       // A cluster that finished no round is not counted in the journal.
       while (Files.exists(store(nextCluster))) {
         nextCluster++;
       }
       long number = nextCluster++;
-      HuntLab.HuntedCluster cluster = nextCluster(number, rounds);
-      running.put(number, new ClusterProgress(cluster, 0));
+      List<String> planned =
+          running.values().stream().flatMap(ClusterProgress::plannedWorkloads).toList();
+      HuntLab.HuntedCluster cluster =
+          scheduler.next(number, leftSeconds, planned, store(number), startFactor);
+      running.put(number, new ClusterProgress(cluster, 0, clockNanos.getAsLong()));
       tasks.execute(() -> hunt(number, cluster));
     }
   }
@@ -243,57 +235,6 @@ public final class Hunt {
       case PROVED -> hasSearched || isLastQuarter;
       case ALLOWED -> hasSearched;
     };
-  }
-
-  private HuntLab.HuntedCluster nextCluster(long number, int rounds) {
-    long seed = plan.seed() + (number * plan.parts() + plan.part() - 1) * SEEDS;
-    boolean isAimed = isAimedTurn && draw.canAim();
-    isAimedTurn = !isAimed;
-    if (isAimed) {
-      return cluster(
-          number,
-          draw.aimed(new Random(seed)),
-          FaultPace.AIMED,
-          seed,
-          Math.min(rounds, AIMED_ROUNDS));
-    } else if (surveyed < surveyRounds && !isSurveying) {
-      isSurveying = true;
-      long continuing = seed - seed % FaultPace.SERIAL_SEEDS + surveyed;
-      List<String> faults = without(FaultKind.CORRUPTION, plan.faults());
-      return cluster(
-          number,
-          faults.isEmpty() ? plan.faults() : faults,
-          FaultPace.SERIAL,
-          continuing,
-          Math.min(rounds, surveyRounds - surveyed));
-    }
-    HuntRecord record = journal.record();
-    List<String> missing = isSurveying ? List.of() : record.coverage().missing();
-    HuntDraw.Choice choice =
-        draw.draw(new Random(seed), record.causes(), missing, record.numbers().faults());
-    return cluster(
-        number, choice.faults(), FaultPace.DENSE, seed, Math.min(rounds, choice.maxRounds()));
-  }
-
-  /** Corruption stays on the disk, so such a cluster has one round and loses no second disk. */
-  private HuntLab.HuntedCluster cluster(
-      long number, List<String> faults, FaultPace pace, long seed, int rounds) {
-    boolean corrupts = !without(FaultKind.CORRUPTION, faults).equals(faults);
-    List<String> planned =
-        running.values().stream().flatMap(ClusterProgress::plannedWorkloads).toList();
-    List<String> order = WorkloadOrder.of(plan.workloads(), journal.record(), planned);
-    return new HuntLab.HuntedCluster(
-        (order.size() > 1 ? Workloads.EACH : "") + String.join(",", order),
-        corrupts ? without(FaultKind.MEMBERSHIP, faults) : faults,
-        pace,
-        seed,
-        corrupts ? 1 : rounds,
-        store(number),
-        startFactor);
-  }
-
-  private static List<String> without(FaultKind kind, List<String> faults) {
-    return faults.stream().filter(it -> !FaultCoverage.kind(it).equals(kind.label())).toList();
   }
 
   /** Journals the rounds of running clusters, so that even a killed hunt keeps them. */
@@ -311,8 +252,13 @@ public final class Hunt {
     ClusterProgress before = running.get(number);
     List<EdnMap> rounds = results.rounds(number, before.cluster().store());
     for (int i = before.noted(); i < rounds.size(); i++) {
-      journal.add(rounds.get(i));
-      running.put(number, new ClusterProgress(before.cluster(), i + 1));
+      long now = clockNanos.getAsLong();
+      journal.add(
+          rounds
+              .get(i)
+              .with("full-speed?", before.cluster().isFullSpeed())
+              .with("elapsed-nanos", now - running.get(number).notedNanos()));
+      running.put(number, new ClusterProgress(before.cluster(), i + 1, now));
     }
   }
 
@@ -342,7 +288,7 @@ public final class Hunt {
               List.of(results.noVerdict("a cluster could not be tested: " + why, cluster.store()));
         }
       }
-      if (!note(number, cluster, outcome)) {
+      if (!note(number, outcome)) {
         FileTrees.delete(cluster.store());
       }
     } catch (IOException | RuntimeException e) {
@@ -353,8 +299,7 @@ public final class Hunt {
   }
 
   private synchronized void ended(long number, HuntLab.HuntedCluster cluster) {
-    running.remove(number);
-    isSurveying &= cluster.pace() != FaultPace.SERIAL;
+    scheduler.ended(cluster, running.remove(number).noted());
     places.hunted();
   }
 
@@ -377,10 +322,8 @@ public final class Hunt {
   }
 
   /** Notes what a cluster showed. Returns whether its files are needed. */
-  private synchronized boolean note(
-      long number, HuntLab.HuntedCluster cluster, List<EdnMap> outcome) throws IOException {
+  private synchronized boolean note(long number, List<EdnMap> outcome) throws IOException {
     noteRounds(number);
-    surveyed += cluster.pace() == FaultPace.SERIAL ? Math.max(1, running.get(number).noted()) : 0;
     boolean needsFiles = false;
     for (EdnMap line : outcome) {
       needsFiles |= note(line);

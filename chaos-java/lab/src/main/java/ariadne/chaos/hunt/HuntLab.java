@@ -13,6 +13,7 @@ public interface HuntLab {
    *
    * @param workload a name, several with commas, or {@code any}
    * @param faults as {@code --nemesis} takes them
+   * @param isFullSpeed whether its rounds are short and have no rate limit
    * @param seed of its first round
    * @param rounds how many at most
    * @param store where its results go
@@ -22,6 +23,7 @@ public interface HuntLab {
       String workload,
       List<String> faults,
       FaultPace pace,
+      boolean isFullSpeed,
       long seed,
       int rounds,
       Path store,

@@ -5,6 +5,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.results.EventCoverage;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.workload.Workloads;
+import ariadne.faults.FaultPace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,7 +30,9 @@ public final class HuntRecord {
   private final Map<String, Long> faults = new TreeMap<>();
   private final Map<String, Long> events = new TreeMap<>();
 
-  /** The number of rounds of each. */
+  private final Map<String, Long> regularFaults = new TreeMap<>();
+
+  /** The number of regular rounds of each: those without failovers or full speed. */
   private final Map<String, Long> workloads = new LinkedHashMap<>();
 
   /** The requested workloads for which the database has the operations. */
@@ -57,6 +60,7 @@ public final class HuntRecord {
   private long met;
   private long workedNanos;
   private long seconds;
+  private HuntTime time = new HuntTime(0, 0, 0);
 
   /** Rounds until something was seen for the first time. */
   private long newestRound;
@@ -99,12 +103,23 @@ public final class HuntRecord {
     workedNanos += line.number("worked-nanos");
     undecided += line.validity() == Validity.UNKNOWN && !line.isTrue("suspected?") ? 1 : 0;
     shapes.addAll(line.texts("shapes"));
-    workloads.merge(line.text("workload"), 1L, Long::sum);
+    boolean isFailover = line.text("pace").equals(FaultPace.FAILOVER.label());
+    boolean isRegular = !isFailover && !line.isTrue("full-speed?");
+    workloads.merge(line.text("workload"), isRegular ? 1L : 0L, Long::sum);
+    if (line.has("elapsed-nanos")) { // Releases before 0.5 did not measure it.
+      long elapsed = line.number("elapsed-nanos");
+      time =
+          new HuntTime(
+              time.totalNanos() + elapsed,
+              time.failoverNanos() + (isFailover ? elapsed : 0),
+              time.betweenNanos() + elapsed - line.number("worked-nanos"));
+    }
     EdnMap logged = line.nested("events");
     logged.keys().forEach(name -> events.merge(name, logged.number(name), Long::sum));
     supportedWorkloads.addAll(line.texts("workloads"));
     for (String kind : line.nested("faults").keys()) {
       faults.merge(kind, line.nested("faults").number(kind), Long::sum);
+      regularFaults.merge(kind, isRegular ? line.nested("faults").number(kind) : 0, Long::sum);
       notice(line.text("workload") + " under " + kind);
     }
   }
@@ -199,6 +214,22 @@ public final class HuntRecord {
 
   synchronized long rounds(String workload) {
     return workloads.getOrDefault(workload, 0L);
+  }
+
+  /** The number of faults of each kind, without the many brief ones of the failover pace. */
+  synchronized Map<String, Long> regularFaults() {
+    return Map.copyOf(regularFaults);
+  }
+
+  /**
+   * The time of all finished rounds, summed over the clusters.
+   *
+   * @param betweenNanos the part without load: cluster starts, recoveries, final reads and checks
+   */
+  record HuntTime(long totalNanos, long failoverNanos, long betweenNanos) {}
+
+  synchronized HuntTime time() {
+    return time;
   }
 
   /** True until a round has shown what the database supports. */

@@ -100,6 +100,7 @@ public final class HuntSummary {
         new CoverageNote(
             "tried",
             listed((faults.isEmpty() ? "no fault" : faults) + "; with ", record.workloads(), "")));
+    notes.add(new CoverageNote("time", timeShares()));
     notes.add(new CoverageNote("events", record.events().sentence().orElse("")));
     notes.add(
         new CoverageNote(
@@ -123,6 +124,17 @@ public final class HuntSummary {
                     Optional.of(new FileLink(it.getValue().getFirst(), "Files"))))
         .forEach(notes::add);
     return notes;
+  }
+
+  private String timeShares() {
+    HuntRecord.HuntTime time = record.time();
+    if (time.totalNanos() == 0) {
+      return "";
+    }
+    long failover = Math.round(100.0 * time.failoverNanos() / time.totalNanos());
+    return (failover == 0 ? "" : failover + " % at the failover pace; ")
+        + Math.round(100.0 * time.betweenNanos() / time.totalNanos())
+        + " % between rounds, for starts, recovery and checks.";
   }
 
   private static String listed(String before, List<String> names, String after) {

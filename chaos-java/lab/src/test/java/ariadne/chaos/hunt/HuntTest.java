@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +43,9 @@ final class HuntTest {
 
   @TempDir Path store;
   private int shownCauses;
+  private final AtomicLong clockNanos = new AtomicLong();
+  private Hunt.HuntVariety variety = new Hunt.HuntVariety(List.of(), true, false);
+  private Runnable afterPoll = () -> {};
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
   private final List<String> told = Collections.synchronizedList(new ArrayList<>());
@@ -164,10 +169,6 @@ final class HuntTest {
 
   /** Hunts until so many clusters have ended. */
   private HuntRecord hunt(int clusters, HuntLab lab) throws Exception {
-    return hunt(clusters, 60, lab);
-  }
-
-  private HuntRecord hunt(int clusters, int seconds, HuntLab lab) throws Exception {
     AtomicInteger begun = new AtomicInteger();
     AtomicReference<Hunt> hunt = new AtomicReference<>();
     HuntLab counting =
@@ -198,15 +199,17 @@ final class HuntTest {
           @Override
           public void status(int running, HuntNumbers numbers, int causes) {
             shownCauses = causes;
+            afterPoll.run();
             if (numbers.rounds() > 0) {
               firstRound.complete(null);
             }
           }
         };
     Hunt.HuntPlan plan =
-        new Hunt.HuntPlan("mykv", store, FAULTS, "any", List.of("set", "queue"), 30, 1, 1, 1, 1);
-    hunt.set(new Hunt(plan, counting, listener, 20));
-    return hunt.get().run(seconds);
+        new Hunt.HuntPlan(
+            "mykv", store, FAULTS, "any", List.of("set", "queue"), 30, 1, 1, 1, 1, variety);
+    hunt.set(new Hunt(plan, counting, listener, 20, clockNanos::get));
+    return hunt.get().run(59);
   }
 
   private static TestOutput output(ByteArrayOutputStream text) {
@@ -242,6 +245,7 @@ final class HuntTest {
   }
 
   @ParameterizedTest
+  @Timeout(120)
   @CsvSource({"proved, true", "allowed, false"})
   void aShortHuntMinimizesOnlyItsCauses(String standing, boolean isMinimized) throws Exception {
     AtomicInteger begun = new AtomicInteger();
@@ -258,6 +262,7 @@ final class HuntTest {
           @Override
           public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
             if (begun.incrementAndGet() > 4) {
+              clockNanos.set(Duration.ofSeconds(50).toNanos());
               never.await();
             }
             return faulty.run(cluster);
@@ -269,7 +274,18 @@ final class HuntTest {
             return faulty.shrink(directory, finding, output, turns);
           }
         };
-    assertThat(hunt(5, 3, slow).causes())
+    // The hunt ends after one whole poll in its last quarter, and after its minimizations.
+    AtomicInteger latePolls = new AtomicInteger();
+    afterPoll =
+        () -> {
+          if (clockNanos.get() > 0
+              && latePolls.incrementAndGet() > 1
+              && (!isMinimized
+                  || List.copyOf(told).stream().anyMatch(it -> it.startsWith("minimized")))) {
+            clockNanos.set(Duration.ofSeconds(60).toNanos());
+          }
+        };
+    assertThat(hunt(5, slow).causes())
         .isNotEmpty()
         .allMatch(cause -> (cause.shrunk() != null) == isMinimized);
   }
@@ -511,6 +527,7 @@ final class HuntTest {
                     cluster.workload(),
                     cluster.faults(),
                     cluster.pace(),
+                    false,
                     cluster.seed(),
                     1,
                     cluster.store(),
@@ -648,5 +665,32 @@ final class HuntTest {
             });
     assertThat(record.causes()).hasSize(1);
     assertThat(record.numbers().rounds()).isEqualTo(1);
+  }
+
+  @Test
+  void variantsCountAsTheirWorkloadAndTheSummarySaysWhereTheTimeWent() throws Exception {
+    variety = new Hunt.HuntVariety(List.of("pause"), true, false);
+    HuntRecord record =
+        hunt(
+            2,
+            new FaultyLab() {
+              @Override
+              public Path run(HuntedCluster cluster) throws IOException {
+                clockNanos.addAndGet(Duration.ofSeconds(20).toNanos());
+                Path results = Files.createDirectories(cluster.store().resolve("test"));
+                Files.writeString(results.resolve("results.edn"), "{:valid? true}");
+                Files.writeString(
+                    results.resolve("rounds.edn"),
+                    "{:workload \"set:skewed\" :workloads [\"set:skewed\" \"set\"] :valid? true"
+                        + " :worked-nanos 15000000000 :pace :"
+                        + cluster.pace().label()
+                        + "}\n");
+                return results;
+              }
+            });
+    assertThat(record.workloads()).containsExactly("set");
+    assertThat(record.missingWorkloads()).isEmpty();
+    assertThat(record.rounds("set")).as("rounds without failovers").isEqualTo(1);
+    assertThat(summary(record)).contains("50 % at the failover pace; 25 % between rounds");
   }
 }
