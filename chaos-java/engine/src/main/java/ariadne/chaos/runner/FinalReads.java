@@ -12,9 +12,15 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.FinalAgreement;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
+import ariadne.checker.model.SequentialModel;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -74,8 +80,37 @@ record FinalReads(
   }
 
   private void readAll(List<String> nodes, int pass) throws InterruptedException {
+    // The final reads of other workloads consume elements, or share a position.
+    boolean areIndependent =
+        workload.model() == SequentialModel.CAS_REGISTER
+            || workload.model() == SequentialModel.SET
+            || workload.model().isTransactional();
+    if (plan.isHunted() && areIndependent) {
+      readInParallel(nodes, pass);
+      return;
+    }
     for (String node : nodes) {
       reader(node, pass).finalReads();
+    }
+  }
+
+  private void readInParallel(List<String> nodes, int pass) throws InterruptedException {
+    List<Callable<Void>> readers = new ArrayList<>();
+    for (String node : nodes) {
+      readers.add(
+          () -> {
+            reader(node, pass).finalReads();
+            return null;
+          });
+    }
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Void> reader : threads.invokeAll(readers)) {
+        reader.get();
+      }
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException failure
+          ? failure
+          : new IllegalStateException("the final reads failed", e.getCause());
     }
   }
 

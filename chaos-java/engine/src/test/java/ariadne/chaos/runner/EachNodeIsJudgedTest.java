@@ -136,7 +136,9 @@ final class EachNodeIsJudgedTest {
   @Test
   @Timeout(120)
   void aHuntDoesNotWaitForNodesThatAreUpToDate() throws Exception {
-    assertThat(huntedVerdict(new NodesInMemory(""), 999)).isEqualTo(Validity.VALID);
+    NodesInMemory nodes = new NodesInMemory("");
+    assertThat(huntedVerdict(nodes, 999)).isEqualTo(Validity.VALID);
+    assertThat(nodes.readInTheEnd).containsExactly("n1", "n2", "n3");
   }
 
   @ParameterizedTest
