@@ -55,6 +55,11 @@
                (longest-outage (remove :last-read? client-ops))
                Exercise/NOT_MEASURED))
 
+(defn- remarks [ops results]
+  (concat (coverage/lines results)
+          [(str "Successful final reads, in addition: "
+                (count (filter #(and (:last-read? %) (= :ok (:type %))) ops)))]))
+
 (def ^:private linked-files
   "Patterns of paths in a test's directory, in the order of their links."
   [[#".*linear\.svg" "Knossos's counterexample"]
@@ -94,7 +99,7 @@
                                TestFacts/NOT_SEARCHED [])
                    (if (seq ops) (HistorySpans/of (own-checker/history ops)) [])
                    true
-                   (coverage/lines results)
+                   (remarks ops results)
                    []
                    (links directory)
                    (page-faults/node-facts history)))

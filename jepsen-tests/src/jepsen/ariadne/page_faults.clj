@@ -50,7 +50,8 @@
 
 (defn- measurement [kind {:keys [dropped shift after] :as measured}]
   (case kind
-    :partition (when (effects/cut? measured) (str "dropped " dropped " packets"))
+    :partition (when (effects/cut? measured)
+                 (str "dropped " dropped (if (= 1 dropped) " packet" " packets")))
     :kill      (when (effects/killed? measured) "died")
     :pause     (when (effects/paused? measured) "stopped")
     :damage    (when (effects/corrupted? measured) "has a changed byte")

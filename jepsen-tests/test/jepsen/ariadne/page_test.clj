@@ -61,6 +61,14 @@
                               {:title "coverage", :valid? :unknown, :why "no <b>effect"})
                      "<h1>Unknown</h1>" "Knossos: valid" "coverage: unknown" "no &lt;b&gt;eff"))))
 
+(deftest the-charts-show-the-operations-of-every-workload
+  (doseq [calls [[[:ok :add [7 1]] [:ok :read [7 #{1}]]]
+                 [[:ok :txn [[:append 1 2] [:r 1 [2]]]] [:info :txn [[:w 2 3]] {:error :timeout}]]
+                 [(histories/transfer {} 1 0 1 3) [:ok :read {0 2, 1 8}]]]]
+    (with-redefs [own-checker/report (constantly {:valid? true})]
+      (is (nil? (missing (page-of (apply histories/serial calls) true {:valid? true})
+                         "\"allPoints\":2"))))))
+
 (deftest an-empty-history-has-a-page
   (is (nil? (missing (page-of [] :unknown {:valid? true}) "<h1>Unknown</h1>"))))
 
