@@ -140,9 +140,11 @@
 (defn- invert-byte-command
   "A shell command that inverts a byte in the first quarter of a segment. It must not hit the last
   record: the node would take it for a torn tail and cut it, and no database survives that. The
-  end of a segment is preallocated zeros. It prints the place, the old byte and the new one."
+  end of a segment is preallocated zeros, so only its other bytes count for its length. It prints
+  the place, the old byte and the new one."
   [data thousandth]
-  (str "f=$(ls -S " data "/*.seg | head -n 1); n=$(stat -c %s $f); o=$((n / 4 * " thousandth
+  (str "f=$(ls -S " data "/*.seg | head -n 1); n=$(LC_ALL=C tr -d '\\000' <$f | wc -c); "
+       "o=$((n / 4 * " thousandth
        " / 1000)); b=$(od -An -tu1 -j $o -N 1 $f | tr -d ' '); "
        "printf \"\\\\$(printf %03o $((255 - b)))\" "
        "| dd of=$f bs=1 seek=$o conv=notrunc 2>/dev/null; "

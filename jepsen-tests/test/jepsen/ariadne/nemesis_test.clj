@@ -153,7 +153,7 @@
   (let [directory (.toFile (java.nio.file.Files/createTempDirectory
                              "segments" (make-array java.nio.file.attribute.FileAttribute 0)))
         file (java.io.File. directory "00000001.seg")
-        before (byte-array (map #(unchecked-byte (* 7 %)) (range 2000)))]
+        before (byte-array 100000 (map #(unchecked-byte (inc (* 2 %))) (range 2000)))]
     (try
       (doseq [thousandth [0 333 999]]
         (with-open [out (java.io.FileOutputStream. file)] (.write out before))
