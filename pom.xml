@@ -59,6 +59,7 @@
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-pages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>ariadne</groupId><artifactId>ariadne-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-checker</artifactId><version>${project.version}</version></dependency>

@@ -15,6 +15,7 @@
   <modules>
     <module>paxos</module>
     <module>paxos-page</module>
+    <module>client</module>
     <module>node</module>
     <module>archive</module>
     <module>etcd</module>

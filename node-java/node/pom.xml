@@ -12,9 +12,10 @@
   <packaging>jar</packaging>
   <name>Ariadne node</name>
 
-  <description>The server: chain on disk, key-value state machine, wire, transport, client, command line.</description>
+  <description>The server: chain on disk, replication, audit, command line.</description>
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-cli</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-client</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

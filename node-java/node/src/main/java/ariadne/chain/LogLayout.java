@@ -89,7 +89,7 @@ final class LogLayout {
   static final int START_BYTES = SECOND_HEADER + SEGMENT_HEADER_BYTES;
 
   /** Parent and count. */
-  static final int BLOCK_FIXED_BYTES = Sha256Hasher.HASH_BYTES + Integer.BYTES;
+  static final int BLOCK_FIXED_BYTES = Sha256Hasher.BODY_FIXED_BYTES;
 
   static final byte PROMISED = 1;
   static final byte ACCEPTED = 2;

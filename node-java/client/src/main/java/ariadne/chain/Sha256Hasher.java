@@ -22,6 +22,7 @@ import java.util.List;
  */
 public final class Sha256Hasher implements Hasher {
   public static final int HASH_BYTES = 32;
+  static final int BODY_FIXED_BYTES = HASH_BYTES + Integer.BYTES;
   private static final byte VERSION = 1;
   private static final int PREFIX_BYTES = 9;
   private static final String GENESIS = "ariadne genesis";
@@ -68,10 +69,7 @@ public final class Sha256Hasher implements Hasher {
     int count = block.transactions().size();
     ByteBuffer bytes =
         ByteBuffer.allocate(
-            PREFIX_BYTES
-                + LogLayout.BLOCK_FIXED_BYTES
-                + Integer.BYTES * count
-                + (int) block.sizeBytes());
+            PREFIX_BYTES + BODY_FIXED_BYTES + Integer.BYTES * count + (int) block.sizeBytes());
     put(bytes.put(VERSION).putLong(block.height()), block.parent());
     bytes.putInt(count);
     block.transactions().forEach(transaction -> bytes.putInt(transaction.length).put(transaction));
@@ -80,7 +78,7 @@ public final class Sha256Hasher implements Hasher {
 
   /** Reverses {@link #encode} and computes the hash; null if the bytes are malformed. */
   public static Block decode(ByteBuffer bytes, int maxTransactions) {
-    if (bytes.remaining() < PREFIX_BYTES + LogLayout.BLOCK_FIXED_BYTES || bytes.get() != VERSION) {
+    if (bytes.remaining() < PREFIX_BYTES + BODY_FIXED_BYTES || bytes.get() != VERSION) {
       return null;
     }
     long height = bytes.getLong();

@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>ariadne</groupId>
+    <artifactId>ariadne-node-java</artifactId>
+    <version>0.5.0</version>
+  </parent>
+  <artifactId>ariadne-client</artifactId>
+  <packaging>jar</packaging>
+  <name>Ariadne client</name>
+
+  <description>The Java client, with the data model, wire format and transport that it shares with the server.</description>
+  <dependencies>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId></dependency>
+  </dependencies>
+</project>
