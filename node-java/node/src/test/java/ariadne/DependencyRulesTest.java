@@ -102,6 +102,7 @@ class DependencyRulesTest {
                   "java.security"),
           "ariadne.cli",
               List.of(
+                  "ariadne.paxos",
                   "ariadne.client",
                   "ariadne.settings",
                   "ariadne.audit",

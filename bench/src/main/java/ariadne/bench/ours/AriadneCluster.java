@@ -12,6 +12,7 @@ import ariadne.kv.Bytes;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.StatusField;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ record AriadneCluster(PeerProcesses processes, List<Integer> ports) implements P
                 .withTimeouts(1000, 500);
         if (AriadneClient.await(network.client(settings).status())
             instanceof Outcome.Ok<ClientResponse.StatusReport> ok) {
-          String name = ok.value().entries().getOrDefault("follows", "");
+          String name = ok.value().get(StatusField.FOLLOWS);
           if (!name.isEmpty()) {
             return Integer.parseInt(name.substring(1)) - 1;
           }

@@ -9,6 +9,7 @@ import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.StatusField;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,8 +78,24 @@ final class NodeSampler implements AutoCloseable {
     Outcome<ClientResponse.StatusReport> outcome = AriadneClient.await(clients.get(node).status());
     long wallMillis = System.currentTimeMillis();
     return outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-        ? Optional.of(NodeState.of(node, ok.value().entries(), before, wallMillis))
+        ? Optional.of(sampleOf(node, ok.value(), before, wallMillis))
         : Optional.empty();
+  }
+
+  static NodeState sampleOf(
+      String node, ClientResponse.StatusReport status, long timeNanos, long correctWallMillis) {
+    return new NodeState(
+        node,
+        status.get(StatusField.ID),
+        status.get(StatusField.PID),
+        timeNanos,
+        status.get(StatusField.LEADS).toString(),
+        status.get(StatusField.PROMISED).toString(),
+        status.get(StatusField.DECIDED),
+        status.get(StatusField.APPLIED),
+        status.get(StatusField.TIP_HASH),
+        status.get(StatusField.STATE_HASH),
+        status.get(StatusField.WALL_MILLIS) - correctWallMillis);
   }
 
   /** The nodes that claim to lead in their latest sample, the highest ballot first. */

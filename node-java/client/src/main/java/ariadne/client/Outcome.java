@@ -1,6 +1,7 @@
 package ariadne.client;
 
 import ariadne.kv.OperationId;
+import ariadne.wire.MembershipRefusal;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,11 @@ public sealed interface Outcome<T> {
 
   /** Why there is no result; empty when there is one. */
   String why();
+
+  /** Why a change of members was refused; empty for any other outcome. */
+  default Optional<MembershipRefusal> membershipRefusal() {
+    return this instanceof Failed ? MembershipRefusal.decode(why()) : Optional.empty();
+  }
 
   /** This failure as the outcome of another operation. Not for {@link Ok}. */
   default <U> Outcome<U> withoutResult() {

@@ -6,6 +6,7 @@ import ariadne.kv.Entry;
 import ariadne.kv.ExecutedRequest;
 import ariadne.kv.LeaseStatus;
 import ariadne.kv.Member;
+import ariadne.paxos.Ballot;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import java.util.Collections;
@@ -107,8 +108,29 @@ public sealed interface ClientResponse {
    * @param entries in the order in which to print them
    */
   record StatusReport(Map<String, String> entries) implements ClientResponse {
+    /** Stands for a node that does not respond. */
+    public static final StatusReport EMPTY = new StatusReport(Map.of());
+
     public StatusReport {
       entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+    }
+
+    /** The field's value, or its default unless the report {@link #has} it. */
+    public <T> T get(StatusField<T> field) {
+      return field.get(entries);
+    }
+
+    /** Whether the node reported a well-formed value. */
+    public boolean has(StatusField<?> field) {
+      return field.find(entries).isPresent();
+    }
+
+    public boolean isEmpty() {
+      return entries.isEmpty();
+    }
+
+    public boolean isLeader() {
+      return !get(StatusField.LEADS).equals(Ballot.ZERO);
     }
   }
 

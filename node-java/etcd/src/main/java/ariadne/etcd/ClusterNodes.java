@@ -119,7 +119,7 @@ final class ClusterNodes {
         .thenApply(
             outcome ->
                 outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-                    ? NodeStatus.of(ok.value().entries())
+                    ? NodeStatus.of(ok.value())
                     : NodeStatus.UNKNOWN);
   }
 

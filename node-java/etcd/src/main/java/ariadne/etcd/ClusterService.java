@@ -19,6 +19,7 @@ import ariadne.etcd.api.EtcdApi.MemberUpdateResponse;
 import ariadne.wire.ClientRequest.ChangeMember;
 import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.MembershipRefusal;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -181,7 +182,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private static ClientResponse.Executed changed(Outcome<ClientResponse.Executed> outcome) {
     if (outcome instanceof Outcome.Failed<ClientResponse.Executed> failed) {
-      if (failed.why().contains("behind: try again") || failed.why().contains("does not respond")) {
+      MembershipRefusal refusal = failed.membershipRefusal().orElse(null);
+      if (refusal == MembershipRefusal.CATCHING_UP || refusal == MembershipRefusal.UNREACHABLE) {
         throw EtcdError.LEARNER_NOT_READY.exception();
       } else if (failed.reason() == FailureReason.BUSY) {
         throw EtcdError.UNHEALTHY_CLUSTER.exception();

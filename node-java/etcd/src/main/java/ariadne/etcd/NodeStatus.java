@@ -1,16 +1,18 @@
 package ariadne.etcd;
 
 import ariadne.etcd.api.EtcdApi.AlarmType;
+import ariadne.paxos.Ballot;
 import ariadne.server.NodeHealth;
+import ariadne.wire.ClientResponse.StatusReport;
+import ariadne.wire.MemberRole;
+import ariadne.wire.StatusField;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What the front end needs to know of a node, from its status.
  *
  * @param id of the node in the chain
- * @param role member, learner, joining or removed
  * @param leader id of the member that it follows; 0 for none
  * @param epoch how often the members have changed
  * @param term grows with each leader
@@ -21,7 +23,7 @@ import java.util.Map;
 record NodeStatus(
     int id,
     String name,
-    String role,
+    MemberRole role,
     int leader,
     int epoch,
     long term,
@@ -36,54 +38,48 @@ record NodeStatus(
     List<AlarmType> alarms,
     NodeHealth health) {
   /** Of a node that does not answer. */
-  static final NodeStatus UNKNOWN = of(Map.of());
+  static final NodeStatus UNKNOWN = of(StatusReport.EMPTY);
 
   private static final int ROUND_BITS = 32;
 
-  static NodeStatus of(Map<String, String> status) {
+  static NodeStatus of(StatusReport status) {
     List<AlarmType> alarms = new ArrayList<>();
-    if (status.getOrDefault("full", "no").equals("yes")) {
+    if (status.get(StatusField.FULL)) {
       alarms.add(AlarmType.NOSPACE);
     }
     NodeHealth health = NodeHealth.of(status);
     if (health.hasAlarm()) {
       alarms.add(AlarmType.CORRUPT);
     }
-    String urls = status.getOrDefault("client-urls", "");
     return new NodeStatus(
-        (int) number(status, "id"),
-        status.getOrDefault("node", ""),
-        status.getOrDefault("role", ""),
-        (int) number(status, "leader-id"),
-        (int) number(status, "epoch"),
-        term(status.getOrDefault("accepted", "0.0.0")),
-        number(status, "revision"),
-        number(status, "decided"),
-        number(status, "applied"),
-        number(status, "memory-bytes"),
-        number(status, "quota-bytes"),
-        number(status, "keys"),
-        number(status, "pending-writes"),
-        urls.isEmpty() ? List.of() : List.of(urls.split(",", -1)),
+        status.get(StatusField.ID),
+        status.get(StatusField.NODE),
+        status.get(StatusField.ROLE),
+        status.get(StatusField.LEADER_ID),
+        status.get(StatusField.EPOCH),
+        term(status.get(StatusField.ACCEPTED)),
+        status.get(StatusField.REVISION),
+        status.get(StatusField.DECIDED),
+        status.get(StatusField.APPLIED),
+        status.get(StatusField.MEMORY_BYTES),
+        status.get(StatusField.QUOTA_BYTES),
+        status.get(StatusField.KEYS),
+        status.get(StatusField.PENDING_WRITES),
+        status.get(StatusField.CLIENT_URLS),
         List.copyOf(alarms),
         health);
   }
 
   boolean isLearner() {
-    return role.equals("learner");
+    return role == MemberRole.LEARNER;
   }
 
   boolean isRemoved() {
-    return role.equals("removed");
-  }
-
-  private static long number(Map<String, String> status, String name) {
-    return Long.parseLong(status.getOrDefault(name, "0"));
+    return role == MemberRole.REMOVED;
   }
 
   /** A ballot's epoch and round as one number, which etcd's clients compare. */
-  private static long term(String ballot) {
-    String[] parts = ballot.split("\\.", -1);
-    return (Long.parseLong(parts[0]) << ROUND_BITS) + Long.parseLong(parts[1]);
+  private static long term(Ballot ballot) {
+    return ((long) ballot.epoch() << ROUND_BITS) + ballot.round();
   }
 }

@@ -11,6 +11,7 @@ import ariadne.transport.Endpoint;
 import ariadne.transport.TlsSettings;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.StatusField;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +32,7 @@ record RunningCluster(String id, ClientResponse.MemberList members) {
       Outcome<ClientResponse.MemberList> list = AriadneClient.await(client.members());
       if (status instanceof Outcome.Ok<ClientResponse.StatusReport> ok
           && list instanceof Outcome.Ok<ClientResponse.MemberList> known) {
-        String cluster = ok.value().entries().getOrDefault("cluster", "");
+        String cluster = ok.value().get(StatusField.CLUSTER);
         return new RunningCluster(cluster.replaceFirst(".*-", ""), known.value());
       }
       throw new BadInput(

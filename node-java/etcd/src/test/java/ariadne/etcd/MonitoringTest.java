@@ -2,6 +2,7 @@ package ariadne.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.wire.ClientResponse.StatusReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,8 @@ class MonitoringTest {
   })
   void theHealthPageAgreesWithTheStatusCommand(
       String leader, String votes, String alarm, String reason) {
-    NodeStatus status = NodeStatus.of(Map.of("follows", leader, "votes", votes, "alarm", alarm));
+    NodeStatus status =
+        NodeStatus.of(new StatusReport(Map.of("follows", leader, "votes", votes, "alarm", alarm)));
     assertThat(Monitoring.unhealthyReason(status, false, List.of())).isEqualTo(reason);
     assertThat(status.health().isHealthy()).isEqualTo(reason.isEmpty());
   }

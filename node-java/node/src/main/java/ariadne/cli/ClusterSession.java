@@ -128,7 +128,7 @@ final class ClusterSession implements Closeable {
    * The status of each node, requested from all at the same time; empty for a node that does not
    * respond.
    */
-  Map<String, Map<String, String>> nodeStates() {
+  Map<String, ClientResponse.StatusReport> nodeStates() {
     Map<String, AriadneClient> clients = new LinkedHashMap<>();
     Map<String, CompletableFuture<Outcome<ClientResponse.StatusReport>>> pending =
         new LinkedHashMap<>();
@@ -136,14 +136,14 @@ final class ClusterSession implements Closeable {
       clients.put(node, clientOf(node));
       pending.put(node, clients.get(node).status());
     }
-    Map<String, Map<String, String>> nodeStates = new LinkedHashMap<>();
+    Map<String, ClientResponse.StatusReport> nodeStates = new LinkedHashMap<>();
     pending.forEach(
         (node, response) ->
             nodeStates.put(
                 node,
                 AriadneClient.await(response) instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-                    ? ok.value().entries()
-                    : Map.of()));
+                    ? ok.value()
+                    : ClientResponse.StatusReport.EMPTY));
     clients.values().forEach(AriadneClient::close);
     return nodeStates;
   }

@@ -2,6 +2,9 @@ package ariadne.cli;
 
 import ariadne.command.Main;
 import ariadne.server.NodeHealth;
+import ariadne.wire.ClientResponse.StatusReport;
+import ariadne.wire.MemberRole;
+import ariadne.wire.StatusField;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,10 +13,9 @@ import java.util.Map;
 /** The status and health of each node, and whether a quorum responds. */
 final class ClusterStatus {
   private static final int HASH_CHARS = 12;
-  private static final String NO_BALLOT = "0.0.0";
 
   private final Map<String, String> addresses;
-  private final Map<String, Map<String, String>> states;
+  private final Map<String, StatusReport> states;
 
   /** Asks all nodes, and blocks until each has responded or timed out. */
   ClusterStatus(ClusterSession session) {
@@ -27,7 +29,7 @@ final class ClusterStatus {
 
   /** Returns exit code 1 when a node does not respond. */
   int print(ResultPrinter output) {
-    int unreachable = (int) states.values().stream().filter(Map::isEmpty).count();
+    int unreachable = (int) states.values().stream().filter(StatusReport::isEmpty).count();
     boolean hasMajority = 2 * (states.size() - unreachable) > states.size();
     if (output.json()) {
       List<Map<String, Object>> nodes = new ArrayList<>();
@@ -61,41 +63,40 @@ final class ClusterStatus {
     return unreachable == 0 ? Main.DONE : Main.NOT_DONE;
   }
 
-  private static List<String> remarks(Map<String, String> state) {
+  private static List<String> remarks(StatusReport state) {
     if (state.isEmpty()) {
       return List.of();
     }
     List<String> remarks = new ArrayList<>(NodeHealth.of(state).problems());
-    if (!state.getOrDefault("warning", "").isEmpty()) {
-      remarks.add(state.get("warning"));
+    if (!state.get(StatusField.WARNING).isEmpty()) {
+      remarks.add(state.get(StatusField.WARNING));
     }
     return remarks;
   }
 
-  private static List<String> row(String name, String address, Map<String, String> state) {
+  private static List<String> row(String name, String address, StatusReport state) {
     return state.isEmpty()
         ? List.of(name, address, "does not answer")
         : List.of(
             name,
             address,
             role(state),
-            state.get("applied"),
-            state.get("promised"),
-            state.get("tip-hash").substring(0, HASH_CHARS),
-            state.get("keys"),
+            state.get(StatusField.APPLIED).toString(),
+            state.get(StatusField.PROMISED).toString(),
+            state.get(StatusField.TIP_HASH).substring(0, HASH_CHARS),
+            state.get(StatusField.KEYS).toString(),
             NodeHealth.of(state).isHealthy() ? "yes" : "no");
   }
 
-  private static String role(Map<String, String> state) {
-    String membership = state.getOrDefault("role", "member");
-    if (!membership.equals("member")) {
-      return membership;
+  private static String role(StatusReport state) {
+    MemberRole role = state.get(StatusField.ROLE);
+    if (role != MemberRole.MEMBER) {
+      return role.word();
     }
-    return state.get("leads").equals(NO_BALLOT) ? "follower" : "leader";
+    return state.isLeader() ? "leader" : "follower";
   }
 
-  private static Map<String, Object> fields(
-      String name, String address, Map<String, String> state) {
+  private static Map<String, Object> fields(String name, String address, StatusReport state) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", name);
     fields.put("address", address);
@@ -103,12 +104,12 @@ final class ClusterStatus {
     NodeHealth health = NodeHealth.of(state);
     if (!state.isEmpty()) {
       fields.put("role", role(state));
-      fields.put("height", Long.parseLong(state.get("applied")));
-      fields.put("ballot", state.get("promised"));
-      fields.put("tipHash", state.get("tip-hash"));
-      fields.put("stateHash", state.get("state-hash"));
-      fields.put("keys", Long.parseLong(state.get("keys")));
-      fields.put("warning", state.get("warning"));
+      fields.put("height", state.get(StatusField.APPLIED));
+      fields.put("ballot", state.get(StatusField.PROMISED).toString());
+      fields.put("tipHash", state.get(StatusField.TIP_HASH));
+      fields.put("stateHash", state.get(StatusField.STATE_HASH));
+      fields.put("keys", state.get(StatusField.KEYS));
+      fields.put("warning", state.get(StatusField.WARNING));
       fields.put("follows", health.leader());
       fields.put("votes", health.isVoting());
       fields.put("alarm", health.alarm());

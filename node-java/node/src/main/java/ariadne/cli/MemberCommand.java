@@ -14,6 +14,8 @@ import ariadne.transport.CertificateFiles;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.MembershipRefusal;
+import ariadne.wire.StatusField;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,9 +198,9 @@ public final class MemberCommand implements Subcommand {
         return output.printFailedRead(new LinkedHashMap<>(), status);
       }
       // Without this setting, the new node would accept changes of members from any client.
-      String administrators = report.value().entries().get(PortSettings.ADMINISTRATORS);
-      if (administrators != null) {
-        lines.add(PortSettings.ADMINISTRATORS + "=" + administrators);
+      if (report.value().has(StatusField.ADMINISTRATORS)) {
+        List<String> administrators = report.value().get(StatusField.ADMINISTRATORS);
+        lines.add(PortSettings.ADMINISTRATORS + "=" + String.join(",", administrators));
       }
       Files.createDirectories(dir);
       shared.save(file, lines.toArray(String[]::new));
@@ -265,8 +267,7 @@ public final class MemberCommand implements Subcommand {
           return Main.DONE;
         }
         boolean catchingUp =
-            outcome instanceof Outcome.Failed<ClientResponse.Executed> refused
-                && refused.why().contains("behind: try again when it has caught up");
+            outcome.membershipRefusal().orElse(null) == MembershipRefusal.CATCHING_UP;
         if (!catchingUp || second == CATCH_UP_TIMEOUT_SECONDS) {
           int code = output.printFailedWrite(new LinkedHashMap<>(), outcome);
           if (code == Main.UNKNOWN) {

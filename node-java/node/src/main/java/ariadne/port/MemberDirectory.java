@@ -7,6 +7,7 @@ import ariadne.settings.IdTakenException;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.Remedies;
 import ariadne.transport.Endpoint;
+import ariadne.wire.MemberRole;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -161,19 +162,18 @@ public final class MemberDirectory {
         : "node " + id + " is not one of the other members of " + config.clusterName();
   }
 
-  /** For the status: member, learner, joining or removed. */
-  public String role() {
+  public MemberRole role() {
     if (isMember()) {
-      return "member";
+      return MemberRole.MEMBER;
     }
     boolean removed = config.self().id() < nextId && !isLearner;
-    return removed ? "removed" : awaitsPromotion ? "learner" : "joining";
+    return removed ? MemberRole.REMOVED : awaitsPromotion ? MemberRole.LEARNER : MemberRole.JOINING;
   }
 
   /** The response to clients while this node is not a member. */
   public String notMemberMessage() {
     String self = config.self().name();
-    return role().equals("removed")
+    return role() == MemberRole.REMOVED
         ? self + " was removed from " + config.clusterName() + "; ask another node"
         : self + " is not a member of " + config.clusterName() + " yet; ask another node";
   }

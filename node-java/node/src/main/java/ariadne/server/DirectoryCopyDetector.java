@@ -114,12 +114,12 @@ final class DirectoryCopyDetector {
 
   /** For the status: why this node does not vote yet. */
   String notRecognizedReason() {
-    return "no: "
-        + (refusal.isEmpty()
-            ? origin == DirectoryOrigin.COPY
-                ? copyReason()
-                : "a majority must first confirm that its directory is the newest"
-            : refusal);
+    if (!refusal.isEmpty()) {
+      return refusal;
+    }
+    return origin == DirectoryOrigin.COPY
+        ? copyReason()
+        : "a majority must first confirm that its directory is the newest";
   }
 
   /** The newest state that a member reported. */

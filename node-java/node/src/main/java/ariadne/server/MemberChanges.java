@@ -15,8 +15,10 @@ import ariadne.transport.Endpoint;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.MembershipRefusal;
+import ariadne.wire.StatusField;
+import ariadne.wire.VotingState;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.logging.log4j.LogManager;
@@ -28,9 +30,6 @@ import org.apache.logging.log4j.Logger;
  * first. See Ongaro's thesis, sections 4.1 and 4.2.1.
  */
 final class MemberChanges {
-  /** What a recovering node reports as its {@code votes}. */
-  static final String RECOVERING = "no: recovering";
-
   private static final long RESPONSE_TIMEOUT_MILLIS = 3000;
   private static final Logger LOG = LogManager.getLogger(MemberChanges.class);
 
@@ -72,7 +71,7 @@ final class MemberChanges {
           connection,
           requestId,
           ClientResponse.RefusalCode.BUSY,
-          "another change of the members is in progress");
+          MembershipRefusal.CHANGE_IN_PROGRESS.message());
     } else if (request.kind() != MemberChangeKind.ADD
         && request.kind() != MemberChangeKind.REPLACE) {
       proposeOrRefuse(connection, requestId, request, "");
@@ -185,22 +184,22 @@ final class MemberChanges {
     String name = request.name();
     boolean known = current.named(name) != null;
     switch (request.kind()) {
-      case ADD -> require(!known, name + " is already a member");
+      case ADD -> require(!known, MembershipRefusal.ALREADY_A_MEMBER.message(name));
       case REMOVE -> {
-        require(known, "there is no member " + name);
-        require(current.members().size() > 1, name + " is the only member");
+        require(known, MembershipRefusal.NO_SUCH_MEMBER.message(name));
+        require(current.members().size() > 1, MembershipRefusal.ONLY_MEMBER.message(name));
         return;
       }
-      case REPLACE -> require(known, "there is no member " + name);
+      case REPLACE -> require(known, MembershipRefusal.NO_SUCH_MEMBER.message(name));
       case MOVE -> {
-        require(known, "there is no member " + name);
+        require(known, MembershipRefusal.NO_SUCH_MEMBER.message(name));
         requireUnusedAddress(current, request);
       }
       case ANNOUNCE, ANNOUNCE_LEARNER -> requireUnusedAddress(current, request);
       case REMOVE_LEARNER ->
           require(
               current.learnerAt(request.address()) != null,
-              "no learner is expected at " + request.address());
+              MembershipRefusal.NO_SUCH_LEARNER.message(request.address()));
     }
     Endpoint.parse(name, addressOf(request));
   }
@@ -210,7 +209,7 @@ final class MemberChanges {
         current.learnerAt(request.address()) == null
             && directory.members().stream()
                 .noneMatch(member -> member.address().equals(request.address())),
-        "another member is at " + request.address());
+        MembershipRefusal.ADDRESS_IN_USE.message(request.address()));
   }
 
   private static void require(boolean condition, String otherwise) {
@@ -236,19 +235,13 @@ final class MemberChanges {
     }
     return reachable >= needed
         ? ""
-        : "of the "
-            + next.members().size()
-            + " members after it "
-            + needed
-            + " must be up, and only "
-            + reachable
-            + (reachable == 1 ? " is" : " are")
-            + "; bring back "
-            + missing
-            + " before you "
-            + request.kind().name().toLowerCase(Locale.ROOT)
-            + " "
-            + request.name();
+        : MembershipRefusal.NO_QUORUM.message(
+            next.members().size(),
+            needed,
+            reachable + (reachable == 1 ? " is" : " are"),
+            missing,
+            request.kind().name().toLowerCase(Locale.ROOT),
+            request.name());
   }
 
   /** The id that the joining node must have. */
@@ -261,52 +254,35 @@ final class MemberChanges {
   private String notReady(
       ClientRequest.ChangeMember request, Outcome<ClientResponse.StatusReport> outcome) {
     return outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-        ? notReady(request, ok.value().entries())
-        : request.name()
-            + " does not respond at "
-            + addressOf(request)
-            + " ("
-            + outcome.why()
-            + "): "
-            + directory.remedies().start().formatted(nextId(request));
+        ? notReady(request, ok.value())
+        : MembershipRefusal.UNREACHABLE.message(
+            request.name(),
+            addressOf(request),
+            outcome.why(),
+            directory.remedies().start().formatted(nextId(request)));
   }
 
-  private String notReady(ClientRequest.ChangeMember request, Map<String, String> status) {
-    String decided = status.getOrDefault("decided", "");
-    String id = status.getOrDefault("id", "");
-    if (!request.name().equals(status.get("node")) || !decided.matches("\\d{1,18}")) {
-      return "at "
-          + addressOf(request)
-          + " there is "
-          + status.get("node")
-          + ", not "
-          + request.name();
-    } else if (!id.equals(Integer.toString(nextId(request)))) {
-      return request.name()
-          + " was formatted with id="
-          + id
-          + ", the next member has id="
-          + nextId(request)
-          + ": stop it, and "
-          + directory.remedies().join().formatted(request.name())
-          + " into an empty directory";
-    } else if (RECOVERING.equals(status.get("votes"))) {
-      return request.name()
-          + " is recovering from a damaged disk: let it join with an empty directory";
-    }
+  private String notReady(ClientRequest.ChangeMember request, ClientResponse.StatusReport status) {
+    String name = request.name();
+    String found = status.get(StatusField.NODE);
+    int id = status.get(StatusField.ID);
     int rules = stateMachine.store.rules();
-    if (RulesUpgrade.knownRules(status) < rules) {
-      return request.name()
-          + " does not know rules "
-          + rules
-          + " of execution, by which the chain goes on: start it with the version that the members"
-          + " run";
+    if (!name.equals(found) || !status.has(StatusField.DECIDED)) {
+      return MembershipRefusal.WRONG_NODE.message(addressOf(request), found, name);
+    } else if (id != nextId(request)) {
+      return MembershipRefusal.WRONG_ID.message(
+          name, id, nextId(request), directory.remedies().join().formatted(name));
+    } else if (status.get(StatusField.VOTES).equals(VotingState.RECOVERING)) {
+      return MembershipRefusal.RECOVERING.message(name);
+    } else if (status.get(StatusField.KNOWN_RULES) < rules) {
+      return MembershipRefusal.OLD_RELEASE.message(name, rules);
     }
-    long behind = stateMachine.applied() - Long.parseLong(decided);
+    long behind = stateMachine.applied() - status.get(StatusField.DECIDED);
     // A node that does not know the current members may know only removed ones.
-    boolean knowsThem = Integer.toString(currentConfig().epoch()).equals(status.get("epoch"));
+    boolean knowsThem =
+        status.has(StatusField.EPOCH) && status.get(StatusField.EPOCH) == currentConfig().epoch();
     return knowsThem && behind <= limits.catchUpBlocks()
         ? ""
-        : request.name() + " is " + behind + " blocks behind: try again when it has caught up";
+        : MembershipRefusal.CATCHING_UP.message(name, behind);
   }
 }

@@ -34,7 +34,6 @@ import ariadne.server.ProposalQueue.Proposal;
 import ariadne.settings.Environment;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
-import ariadne.settings.PortSettings;
 import ariadne.transport.Connection;
 import ariadne.transport.ConnectionHandler;
 import ariadne.transport.LocalConnection;
@@ -43,7 +42,9 @@ import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.Frame;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.StatusField;
 import ariadne.wire.TransactionCodec;
+import ariadne.wire.VotingState;
 import ariadne.wire.WireException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -714,58 +715,61 @@ public final class Node implements AutoCloseable {
   public Map<String, String> status() {
     AcceptorState acceptorState = stateMachine.replica.acceptorState();
     Map<String, String> status = new LinkedHashMap<>();
-    status.put("node", config.self().name());
-    status.put("id", Integer.toString(config.self().id()));
-    status.put("cluster", config.cluster());
-    status.put("pid", Long.toString(environment.processId()));
-    status.put("leads", stateMachine.replica.leadingBallot().toString());
-    status.put("follows", directory.nameOf(stateMachine.replica.knownLeader()));
-    status.put("leader-id", Integer.toString(stateMachine.replica.knownLeader()));
-    status.put("promised", acceptorState.promised().toString());
-    status.put("accepted", acceptorState.accepted().toString());
-    status.put("tip", Long.toString(acceptorState.tip()));
-    status.put("tip-hash", acceptorState.tipHash().hex());
-    status.put("decided", Long.toString(acceptorState.decided()));
-    status.put("applied", Long.toString(stateMachine.applied()));
-    status.put("state-hash", String.format("%016x", stateMachine.store.stateHash()));
-    status.put("rules", Integer.toString(stateMachine.store.rules()));
-    status.put(RulesUpgrade.KNOWN_RULES, Integer.toString(stateMachine.store.knownRules()));
-    status.put("epoch", Integer.toString(stateMachine.replica.voters().epoch()));
-    status.put("log-start", Long.toString(stateMachine.replica.firstHeight()));
-    status.put(
-        "snapshot",
+    StatusField.NODE.put(status, config.self().name());
+    StatusField.ID.put(status, config.self().id());
+    StatusField.CLUSTER.put(status, config.cluster());
+    StatusField.PID.put(status, environment.processId());
+    StatusField.LEADS.put(status, stateMachine.replica.leadingBallot());
+    StatusField.FOLLOWS.put(status, directory.nameOf(stateMachine.replica.knownLeader()));
+    StatusField.LEADER_ID.put(status, stateMachine.replica.knownLeader());
+    StatusField.PROMISED.put(status, acceptorState.promised());
+    StatusField.ACCEPTED.put(status, acceptorState.accepted());
+    StatusField.TIP.put(status, acceptorState.tip());
+    StatusField.TIP_HASH.put(status, acceptorState.tipHash().hex());
+    StatusField.DECIDED.put(status, acceptorState.decided());
+    StatusField.APPLIED.put(status, stateMachine.applied());
+    StatusField.STATE_HASH.put(status, String.format("%016x", stateMachine.store.stateHash()));
+    StatusField.RULES.put(status, stateMachine.store.rules());
+    StatusField.KNOWN_RULES.put(status, stateMachine.store.knownRules());
+    StatusField.EPOCH.put(status, stateMachine.replica.voters().epoch());
+    StatusField.LOG_START.put(status, stateMachine.replica.firstHeight());
+    StatusField.SNAPSHOT.put(
+        status,
         snapshotter.newestHeight()
             + (snapshotter.error().isEmpty() ? "" : "; " + snapshotter.error()));
-    status.put("memory", memory.usage());
-    status.put("memory-bytes", Long.toString(stateMachine.store.bytes()));
-    status.put("quota-bytes", Long.toString(config.quotaBytes()));
-    status.put(
-        "full", space.hasRoom(environment.limits().wire().transactionBytes()) ? "no" : "yes");
-    status.put("warning", warning());
-    status.put("alarm", decidedHashes.alarm());
-    status.put(
-        "votes",
-        stateMachine.replica.recovering()
-            ? MemberChanges.RECOVERING
-            : !notServingReason().isEmpty()
-                ? "no: " + notServingReason()
-                : !directory.isMember()
-                    ? "no: not a member"
-                    : copyDetector.recognized() ? "yes" : copyDetector.notRecognizedReason());
-    status.put("role", directory.role());
-    status.put(
-        "members", String.join(", ", directory.members().stream().map(Member::name).toList()));
-    status.put("revision", Long.toString(stateMachine.store.entries().revision()));
-    status.put("oldest-revision", Long.toString(stateMachine.store.entries().oldestRevision()));
-    status.put("keys", Long.toString(stateMachine.store.keys()));
-    status.put("wall-millis", Long.toString(environment.clock().wallMillis()));
-    status.put("pending-writes", Integer.toString(clientRequests.pendingWrites()));
-    status.put("links", links.states());
-    status.put("client-urls", config.clientUrls());
+    StatusField.MEMORY.put(status, memory.usage());
+    StatusField.MEMORY_BYTES.put(status, stateMachine.store.bytes());
+    StatusField.QUOTA_BYTES.put(status, config.quotaBytes());
+    StatusField.FULL.put(status, !space.hasRoom(environment.limits().wire().transactionBytes()));
+    StatusField.WARNING.put(status, warning());
+    StatusField.ALARM.put(status, decidedHashes.alarm());
+    StatusField.VOTES.put(status, votingState());
+    StatusField.ROLE.put(status, directory.role());
+    StatusField.MEMBERS.put(status, directory.members().stream().map(Member::name).toList());
+    StatusField.REVISION.put(status, stateMachine.store.entries().revision());
+    StatusField.OLDEST_REVISION.put(status, stateMachine.store.entries().oldestRevision());
+    StatusField.KEYS.put(status, stateMachine.store.keys());
+    StatusField.WALL_MILLIS.put(status, environment.clock().wallMillis());
+    StatusField.PENDING_WRITES.put(status, clientRequests.pendingWrites());
+    StatusField.LINKS.put(status, links.states());
+    StatusField.CLIENT_URLS.put(status, List.of(config.clientUrls().split(",", -1)));
     if (config.ports().administrators() != null) {
-      status.put(PortSettings.ADMINISTRATORS, String.join(",", config.ports().administrators()));
+      StatusField.ADMINISTRATORS.put(status, config.ports().administrators());
     }
     return status;
+  }
+
+  private VotingState votingState() {
+    if (stateMachine.replica.recovering()) {
+      return VotingState.RECOVERING;
+    } else if (!notServingReason().isEmpty()) {
+      return VotingState.notVoting(notServingReason());
+    } else if (!directory.isMember()) {
+      return VotingState.NOT_A_MEMBER;
+    }
+    return copyDetector.recognized()
+        ? VotingState.VOTING
+        : VotingState.notVoting(copyDetector.notRecognizedReason());
   }
 
   private String warning() {

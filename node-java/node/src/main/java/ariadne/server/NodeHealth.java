@@ -1,24 +1,24 @@
 package ariadne.server;
 
+import ariadne.wire.ClientResponse.StatusReport;
+import ariadne.wire.StatusField;
+import ariadne.wire.VotingState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The definition of health: a node has a leader, votes, and has no divergence alarm. The reader of
  * a status derives it, so it also applies to nodes of earlier releases.
  *
  * @param leader name of the node's leader, which may be itself; empty if it has none
- * @param votes "yes", or "no: " and the reason
  * @param alarm how members have diverged; empty if they agree
  */
-public record NodeHealth(String leader, String votes, String alarm) {
-  /** Reads the entries of {@link Node#status}. */
-  public static NodeHealth of(Map<String, String> status) {
+public record NodeHealth(String leader, VotingState votes, String alarm) {
+  public static NodeHealth of(StatusReport status) {
     return new NodeHealth(
-        status.getOrDefault("follows", ""),
-        status.getOrDefault("votes", "no: it does not answer"),
-        status.getOrDefault("alarm", ""));
+        status.get(StatusField.FOLLOWS),
+        status.get(StatusField.VOTES),
+        status.get(StatusField.ALARM));
   }
 
   public boolean hasLeader() {
@@ -26,7 +26,7 @@ public record NodeHealth(String leader, String votes, String alarm) {
   }
 
   public boolean isVoting() {
-    return votes.equals("yes");
+    return votes.isVoting();
   }
 
   public boolean hasAlarm() {
@@ -44,7 +44,7 @@ public record NodeHealth(String leader, String votes, String alarm) {
       problems.add("ALARM: " + alarm);
     }
     if (!isVoting()) {
-      problems.add("NOT VOTING" + votes.replaceFirst("^no", ""));
+      problems.add("NOT VOTING: " + votes.reason());
     }
     if (!hasLeader()) {
       problems.add("NO LEADER"); // In capitals, so that "status | grep leader" does not match.

@@ -13,10 +13,10 @@ import ariadne.port.NodeClients;
 import ariadne.settings.Environment;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.StatusField;
 import ariadne.wire.TransactionCodec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -28,9 +28,6 @@ import org.apache.logging.log4j.Logger;
  * the version that it ran before.
  */
 final class RulesUpgrade {
-  /** In a status: the newest rules that the node knows. The first release does not say it. */
-  static final String KNOWN_RULES = "known-rules";
-
   private static final long PAUSE_NANOS = 1_000_000_000L;
   private static final long RESPONSE_TIMEOUT_MILLIS = 1500;
   private static final Logger LOG = LogManager.getLogger(RulesUpgrade.class);
@@ -66,12 +63,6 @@ final class RulesUpgrade {
     this.clients = clients;
     this.transactions = new TransactionCodec(environment.limits().wire());
     this.lastRequestId = environment.random().nextLong() >>> 1; // Other leaders choose others.
-  }
-
-  /** The newest rules that a node knows, by its status. */
-  static int knownRules(Map<String, String> status) {
-    String known = status.getOrDefault(KNOWN_RULES, "");
-    return known.matches("\\d{1,9}") ? Integer.parseInt(known) : 1;
   }
 
   /**
@@ -124,7 +115,7 @@ final class RulesUpgrade {
 
   private static int knownRules(AskedNode node) {
     return node.status().join() instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-        ? knownRules(ok.value().entries())
+        ? ok.value().get(StatusField.KNOWN_RULES)
         : 0;
   }
 

@@ -24,7 +24,7 @@ public record PortSettings(
     List<String> administrators,
     Endpoint etcd,
     String etcdRetention) {
-  /** The key in a node's config file and in its status. */
+  /** The key in a node's config file. */
   public static final String ADMINISTRATORS = "administrators";
 
   /** The list must fit into one entry of the status. */

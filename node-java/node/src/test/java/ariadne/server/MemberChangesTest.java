@@ -57,7 +57,7 @@ class MemberChangesTest extends ThreeNodeFixture {
             "1",
             "epoch",
             "0",
-            RulesUpgrade.KNOWN_RULES,
+            "known-rules",
             "" + ExecutionRules.NEWEST));
     cluster.changed(cluster.remove(follower()));
     assertThat(cluster.refusal(cluster.add("n4")))

@@ -69,7 +69,7 @@ class RestrictedPortTest {
     assertRefused(client.blocksByHash(List.of(), 1000));
     assertRefused(client.snapshot(0, 0, 1000));
     assertRefused(client.nominate());
-    assertThat(NodeHealth.of(cluster.ok(client.status()).entries()).problems()).isEmpty();
+    assertThat(NodeHealth.of(cluster.ok(client.status())).problems()).isEmpty();
     assertThat(cluster.ok(client.members()).current().members()).hasSize(3);
   }
 

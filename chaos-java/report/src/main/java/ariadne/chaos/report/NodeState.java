@@ -1,7 +1,5 @@
 package ariadne.chaos.report;
 
-import java.util.Map;
-
 /**
  * The status that a node reported at one time.
  *
@@ -26,27 +24,6 @@ public record NodeState(
     String stateHash,
     long offsetMillis) {
   public static final String NO_BALLOT = "0.0.0";
-
-  /** Reads the entries of a status report. */
-  public static NodeState of(
-      String node, Map<String, String> values, long timeNanos, long correctWallMillis) {
-    return new NodeState(
-        node,
-        (int) number(values, "id"),
-        number(values, "pid"),
-        timeNanos,
-        values.getOrDefault("leads", NO_BALLOT),
-        values.getOrDefault("promised", NO_BALLOT),
-        number(values, "decided"),
-        number(values, "applied"),
-        values.getOrDefault("tip-hash", ""),
-        values.getOrDefault("state-hash", ""),
-        number(values, "wall-millis") - correctWallMillis);
-  }
-
-  private static long number(Map<String, String> values, String name) {
-    return Long.parseLong(values.getOrDefault(name, "0"));
-  }
 
   public boolean leading() {
     return !leads.equals(NO_BALLOT);
