@@ -91,6 +91,8 @@ class DependencyRulesTest {
               List.of("ariadne.kv", "java.util*", "java.nio", "java.nio.charset", "java.security*"),
           "ariadne.client",
               List.of(
+                  "ariadne.chain",
+                  "ariadne.paxos",
                   "ariadne.receipt",
                   "ariadne.wire",
                   "ariadne.transport",

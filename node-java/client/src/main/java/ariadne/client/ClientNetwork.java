@@ -1,9 +1,11 @@
 package ariadne.client;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.transport.TcpTransport;
 import ariadne.transport.TlsSettings;
 import ariadne.transport.TransportLimits;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.WireLimits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -25,6 +27,11 @@ public final class ClientNetwork implements Closeable {
   private final AtomicBoolean wakeupPending = new AtomicBoolean();
   private volatile boolean closed;
   private volatile boolean ended;
+
+  /** Starts the thread, for clusters with the standard limits and no TLS. */
+  public ClientNetwork() throws IOException {
+    this(standardCodec());
+  }
 
   /**
    * Starts the thread, a daemon.
@@ -72,6 +79,15 @@ public final class ClientNetwork implements Closeable {
             this::execute,
             credentials);
     thread = Thread.ofPlatform().daemon().name("ariadne-client").start(this::run);
+  }
+
+  /** Starts the thread, for clusters with the standard limits and TLS. */
+  public static ClientNetwork withTls(TlsSettings tls) throws IOException {
+    return new ClientNetwork(standardCodec(), tls);
+  }
+
+  private static FrameCodec standardCodec() {
+    return new FrameCodec(WireLimits.STANDARD, new Sha256Hasher());
   }
 
   /** A client that opens connections and its session when it needs them. */
