@@ -28,6 +28,7 @@ public final class AriadneClient implements Closeable {
   private final Runnable onClosed;
   private final ClientProtocol protocol;
   private final MemberPoll poll;
+  private final ReceiptQueue receipts;
   private final WireLimits limits;
 
   /**
@@ -39,11 +40,13 @@ public final class AriadneClient implements Closeable {
       Runnable onClosed,
       ClientProtocol protocol,
       MemberPoll poll,
+      ReceiptQueue receipts,
       WireLimits limits) {
     this.loop = loop;
     this.onClosed = onClosed;
     this.protocol = protocol;
     this.poll = poll;
+    this.receipts = receipts;
     this.limits = limits;
   }
 
@@ -71,6 +74,9 @@ public final class AriadneClient implements Closeable {
    * Executes a put, cas or delete, and then collects the members' signatures, which have timeouts
    * of their own. The outcome is that of the write: it is ok even if the receipt is missing.
    *
+   * <p>Only a few such writes run at a time. The others wait unsent, and their timeouts start
+   * later. They fail if no receipt has arrived for a whole timeout.
+   *
    * @throws IllegalArgumentException for any other command
    */
   public CompletableFuture<Outcome<ReceiptedWrite>> writeWithReceipt(Command command) {
@@ -79,30 +85,31 @@ public final class AriadneClient implements Closeable {
             .orElseThrow(
                 () -> new IllegalArgumentException("only put, cas and delete have receipts"));
     Optional<String> violation = limits.violation(command);
-    if (violation.isPresent()) {
-      return tooLarge(violation.get());
-    }
+    return violation.isPresent()
+        ? tooLarge(violation.get())
+        : receipts.submit(() -> writeAndCollectSignatures(command, write));
+  }
+
+  private CompletableFuture<Outcome<ReceiptedWrite>> writeAndCollectSignatures(
+      Command command, SingleKeyWrite write) {
     PendingOperation<ExecutedRequest> operation =
         PendingOperation.write(command, AriadneClient::executed);
     operation.holdsResult = true;
-    return submit(operation)
-        .thenCompose(
-            outcome -> {
-              if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
-                return CompletableFuture.completedFuture(outcome.withoutResult());
-              }
-              return poll.ask(
-                      new ClientRequest.Attest(ok.id().orElseThrow()),
-                      ClientResponse.Attestation.class)
-                  .thenApply(
-                      signatures -> {
-                        loop.execute(() -> protocol.release(operation));
-                        return new Outcome.Ok<>(
-                            ReceiptAssembly.receipt(write, ok.value(), signatures),
-                            ok.node(),
-                            ok.id());
-                      });
-            });
+    protocol.submit(operation);
+    return operation.future.thenCompose(
+        outcome -> {
+          if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
+            return CompletableFuture.completedFuture(outcome.withoutResult());
+          }
+          return poll.ask(
+                  new ClientRequest.Attest(ok.id().orElseThrow()), ClientResponse.Attestation.class)
+              .thenApply(
+                  signatures -> {
+                    loop.execute(() -> protocol.release(operation));
+                    return new Outcome.Ok<>(
+                        ReceiptAssembly.receipt(write, ok.value(), signatures), ok.node(), ok.id());
+                  });
+        });
   }
 
   /** Asks each member for the public key of its receipts. It fails unless a quorum responds. */

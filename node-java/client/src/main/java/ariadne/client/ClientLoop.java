@@ -75,8 +75,14 @@ public final class ClientLoop {
     ClientProtocol client = newProtocol(settings);
     executor.execute(() -> clients.add(client));
     MemberPoll poll = new MemberPoll(client, settings, this::openOnLoop, executor);
+    ReceiptQueue receipts = new ReceiptQueue(client, settings, executor, nanoClock);
     return new AriadneClient(
-        executor, () -> clients.removeIf(ClientProtocol::isClosed), client, poll, codec.limits());
+        executor,
+        () -> clients.removeIf(ClientProtocol::isClosed),
+        client,
+        poll,
+        receipts,
+        codec.limits());
   }
 
   private ClientProtocol openOnLoop(ClientSettings settings) {

@@ -8,9 +8,11 @@ import ariadne.wire.ClientResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,8 +20,11 @@ import java.util.function.Function;
 
 /** Sends one request to every current member. It runs on the loop's thread and never blocks. */
 final class MemberPoll {
-  /** The first round waits for all members, so a silent one delays it by this much. */
+  /** How long the first round waits for a silent member. */
   private static final long FIRST_ROUND_MILLIS = 2000;
+
+  /** A signature may take this many operation timeouts, because it can't be requested later. */
+  private static final int SIGNATURE_TIMEOUTS = 6;
 
   /** The responses of at least a quorum, and why each other member gave none. */
   record PollResult<T>(
@@ -39,6 +44,9 @@ final class MemberPoll {
   private final Executor loop;
   private final Map<ClientSettings, ClientProtocol> clients = new HashMap<>();
 
+  /** The members whose last request failed. A receipt that has a quorum does not wait for them. */
+  private final Set<Member> failing = new HashSet<>();
+
   MemberPoll(
       ClientProtocol main,
       ClientSettings settings,
@@ -50,7 +58,7 @@ final class MemberPoll {
     this.loop = loop;
   }
 
-  /** Asks each member once. Without a quorum, it retries the others until the operation timeout. */
+  /** Asks each member once. Without a quorum, it retries the others until a timeout. */
   <T extends ClientResponse> CompletableFuture<Outcome<PollResult<T>>> ask(
       ClientRequest request, Class<T> type) {
     return members(main)
@@ -66,7 +74,8 @@ final class MemberPoll {
               ClientSettings once =
                   settings.withoutRetries().withTimeouts(FIRST_ROUND_MILLIS, FIRST_ROUND_MILLIS);
               return round(endpoints, once, request, type, result)
-                  .thenComposeAsync(done -> round(endpoints, settings, request, type, result), loop)
+                  .thenComposeAsync(
+                      done -> round(endpoints, retryPolicy(request), request, type, result), loop)
                   .thenApply(
                       done ->
                           result.hasQuorum()
@@ -76,32 +85,54 @@ final class MemberPoll {
             loop);
   }
 
+  private ClientSettings retryPolicy(ClientRequest request) {
+    long timeoutMillis = settings.operationTimeoutMillis();
+    return request instanceof ClientRequest.Attest
+        ? settings.withTimeouts(SIGNATURE_TIMEOUTS * timeoutMillis, timeoutMillis)
+        : settings;
+  }
+
   private <T extends ClientResponse> CompletableFuture<Void> round(
       Map<Member, Endpoint> endpoints,
       ClientSettings policy,
       ClientRequest request,
       Class<T> type,
       PollResult<T> result) {
-    List<CompletableFuture<Void>> pending = new ArrayList<>();
-    for (Member member : endpoints.keySet()) {
-      if (!result.hasQuorum() && !result.responses.containsKey(member)) {
-        pending.add(
-            askMember(policy.withEndpoint(endpoints.get(member)), request, type)
-                .thenAccept(
-                    outcome -> {
-                      if (outcome instanceof Outcome.Ok<T> ok) {
-                        result.responses.put(member, ok.value());
-                        result.failures.remove(member);
-                      } else {
-                        String why = outcome.why();
-                        result.failures.put(
-                            member,
-                            why.startsWith(member.name()) ? why : member.name() + ": " + why);
-                      }
-                    }));
-      }
+    if (result.hasQuorum()) {
+      return CompletableFuture.completedFuture(null);
     }
-    return CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new));
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    boolean quorumSuffices = request instanceof ClientRequest.Attest;
+    List<Member> pending = new ArrayList<>(endpoints.keySet());
+    pending.removeAll(result.responses.keySet());
+    if (pending.isEmpty()) {
+      done.complete(null);
+    }
+    for (Member member : List.copyOf(pending)) {
+      askMember(policy.withEndpoint(endpoints.get(member)), request, type)
+          .thenAccept(
+              outcome -> {
+                addOutcome(result, member, outcome);
+                pending.remove(member);
+                if (pending.isEmpty()
+                    || (quorumSuffices && result.hasQuorum() && failing.containsAll(pending))) {
+                  done.complete(null);
+                }
+              });
+    }
+    return done;
+  }
+
+  private <T> void addOutcome(PollResult<T> result, Member member, Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Ok<T> ok) {
+      failing.remove(member);
+      result.responses.put(member, ok.value());
+      result.failures.remove(member);
+    } else {
+      failing.add(member);
+      String why = outcome.why();
+      result.failures.put(member, why.startsWith(member.name()) ? why : member.name() + ": " + why);
+    }
   }
 
   /** The linearizable read returns once the member has applied all earlier writes. */

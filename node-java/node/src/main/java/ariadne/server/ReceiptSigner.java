@@ -20,6 +20,8 @@ import ariadne.wire.WireException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -29,9 +31,13 @@ import java.util.function.Function;
 final class ReceiptSigner {
   private static final int MAX_QUEUED = 256;
   private static final long MAX_QUEUED_BYTES = 8 << 20;
+  private static final int MAX_WAITING_REQUESTS = 16 * MAX_QUEUED;
+  private static final int MAX_REMEMBERED = 4 * MAX_QUEUED;
 
   private record SigningJob(
-      int bytes, Function<SigningKey, ClientResponse> work, Consumer<ClientResponse> respond) {}
+      int bytes,
+      Function<SigningKey, ClientResponse> work,
+      CompletableFuture<ClientResponse> response) {}
 
   private final String cluster;
   private final SigningKeyFile keyFile;
@@ -43,6 +49,12 @@ final class ReceiptSigner {
 
   /** Only the first job runs, so receipts take at most one core. */
   private final Deque<SigningJob> jobs = new ArrayDeque<>();
+
+  /** Queued and recent signatures, so that a client's retry adds no work. */
+  private final SequencedMap<Position, CompletableFuture<ClientResponse>> signatures =
+      new LinkedHashMap<>();
+
+  private int waitingRequests;
 
   ReceiptSigner(
       NodeConfig config,
@@ -61,28 +73,47 @@ final class ReceiptSigner {
 
   /** Serves a request for a signature or for the public key. It responds on the node's thread. */
   void onRequest(ClientRequest request, Consumer<ClientResponse> respond) {
-    if (jobs.size() >= MAX_QUEUED
-        || jobs.stream().mapToLong(SigningJob::bytes).sum() > MAX_QUEUED_BYTES) {
-      respond.accept(
-          new ClientResponse.Refused(
-              ClientResponse.RefusalCode.BUSY, "too many receipts are pending", ""));
-    } else if (request instanceof ClientRequest.Attest attest) {
-      try {
-        attest(attest.id(), respond);
-      } catch (ChainException | WireException e) {
-        respond.accept(refusal(e.getMessage()));
-      }
-    } else {
-      enqueue(
-          new SigningJob(
-              0, key -> new ClientResponse.MemberKey(key.verifier().toString()), respond));
+    if (waitingRequests >= MAX_WAITING_REQUESTS) {
+      respond.accept(busy());
+      return;
+    }
+    try {
+      CompletableFuture<ClientResponse> pending =
+          request instanceof ClientRequest.Attest attest
+              ? signatureOf(attest.id())
+              : enqueue(0, key -> new ClientResponse.MemberKey(key.verifier().toString()));
+      waitingRequests++;
+      pending.thenAccept(
+          response -> {
+            waitingRequests--;
+            nodeThread.execute(
+                () -> respond.accept(response)); // A future would hide its exceptions.
+          });
+    } catch (ChainException | WireException e) {
+      respond.accept(refusal(e.getMessage()));
     }
   }
 
-  private void attest(OperationId id, Consumer<ClientResponse> respond)
+  private CompletableFuture<ClientResponse> signatureOf(OperationId id)
       throws ChainException, WireException {
     ExecutedRequest executed =
         store.lookup(id).orElseThrow(() -> new ChainException("it has no result of write " + id));
+    CompletableFuture<ClientResponse> signature = signatures.get(executed.position());
+    if (signature == null || signature.getNow(null) instanceof ClientResponse.Refused) {
+      if (isFull()) {
+        return CompletableFuture.completedFuture(busy()); // Without reading the block.
+      }
+      signature = attest(executed);
+      signatures.putLast(executed.position(), signature);
+      if (signatures.size() > MAX_REMEMBERED) {
+        signatures.pollFirstEntry();
+      }
+    }
+    return signature;
+  }
+
+  private CompletableFuture<ClientResponse> attest(ExecutedRequest executed)
+      throws ChainException, WireException {
     Position at = executed.position();
     if (at.height() < blocks.firstHeight()) {
       throw new ChainException("block " + at.height() + " is not in its log");
@@ -102,14 +133,25 @@ final class ReceiptSigner {
           return new ClientResponse.Attestation(
               key.verifier().toString(), blockHash, hash, key.sign(statement.text()));
         };
-    enqueue(new SigningJob(transaction.length, sign, respond));
+    return enqueue(transaction.length, sign);
   }
 
-  private void enqueue(SigningJob job) {
+  private boolean isFull() {
+    return jobs.size() >= MAX_QUEUED
+        || jobs.stream().mapToLong(SigningJob::bytes).sum() > MAX_QUEUED_BYTES;
+  }
+
+  private CompletableFuture<ClientResponse> enqueue(
+      int bytes, Function<SigningKey, ClientResponse> work) {
+    if (isFull()) {
+      return CompletableFuture.completedFuture(busy());
+    }
+    SigningJob job = new SigningJob(bytes, work, new CompletableFuture<>());
     jobs.add(job);
     if (jobs.size() == 1) {
       start(job);
     }
+    return job.response;
   }
 
   private void start(SigningJob job) {
@@ -131,10 +173,15 @@ final class ReceiptSigner {
     if (!jobs.isEmpty()) {
       start(jobs.getFirst());
     }
-    done.respond.accept(response);
+    done.response.complete(response);
   }
 
   private static ClientResponse refusal(String why) {
     return new ClientResponse.Refused(ClientResponse.RefusalCode.BAD_REQUEST, why, "");
+  }
+
+  private static ClientResponse busy() {
+    return new ClientResponse.Refused(
+        ClientResponse.RefusalCode.BUSY, "too many receipts are pending", "");
   }
 }

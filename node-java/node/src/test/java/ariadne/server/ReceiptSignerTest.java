@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.client.AriadneClient;
 import ariadne.client.CollectedKeys;
+import ariadne.client.Outcome;
 import ariadne.client.ReceiptedWrite;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
@@ -20,13 +21,22 @@ import ariadne.wire.WireLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class ReceiptSignerTest extends ThreeNodeFixture {
@@ -65,6 +75,86 @@ class ReceiptSignerTest extends ThreeNodeFixture {
     }
     assertThat(receipt(new Command.Delete(bytes("none"))).statement().outcome())
         .isEqualTo(ResultKind.NOT_FOUND);
+  }
+
+  private static Command put(int number) {
+    return new Command.Put(bytes("key" + number), bytes("value"));
+  }
+
+  private List<CompletableFuture<Outcome<ReceiptedWrite>>> startWrites(int count, int clients) {
+    List<AriadneClient> all =
+        Stream.generate(() -> cluster.client(MemoryCluster.settings(List.of("n1", "n2", "n3"))))
+            .limit(clients)
+            .toList();
+    return IntStream.range(0, count)
+        .mapToObj(i -> all.get(i % clients).writeWithReceipt(put(i)))
+        .toList();
+  }
+
+  @Test
+  void eachWriteOfABlockGetsItsOwnReceipt() throws Exception {
+    var writes = startWrites(4, 1);
+    Set<Long> heights = new HashSet<>();
+    for (int i = 0; i < writes.size(); i++) {
+      Receipt receipt = cluster.ok(writes.get(i)).receipt().orElseThrow();
+      assertThat(receipt.statement().write().command()).isEqualTo(put(i));
+      assertThat(receipt.verify(keys)).hasSize(3);
+      heights.add(receipt.statement().position().height());
+    }
+    assertThat(heights).hasSizeLessThan(writes.size());
+  }
+
+  /** One client's writes outlast every timeout; many clients retry while they are queued. */
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"1, 4", "200, 2"})
+  void twoHundredWritesGetReceiptsFromSlowSigners(int clients, int ticksPerSignature)
+      throws Exception {
+    Deque<Runnable> background = new ArrayDeque<>();
+    cluster.background = background::add;
+    cluster.restartAll();
+    cluster.rounds(5 * Node.ELECTION_TICKS);
+    while (!background.isEmpty()) {
+      background.remove().run();
+    }
+    var writes = startWrites(200, clients);
+    int signatures = 0;
+    for (int i = 0; i < 2000 && !writes.stream().allMatch(CompletableFuture::isDone); i++) {
+      cluster.rounds(ticksPerSignature);
+      if (!background.isEmpty()) {
+        background.remove().run();
+        signatures++;
+      }
+    }
+    for (var write : writes) {
+      assertThat(cluster.ok(write).whyMissing()).isEmpty();
+    }
+    assertThat(signatures).isBetween(2 * 200, 3 * 200);
+  }
+
+  @Test
+  void aSilentMemberDelaysOnlyTheFirstReceipt() throws Exception {
+    Node paused = cluster.nodes.remove(follower());
+    long start = cluster.network.nanos;
+    receipt(PUT);
+    assertThat(cluster.network.nanos - start).isGreaterThan(2_000_000_000L);
+    start = cluster.network.nanos;
+    assertThat(receipt(PUT).verify(keys)).hasSize(2);
+    assertThat(cluster.network.nanos - start).isLessThan(1_000_000_000L);
+    paused.close();
+  }
+
+  @Test
+  void waitingWritesFailUnsentWhenTheClusterIsDownOrTheClientCloses() throws Exception {
+    cluster.close();
+    var writes = startWrites(1025, 1);
+    var closed = Stream.generate(() -> client.writeWithReceipt(PUT)).limit(20).toList();
+    client.close();
+    cluster.rounds((int) (5200 / Node.TICK_MILLIS));
+    assertThat(writes).allMatch(CompletableFuture::isDone);
+    assertThat(cluster.refusal(writes.get(100))).contains("not sent");
+    assertThat(cluster.refusal(writes.getLast())).contains("the limit");
+    assertThat(cluster.refusal(closed.getLast())).contains("closed");
   }
 
   @Test
