@@ -54,7 +54,8 @@ public final class TextFile {
     return new BadInput("can't read the " + what + " " + file + ": " + why);
   }
 
-  private static String decode(byte[] bytes) throws IOException {
+  /** Decodes as {@link #read} does; the exception says why the bytes are not text. */
+  public static String decode(byte[] bytes) throws IOException {
     Charset charset = charset(bytes);
     ByteBuffer rest = ByteBuffer.wrap(bytes);
     String text;

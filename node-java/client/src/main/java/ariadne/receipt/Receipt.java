@@ -19,6 +19,18 @@ public record Receipt(ReceiptStatement statement, List<NoteSignature> signatures
   private static final Pattern SIGNATURE =
       Pattern.compile("— ([^\\s+\\p{Cc}]+) ([A-Za-z0-9+/]{7,}=*)");
 
+  /** The em dash, or what another encoding or an editor made of it. */
+  private static final String DASH = "[-?\\P{ASCII}]{1,3}";
+
+  private static final Pattern WRAPPED =
+      Pattern.compile("cluster|block|transaction|key|expected|value|" + DASH + " \\S+");
+  private static final Pattern LINE =
+      Pattern.compile(
+          "ariadne receipt \\d+|(cluster|block|transaction|operation|key|outcome) \\S+"
+              + "|(expected|value)( \\S+)?|"
+              + DASH
+              + " \\S+ \\S+");
+
   /** One signature line. The name and the key id select the key. */
   public record NoteSignature(String name, Bytes keyId, Bytes signature) {
     public NoteSignature(VerifierKey key, Bytes signature) {
@@ -56,12 +68,23 @@ public record Receipt(ReceiptStatement statement, List<NoteSignature> signatures
     signatures = List.copyOf(signatures);
   }
 
-  /** Parses a note, without verifying it. */
-  public static Receipt parse(String note) throws ReceiptException {
-    ReceiptException.require(
-        !note.contains("\r"), "it has carriage returns; a receipt must be copied byte for byte");
+  /**
+   * Parses a note, without verifying it. Its layout may have changed in mail or an editor; {@link
+   * #text} returns the original.
+   */
+  public static Receipt parse(String copy) throws ReceiptException {
+    StringBuilder note = new StringBuilder();
+    for (String line : CopiedText.lines(copy, WRAPPED, LINE)) {
+      note.append(line.replaceFirst("^" + DASH, "—"))
+          .append(line.contains(" ") ? "" : " ") // An empty value follows a space.
+          .append(line.startsWith("outcome ") ? "\n\n" : "\n");
+    }
+    return parseExact(note.toString());
+  }
+
+  private static Receipt parseExact(String note) throws ReceiptException {
     String[] parts = note.split("\n\n", 2);
-    ReceiptException.require(parts.length == 2, "it is not a signed note");
+    ReceiptException.require(parts.length == 2, "it is incomplete: it has no outcome line");
     List<NoteSignature> signatures = new ArrayList<>();
     for (String line : parts[1].lines().limit(MAX_SIGNATURES).toList()) {
       signatures.add(NoteSignature.parse(line));

@@ -20,6 +20,9 @@ public record TrustedKeys(String cluster, int epoch, int threshold, List<Verifie
               + "cluster ([\\w.-]+)\nepoch (\\d{1,9})\nthreshold (\\d{1,9})\n((?:key \\S+\n){1,"
               + ClusterConfig.MAX_MEMBERS
               + "})");
+  private static final Pattern WRAPPED = Pattern.compile("cluster|key");
+  private static final Pattern LINE =
+      Pattern.compile("(?s)#.*|ariadne keys \\d+|(cluster|epoch|threshold|key) \\S+");
 
   /** Throws {@link IllegalArgumentException} if a minority could reach the threshold. */
   public TrustedKeys {
@@ -35,13 +38,12 @@ public record TrustedKeys(String cluster, int epoch, int threshold, List<Verifie
     }
   }
 
-  /** Parses a trust file. Blank lines, comment lines and extra spaces are ignored. */
+  /** Parses a trust file. Comment lines and changes of layout are ignored. */
   public static TrustedKeys parse(String text) throws ReceiptException {
     Matcher parts =
         TEXT.matcher(
-            text.lines()
-                .map(line -> line.replaceAll("\\h+", " ").strip())
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            CopiedText.lines(text, WRAPPED, LINE).stream()
+                .filter(line -> !line.startsWith("#"))
                 .collect(Collectors.joining("\n", "", "\n")));
     ReceiptException.require(parts.matches(), "it is not a trust file of format 1");
     List<VerifierKey> keys = new ArrayList<>();

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,9 +49,86 @@ class ReceiptTest {
       char[] edited = note.toCharArray();
       edited[i] ^= (char) random.nextInt(1, 128);
       for (String wrong : List.of(new String(edited), note.substring(0, i))) {
-        assertThatThrownBy(() -> verify(wrong), "%s", wrong).isInstanceOf(ReceiptException.class);
+        if (!withoutLayout(wrong).equals(withoutLayout(note))) {
+          assertThatThrownBy(() -> verify(wrong), "%s", wrong).isInstanceOf(ReceiptException.class);
+        }
       }
     }
+  }
+
+  private static String withoutLayout(String note) {
+    return note.replaceAll("[\\p{javaWhitespace}\\P{ASCII}>?-]", "");
+  }
+
+  @Test
+  void changesOfLayoutAreUndoneInAnyCombination() throws Exception {
+    long seed = Long.getLong("ariadne.seed", System.nanoTime());
+    System.out.println("ReceiptTest: replay with -Dariadne.seed=" + seed);
+    Random random = new Random(seed);
+    List<UnaryOperator<String>> changes =
+        List.of(
+            text -> text.replaceAll(" (\\S{60,})", "\n$1"),
+            text -> text.replace(" \n", "\n"),
+            text -> text.replace("\n\n", "\n"),
+            text -> text.replace("—", List.of("--", "?", "â€”").get(random.nextInt(3))),
+            text -> text.replaceAll("(?m)^", "> "),
+            text -> text.indent(4),
+            text -> text.replace("\n", " \t\n"),
+            text -> text.replace(' ', '\u00a0'),
+            text -> "\n" + text + "\n ",
+            String::stripTrailing,
+            text -> text.replace("\n", "\r\n"),
+            text -> "\uFEFF" + text);
+    String emptyValues =
+        recorded("receipt")
+            .replaceFirst(
+                "(?s)operation .*outcome", "operation cas\nkey >k\nexpected \nvalue \noutcome");
+    for (int i = 0; i < 100; i++) {
+      String original = i % 2 == 0 ? recorded("receipt") : emptyValues;
+      String note = original;
+      String keys = recorded("keys");
+      for (UnaryOperator<String> change : changes) {
+        if (random.nextBoolean()) {
+          note = change.apply(note);
+          keys = change.apply(keys);
+        }
+      }
+      assertThat(Receipt.parse(note).text()).isEqualTo(original);
+      assertThat(TrustedKeys.parse(keys).text()).isEqualTo(recorded("keys"));
+    }
+  }
+
+  @Test
+  void otherDamageIsNamed() throws Exception {
+    String note = recorded("receipt");
+    String keys = recorded("keys");
+    assertThatThrownBy(() -> verify("Dear Bob,\n" + note)).hasMessageContaining("line 1 (\"Dear");
+    assertThatThrownBy(() -> verify(note + "value 999\n")).hasMessageContaining("malformed");
+    assertThatThrownBy(() -> verify(note.replaceAll(".{72}", "$0\n")))
+        .hasMessageContaining("wrapped");
+    assertThatThrownBy(() -> verify(note.replace("—", "=E2=80=94")))
+        .hasMessageContaining("quoted-printable");
+    assertThatThrownBy(() -> TrustedKeys.parse(keys.replaceAll(".{75}", "$0=\n")))
+        .hasMessageContaining("quoted-printable");
+    assertThatThrownBy(() -> verify("\n")).hasMessage("it is empty");
+  }
+
+  @Test
+  void malformedAndMismatchedKeysAreRejected() throws Exception {
+    String keys = recorded("keys");
+    String secret = recorded("signing-key");
+    assertThatThrownBy(() -> VerifierKey.parse("c/n1/1+00+AA")).hasMessageContaining("NAME+ID+KEY");
+    assertThatThrownBy(() -> TrustedKeys.parse(keys.replace("/n1/", "/n7/")))
+        .hasMessageContaining("does not match its id");
+    assertThatThrownBy(() -> TrustedKeys.parse(keys.replace("threshold 2\n", "")))
+        .hasMessageContaining("not a trust file");
+    assertThatThrownBy(() -> TrustedKeys.parse(keys.replace("cluster ", "cluster x")))
+        .hasMessageContaining("another cluster");
+    assertThatThrownBy(() -> SigningKey.parse(secret.substring(1)))
+        .hasMessageContaining("not a signing key");
+    assertThatThrownBy(
+            () -> SigningKey.parse(secret.replaceFirst("private .*", "private " + "0".repeat(64))))
+        .hasMessageContaining("do not match");
   }
 
   @Test

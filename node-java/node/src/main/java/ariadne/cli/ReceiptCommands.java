@@ -1,6 +1,6 @@
 package ariadne.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import ariadne.client.AriadneClient;
 import ariadne.client.CollectedKeys;
@@ -101,9 +101,17 @@ final class ReceiptCommands {
 
     private String readNote() {
       try (InputStream in = Files.newInputStream(file)) {
-        return new String(in.readNBytes(Receipt.MAX_BYTES), UTF_8);
+        return decode(in.readNBytes(2 * Receipt.MAX_BYTES)); // UTF-16 doubles the size.
       } catch (IOException e) {
         throw new BadInput("can't read the receipt: " + Main.message(e));
+      }
+    }
+
+    private static String decode(byte[] note) {
+      try {
+        return TextFile.decode(note);
+      } catch (IOException e) {
+        return new String(note, ISO_8859_1); // A legacy encoding changes only the dashes.
       }
     }
 
