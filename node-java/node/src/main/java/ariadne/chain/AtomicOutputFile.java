@@ -5,9 +5,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /**
  * Writes a file that appears whole and durable, or not at all. A new file is private to its owner.
@@ -41,11 +46,68 @@ public final class AtomicOutputFile implements Closeable {
   }
 
   public void commit() throws IOException {
-    if (Files.exists(target)) {
+    syncDraft();
+    new LocalFileSystem().publish(draft, target);
+  }
+
+  /**
+   * Commits without losing an existing file, which becomes NAME.1, or the next free number.
+   *
+   * @return the new name of that file; empty if it was missing or empty
+   */
+  public Optional<Path> commitKeepingExisting() throws IOException {
+    syncDraft();
+    Optional<Path> kept = Optional.empty();
+    while (!publishIfAbsent()) {
+      Path aside = reserveNumberedName();
+      try {
+        Files.move(target, aside, StandardCopyOption.ATOMIC_MOVE);
+      } catch (NoSuchFileException e) {
+        // Another process has just moved it.
+      } finally {
+        if (aside.toFile().length() == 0) {
+          Files.delete(aside);
+        } else {
+          kept = Optional.of(aside);
+        }
+      }
+    }
+    new LocalFileSystem().forceDirectory(target.getParent());
+    return kept;
+  }
+
+  /** Unlike a rename, a link never replaces what another process has just written. */
+  private boolean publishIfAbsent() throws IOException {
+    try {
+      Files.createLink(target, draft);
+    } catch (FileAlreadyExistsException e) {
+      return false;
+    } catch (FileSystemException noHardLinks) {
+      if (Files.exists(target)) {
+        return false;
+      }
+      Files.move(draft, target);
+    }
+    return true;
+  }
+
+  private Path reserveNumberedName() throws IOException {
+    for (int number = 1; ; number++) {
+      try {
+        return Files.createFile(target.resolveSibling(target.getFileName() + "." + number));
+      } catch (FileAlreadyExistsException e) {
+        // Try the next number.
+      }
+    }
+  }
+
+  private void syncDraft() throws IOException {
+    try {
       Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(target));
+    } catch (NoSuchFileException e) {
+      // A new file stays private.
     }
     channel.force(true);
-    new LocalFileSystem().publish(draft, target);
   }
 
   @Override

@@ -127,13 +127,15 @@ final class KeyOperations {
   }
 
   /** Saves the receipt, or returns why that is not possible. */
-  private static Optional<String> save(ReceiptedWrite write, AtomicOutputFile file) {
+  private Optional<String> save(ReceiptedWrite write, AtomicOutputFile file) {
     if (write.receipt().isEmpty()) {
       return Optional.of(write.whyMissing());
     }
     try {
       file.stream().write(text(write.receipt().get().text()));
-      file.commit();
+      file.commitKeepingExisting()
+          .ifPresent(
+              kept -> output.printWarning("the previous " + receiptFile + " is now " + kept));
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(Main.message(e));

@@ -72,6 +72,9 @@ class ChainProcessTest {
       expect(254, "put", "a", "2", "--receipt=" + dir.resolve("no/receipt"));
       assertThat(expect(1, "cas", "a", "2", "3", "--receipt=" + receipt)).contains("a holds 1");
       assertThat(Files.readString(receipt)).contains("outcome mismatch");
+      assertThat(expect(0, "put", "a", "4", "--receipt=" + receipt)).contains("receipt.1");
+      assertThat(dir.resolve("receipt.1")).content().contains("outcome mismatch");
+      assertThat(receipt).content().contains("value 4");
     }
   }
 }
