@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One entry of a node's status: its name, its type, and its text on the wire. Releases differ in
@@ -42,6 +43,15 @@ public final class StatusField<T> {
 
   /** For display: the height of the newest snapshot, and the last error. */
   public static final StatusField<String> SNAPSHOT = text("snapshot");
+
+  /** The heights of its intact snapshots, lowest first. Older releases do not report them. */
+  public static final StatusField<List<Long>> SNAPSHOTS =
+      new StatusField<>(
+          "snapshots",
+          List.of(),
+          text ->
+              text.isEmpty() ? List.of() : Stream.of(text.split(",")).map(Long::valueOf).toList(),
+          heights -> String.join(",", heights.stream().map(Object::toString).toList()));
 
   public static final StatusField<String> MEMORY = text("memory");
   public static final StatusField<Long> MEMORY_BYTES = number("memory-bytes");

@@ -2,6 +2,7 @@ package ariadne.etcd;
 
 import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
+import ariadne.process.RestoreCheck;
 import ariadne.process.ServerProcess;
 import ariadne.repair.InitialState;
 import ariadne.settings.NodeConfig;
@@ -114,6 +115,11 @@ final class ClusterFlags {
             + " cluster."
       })
   private Path restored;
+
+  @Option(
+      names = RestoreCheck.OPTION,
+      description = "Restore the keys of a data directory even if they differ from its chain.")
+  private boolean allowStateMismatch;
 
   @Option(
       names = "--quota-backend-bytes",
@@ -229,7 +235,8 @@ final class ClusterFlags {
       return EtcdSnapshot.read(restored);
     }
     Path data = restored.resolve("ariadne");
-    return InitialState.ofNode(Files.exists(data) ? data : restored);
+    return new RestoreCheck(allowStateMismatch, LOG::warn)
+        .stateOf(Files.exists(data) ? data : restored);
   }
 
   /** All first members derive the same cluster from the same flags, as in etcd. */

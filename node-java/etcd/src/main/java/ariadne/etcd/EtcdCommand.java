@@ -2,6 +2,7 @@ package ariadne.etcd;
 
 import ariadne.command.BadInput;
 import ariadne.command.Subcommand;
+import ariadne.process.RestoreCheck;
 import ariadne.process.ServerProcess;
 import ariadne.settings.NodeClock;
 import ariadne.transport.TlsSettings;
@@ -49,7 +50,12 @@ public final class EtcdCommand implements Subcommand {
 
   /** etcd has none of them, so they count beside its config file. */
   private static final List<String> OWN_FLAGS =
-      List.of(LAB_CLOCK, NEWEST_COPY, ClusterFlags.RESTORE, ClusterFlags.LOG_LIMITS);
+      List.of(
+          LAB_CLOCK,
+          NEWEST_COPY,
+          ClusterFlags.RESTORE,
+          RestoreCheck.OPTION,
+          ClusterFlags.LOG_LIMITS);
 
   /** They stand only in a command. Images of etcd have their version in such a variable. */
   private static final Set<String> FLAGS_ALONE = Set.of("--version", "--help", "-h");

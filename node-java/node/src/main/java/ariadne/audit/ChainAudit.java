@@ -45,6 +45,7 @@ public final class ChainAudit implements ChainVisitor {
     this.next = next;
     this.progress = progress;
     advance(BlockId.genesis(cluster));
+    confirmHead();
   }
 
   /**
@@ -57,16 +58,7 @@ public final class ChainAudit implements ChainVisitor {
       throws ChainException, IOException {
     ChainAudit audit = new ChainAudit(source.cluster(), anchor, null, progress);
     source.read(ChainSource.ALL, audit);
-    audit.requireState();
-    if (anchor != null && !audit.anchorFound) {
-      throw new ChainException(
-          "can't compare block "
-              + anchor.height()
-              + ": "
-              + (anchor.height() > audit.head.height()
-                  ? "the chain ends at height " + audit.head.height()
-                  : "it is in a gap"));
-    }
+    audit.requireComplete();
     return audit.coverage();
   }
 
@@ -76,7 +68,9 @@ public final class ChainAudit implements ChainVisitor {
       requireState();
     }
     link(BlockId.parentOf(block), "block ", block.height());
+    confirmHead();
     advance(BlockId.of(block));
+    confirmHead();
     if (RestoreBlock.matches(block)) {
       needsSnapshot = true;
     } else {
@@ -111,7 +105,7 @@ public final class ChainAudit implements ChainVisitor {
     }
   }
 
-  private boolean awaitsRestoredState() {
+  boolean awaitsRestoredState() {
     return needsSnapshot && gaps.isEmpty();
   }
 
@@ -137,17 +131,33 @@ public final class ChainAudit implements ChainVisitor {
 
   private void advance(BlockId block) throws ChainException {
     head = block;
-    if (anchor != null && anchor.height() == block.height()) {
-      if (!anchor.equals(block)) {
-        throw new ChainException(
-            "the history differs: block "
-                + block.height()
-                + " has hash "
-                + block.hex()
-                + ", not "
-                + anchor.hex());
-      }
-      anchorFound = true;
+    if (anchor != null && anchor.height() == block.height() && !anchor.equals(block)) {
+      throw new ChainException(
+          "the history differs: block "
+              + block.height()
+              + " has hash "
+              + block.hex()
+              + ", not "
+              + anchor.hex());
+    }
+  }
+
+  /** Only a block vouches for a hash: its own, and its parent's. A snapshot merely claims one. */
+  private void confirmHead() {
+    anchorFound |= head.equals(anchor);
+  }
+
+  /** Fails unless the state at the head is known, and a block has confirmed the anchor. */
+  void requireComplete() throws ChainException {
+    requireState();
+    if (anchor != null && !anchorFound) {
+      throw new ChainException(
+          "can't compare block "
+              + anchor.height()
+              + ": "
+              + (anchor.height() > head.height()
+                  ? "the chain ends at height " + head.height()
+                  : "it is in a gap"));
     }
   }
 

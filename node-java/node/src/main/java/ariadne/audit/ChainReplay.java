@@ -29,6 +29,9 @@ public final class ChainReplay implements ChainVisitor {
     default void onTransaction(ReplayedTransaction replayed, Store store) {}
 
     default void onSnapshot(long height, Store store) {}
+
+    /** Called at each height whose state is known, from 0 on. An exception ends the replay. */
+    default void onState(BlockId after, Store store) throws ChainException, IOException {}
   }
 
   private final TransactionCodec codec = new TransactionCodec(WireLimits.STANDARD);
@@ -47,22 +50,31 @@ public final class ChainReplay implements ChainVisitor {
 
   /** Verifies and executes a whole chain. Gaps are allowed if a snapshot follows them. */
   public static ChainReplay of(ChainSource source) throws ChainException, IOException {
-    ChainReplay replay = of(source, Long.MAX_VALUE, new ReplayObserver() {}, height -> {});
-    replay.audit.requireState();
+    ChainReplay replay = of(source, Long.MAX_VALUE, null, new ReplayObserver() {}, height -> {});
+    replay.requireComplete();
     return replay;
   }
 
   static ChainReplay of(
-      ChainSource source, long lastHeight, ReplayObserver observer, LongConsumer progress)
+      ChainSource source,
+      long lastHeight,
+      BlockId anchor,
+      ReplayObserver observer,
+      LongConsumer progress)
       throws ChainException, IOException {
     ChainReplay replay = new ChainReplay(observer, lastHeight);
-    replay.audit = new ChainAudit(source.cluster(), null, replay, progress);
+    replay.audit = new ChainAudit(source.cluster(), anchor, replay, progress);
+    observer.onState(replay.head(), replay.store);
     try {
       source.read(new HeightRange(1, lastHeight), replay.audit);
     } catch (NewerRulesException e) {
       throw new ChainException(e.getMessage(), e);
     }
     return replay;
+  }
+
+  void requireComplete() throws ChainException {
+    audit.requireComplete();
   }
 
   /** The state at the head. */
@@ -79,7 +91,7 @@ public final class ChainReplay implements ChainVisitor {
   }
 
   @Override
-  public void onBlock(Block block) throws ChainException {
+  public void onBlock(Block block) throws ChainException, IOException {
     if (block.height() > lastHeight) {
       return;
     }
@@ -87,6 +99,9 @@ public final class ChainReplay implements ChainVisitor {
     observer.onBlock(block);
     for (int i = 0; i < block.transactions().size() && !RestoreBlock.matches(block); i++) {
       execute(new Position(block.height(), i), block.transactions().get(i));
+    }
+    if (store != null) {
+      observer.onState(BlockId.of(block), store);
     }
   }
 
@@ -115,7 +130,12 @@ public final class ChainReplay implements ChainVisitor {
     if (image.last().height() > after.height()) {
       throw new ChainException("snapshot " + after.height() + " holds the state of a later block");
     }
-    store.restore(image);
+    try {
+      store.restore(image);
+    } catch (IllegalArgumentException e) {
+      throw new ChainException("snapshot " + after.height() + " is invalid: " + e.getMessage(), e);
+    }
     observer.onSnapshot(after.height(), store);
+    observer.onState(after, store);
   }
 }

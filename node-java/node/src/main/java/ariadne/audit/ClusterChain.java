@@ -1,5 +1,7 @@
 package ariadne.audit;
 
+import ariadne.audit.StateFinding.StateSubject;
+import ariadne.audit.StateFinding.StateVerdict;
 import ariadne.chain.ChainException;
 import ariadne.chain.ReadableFile;
 import ariadne.chain.Sha256Hasher;
@@ -7,9 +9,17 @@ import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotStream;
 import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
+import ariadne.kv.Bytes;
+import ariadne.kv.ExecutedRequest;
+import ariadne.kv.KeyRange;
+import ariadne.kv.OperationResult;
+import ariadne.kv.Result;
+import ariadne.kv.Txn;
+import ariadne.kv.TxnOperation;
 import ariadne.paxos.Block;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.StatusField;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,13 +32,24 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The chain of a running cluster. It reads from one node, and asks the others at each gap. */
 public final class ClusterChain extends RetainedChain {
+  /**
+   * The name of the client that compares a member's state. A member that a quorum contradicts
+   * answers only this client, so that no application or peer takes its data by accident. It is no
+   * credential.
+   */
+  public static final String AUDITOR = "state audit";
+
   private static final int PART_BYTES = 256 << 10;
+  private static final int PAGE_KEYS = 4096;
 
   private record SnapshotOffer(Snapshot snapshot, AriadneClient node) {}
 
@@ -41,6 +62,10 @@ public final class ClusterChain extends RetainedChain {
   /** The nodes that responded at the start, with the one that last had blocks first. */
   private final List<Endpoint> reachable = new ArrayList<>();
 
+  private final List<AuditedMember> members = new ArrayList<>();
+  private final List<StateFinding> memberProblems = new ArrayList<>();
+  private final Set<String> nodesRead = new TreeSet<>();
+  private final boolean toleratesAlarms;
   private String cluster;
   private long decided;
   private List<Block> part = List.of();
@@ -50,6 +75,9 @@ public final class ClusterChain extends RetainedChain {
    * Asks each node for its height.
    *
    * @param connect makes a new client of one node
+   * @param auditor the same, with the name {@link #AUDITOR}
+   * @param toleratesAlarms whether {@link #members} reports divergence alarms, in place of a
+   *     failure here
    * @param warnings told of each node that is skipped
    * @throws IOException if no node responds
    * @throws ChainException if the nodes have different chains
@@ -57,46 +85,86 @@ public final class ClusterChain extends RetainedChain {
   public ClusterChain(
       List<Endpoint> endpoints,
       Function<Endpoint, AriadneClient> connect,
+      Function<Endpoint, AriadneClient> auditor,
+      boolean toleratesAlarms,
       Consumer<String> warnings)
       throws ChainException, IOException {
     this.connect = connect;
+    this.toleratesAlarms = toleratesAlarms;
     endpoints.forEach(node -> nodes.put(node, connect.apply(node)));
     var responses = endpoints.stream().map(node -> nodes.get(node).status()).toList();
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < endpoints.size(); i++) {
       Outcome<ClientResponse.StatusReport> outcome = responses.get(i).join();
       if (outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-          && ok.value().entries().containsKey("log-start")) {
-        admit(endpoints.get(i), ok.value().entries());
+          && ok.value().has(StatusField.LOG_START)) {
+        admit(endpoints.get(i), ok.value());
+        members.add(new AuditedMember(endpoints.get(i).name(), auditor.apply(endpoints.get(i))));
       } else {
+        memberProblems.add(
+            StateFinding.uncompared(
+                endpoints.get(i).name(),
+                StateSubject.LIVE_KEYS,
+                0,
+                StateVerdict.UNAVAILABLE,
+                outcome.why()));
         failures.add(endpoints.get(i).name() + " is unavailable: " + outcome.why());
       }
     }
-    if (reachable.isEmpty()) {
+    if (members.isEmpty()) {
       throw new IOException("no node responded; " + failures.getFirst());
+    } else if (reachable.isEmpty()) {
+      throw new ChainException(
+          "no node serves its blocks after a divergence alarm; read each node's data directory");
     }
     failures.forEach(warnings);
   }
 
-  private void admit(Endpoint node, Map<String, String> status) throws ChainException {
-    if (cluster != null && !cluster.equals(status.get("cluster"))) {
+  private void admit(Endpoint node, ClientResponse.StatusReport status) throws ChainException {
+    if (cluster != null && !cluster.equals(status.get(StatusField.CLUSTER))) {
       throw new ChainException(
-          node.name() + " and " + reachable.getFirst().name() + " belong to different clusters");
-    } else if (!status.getOrDefault("alarm", "").isEmpty()) {
-      throw new ChainException(
-          node.name()
-              + " has a divergence alarm ("
-              + status.get("alarm")
-              + "); read each node's data directory instead");
+          node.name() + " and " + members.getFirst().node() + " belong to different clusters");
     }
-    cluster = status.get("cluster");
-    decided = Math.max(decided, Long.parseLong(status.get("applied")));
+    cluster = status.get(StatusField.CLUSTER);
+    String alarm = status.get(StatusField.ALARM);
+    if (!alarm.isEmpty()) {
+      if (!toleratesAlarms) {
+        throw new ChainException(
+            node.name()
+                + " has a divergence alarm ("
+                + alarm
+                + "); run ./ariadne chain verify --state, or read each node's data directory");
+      }
+      memberProblems.add(
+          StateFinding.uncompared(
+              node.name(), StateSubject.LIVE_KEYS, 0, StateVerdict.ALARM, alarm));
+      if (!(nodes.get(node).blocks(1, 1).join() instanceof Outcome.Ok)) {
+        return; // An outvoted node serves no blocks.
+      }
+    }
+    decided = Math.max(decided, status.get(StatusField.APPLIED));
     reachable.add(node);
   }
 
   @Override
   public String cluster() {
     return cluster;
+  }
+
+  @Override
+  public List<String> nodesRead() {
+    return List.copyOf(nodesRead);
+  }
+
+  @Override
+  public List<SnapshotCopy> snapshots(Consumer<StateFinding> problems) {
+    return members.stream().flatMap(member -> member.snapshots(problems).stream()).toList();
+  }
+
+  @Override
+  public List<ServedKeys> members(Consumer<StateFinding> problems) {
+    memberProblems.forEach(problems);
+    return List.copyOf(members);
   }
 
   @Override
@@ -117,10 +185,11 @@ public final class ClusterChain extends RetainedChain {
       try {
         part = await(nodes.get(node).blocks(height, PART_BYTES)).blocks();
         if (!part.isEmpty()) {
+          nodesRead.add(node.name());
           Collections.swap(reachable, 0, reachable.indexOf(node));
           return part.getFirst();
         }
-        long start = Long.parseLong(await(nodes.get(node).status()).entries().get("log-start"));
+        long start = await(nodes.get(node).status()).get(StatusField.LOG_START);
         nextStart = start > height ? Math.min(nextStart, start) : nextStart;
       } catch (IOException e) {
         failure = e;
@@ -132,7 +201,7 @@ public final class ClusterChain extends RetainedChain {
     return nextStart == Long.MAX_VALUE ? null : blockFrom(nextStart);
   }
 
-  /** Nodes do not list their snapshots, so this tries the exact height and each node's newest. */
+  /** Older nodes list no snapshots, so this tries the exact height and each node's newest. */
   @Override
   Snapshot snapshotFrom(long height) {
     List<CompletableFuture<SnapshotOffer>> offers = new ArrayList<>();
@@ -171,8 +240,12 @@ public final class ClusterChain extends RetainedChain {
 
   @Override
   InputStream open(Snapshot snapshot) throws IOException {
+    return open(snapshot, offer.node);
+  }
+
+  private InputStream open(Snapshot snapshot, AriadneClient node) throws IOException {
     return new SnapshotStream(
-        new RemoteSnapshotFile(snapshot, offer.node),
+        new RemoteSnapshotFile(snapshot, node),
         Path.of("snapshot " + snapshot.height()),
         Sha256Hasher.genesis(cluster));
   }
@@ -188,6 +261,84 @@ public final class ClusterChain extends RetainedChain {
   public void close() {
     nodes.values().forEach(AriadneClient::close);
     snapshotClients.values().forEach(AriadneClient::close);
+    members.forEach(member -> member.client.close());
+  }
+
+  /** One member's state. Each height that it reports extends the chain to be read. */
+  private final class AuditedMember implements ServedKeys {
+    private final String node;
+    private final AriadneClient client;
+
+    AuditedMember(String node, AriadneClient client) {
+      this.node = node;
+      this.client = client;
+    }
+
+    @Override
+    public String node() {
+      return node;
+    }
+
+    @Override
+    public KeyPage pageFrom(Bytes first) throws IOException {
+      TxnOperation read =
+          new TxnOperation.RangeRead(
+              new KeyRange(first, KeyRange.NO_END),
+              PAGE_KEYS,
+              0,
+              false,
+              false,
+              TxnOperation.RevisionFilter.NONE,
+              TxnOperation.SortOrder.BY_KEY);
+      ExecutedRequest response = await(client.query(Txn.of(read), false));
+      if (!(response.result() instanceof Result.Committed committed
+          && committed.result() != null
+          && committed.result().results().getFirst()
+              instanceof OperationResult.RangeReadResult page)) {
+        throw new IOException("it returned no keys");
+      }
+      decided = Math.max(decided, response.position().height());
+      return new KeyPage(response.position().height(), page.keyValues(), page.more());
+    }
+
+    List<SnapshotCopy> snapshots(Consumer<StateFinding> problems) {
+      List<SnapshotCopy> copies = new ArrayList<>();
+      try {
+        Optional<List<Long>> listed = snapshotHeights();
+        if (listed.isEmpty()) {
+          problems.accept(problem(0, StateVerdict.UNLISTED, ""));
+        }
+        for (long height : listed.orElse(List.of(0L))) {
+          SnapshotOffer found = askForSnapshot(client, height).join();
+          if (found != null) {
+            decided = Math.max(decided, found.snapshot.height());
+            copies.add(
+                new SnapshotCopy(
+                    node, BlockId.of(found.snapshot), () -> open(found.snapshot, client)));
+          } else if (listed.isPresent()) {
+            problems.accept(
+                snapshotHeights().orElse(List.of()).contains(height)
+                    ? problem(height, StateVerdict.UNAVAILABLE, "the node did not send it")
+                    : problem(height, StateVerdict.DELETED, ""));
+          }
+        }
+      } catch (IOException e) {
+        problems.accept(problem(0, StateVerdict.UNAVAILABLE, e.getMessage()));
+      }
+      return copies;
+    }
+
+    /** Empty for an older release. */
+    private Optional<List<Long>> snapshotHeights() throws IOException {
+      ClientResponse.StatusReport status = await(client.status());
+      return status.has(StatusField.SNAPSHOTS)
+          ? Optional.of(status.get(StatusField.SNAPSHOTS))
+          : Optional.empty();
+    }
+
+    private StateFinding problem(long height, StateVerdict verdict, String detail) {
+      return StateFinding.uncompared(node, StateSubject.SNAPSHOT, height, verdict, detail);
+    }
   }
 
   private record RemoteSnapshotFile(Snapshot snapshot, AriadneClient node) implements ReadableFile {

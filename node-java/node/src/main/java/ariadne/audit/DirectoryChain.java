@@ -1,24 +1,52 @@
 package ariadne.audit;
 
+import ariadne.audit.StateFinding.StateSubject;
+import ariadne.audit.StateFinding.StateVerdict;
 import ariadne.chain.ChainException;
+import ariadne.chain.CorruptRange;
 import ariadne.chain.DirectoryReader;
+import ariadne.chain.FileSystem;
 import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Snapshot;
 import ariadne.paxos.Block;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** The chain in a data directory and its archive. */
 public final class DirectoryChain extends RetainedChain {
   private final DirectoryReader reader;
 
   public DirectoryChain(Path directory) throws ChainException {
-    reader = DirectoryReader.open(new LocalFileSystem(), directory);
+    this(new LocalFileSystem(), directory);
+  }
+
+  public DirectoryChain(FileSystem disk, Path directory) throws ChainException {
+    reader = DirectoryReader.open(disk, directory);
   }
 
   @Override
   public String cluster() {
     return reader.identity().cluster();
+  }
+
+  @Override
+  public List<String> nodesRead() {
+    return List.of(reader.identity().name());
+  }
+
+  @Override
+  public List<SnapshotCopy> snapshots(Consumer<StateFinding> problems) {
+    String node = reader.identity().name();
+    for (CorruptRange damage : reader.snapshots().corruptRanges()) {
+      problems.accept(
+          StateFinding.uncompared(
+              node, StateSubject.SNAPSHOT, 0, StateVerdict.DAMAGED, damage.toString()));
+    }
+    return reader.snapshots().intact().reversed().stream()
+        .map(each -> new SnapshotCopy(node, BlockId.of(each), () -> open(each)))
+        .toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package ariadne.audit;
 
+import ariadne.chain.ChainException;
 import ariadne.chain.Sha256Hasher;
 import ariadne.paxos.Block;
 import java.io.BufferedOutputStream;
@@ -8,13 +9,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 
-/** Writes an export, format 1. docs/chain.md specifies it. */
+/** Writes an export. docs/chain.md specifies the formats. */
 final class ExportWriter implements ChainVisitor {
   static final String MAGIC = "ariadne chain export ";
   static final int FORMAT = 1;
+  static final int FORMAT_WITH_COPIES = 2;
+  static final int COPY = 'C';
   static final int BLOCK = 'B';
   static final int SNAPSHOT = 'S';
   static final int STATE = 'D';
@@ -26,10 +30,14 @@ final class ExportWriter implements ChainVisitor {
   private final DataOutputStream out;
 
   ExportWriter(OutputStream file, String cluster) throws IOException {
+    this(file, cluster, FORMAT);
+  }
+
+  ExportWriter(OutputStream file, String cluster, int format) throws IOException {
     out =
         new DataOutputStream(
             new BufferedOutputStream(new DigestOutputStream(file, digest), BUFFER_BYTES));
-    out.writeBytes(MAGIC + FORMAT + "\n" + cluster + "\n");
+    out.writeBytes(MAGIC + format + "\n" + cluster + "\n");
   }
 
   @Override
@@ -40,6 +48,21 @@ final class ExportWriter implements ChainVisitor {
   @Override
   public void onSnapshot(BlockId after, InputStream state) throws IOException {
     write(SNAPSHOT, encode(after));
+    writeState(state);
+  }
+
+  /** Writes a node's snapshot. All of these come before the chain. */
+  void writeCopy(SnapshotCopy copy) throws ChainException, IOException {
+    byte[] node = copy.node().getBytes(StandardCharsets.UTF_8);
+    write(
+        COPY,
+        ByteBuffer.allocate(ID_BYTES + node.length).put(encode(copy.after())).put(node).array());
+    try (InputStream state = copy.body().open()) {
+      writeState(state);
+    }
+  }
+
+  private void writeState(InputStream state) throws IOException {
     byte[] part;
     do {
       part = state.readNBytes(BUFFER_BYTES);

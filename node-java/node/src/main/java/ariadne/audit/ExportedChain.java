@@ -15,11 +15,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,11 +33,14 @@ public final class ExportedChain implements ChainSource {
   private static final Pattern VERSION = Pattern.compile(ExportWriter.MAGIC + "(\\d{1,9})\n");
   private static final Pattern HEADER = Pattern.compile(VERSION.pattern() + "([\\w.-]{1,128})\n");
   private static final int MAX_HEADER_BYTES = 256;
+  private static final int MAX_COPIES = 256;
+  private static final int MAX_NAME_BYTES = 256;
   private static final int MAX_RECORD_BYTES = WireLimits.STANDARD.frameBytes();
 
   private final Path file;
   private final String cluster;
   private final int headerBytes;
+  private final int format;
 
   /** Reads the header, and fails if the file is no export in a known format. */
   public ExportedChain(Path file) throws ChainException {
@@ -49,7 +57,8 @@ public final class ExportedChain implements ChainSource {
     }
     Matcher version = VERSION.matcher(start);
     Matcher header = HEADER.matcher(start);
-    if (version.lookingAt() && Integer.parseInt(version.group(1)) != ExportWriter.FORMAT) {
+    format = version.lookingAt() ? Integer.parseInt(version.group(1)) : ExportWriter.FORMAT;
+    if (format != ExportWriter.FORMAT && format != ExportWriter.FORMAT_WITH_COPIES) {
       throw new ChainException(
           file + " has export format " + version.group(1) + "; use the release that wrote it");
     } else if (!header.lookingAt()) {
@@ -71,8 +80,21 @@ public final class ExportedChain implements ChainSource {
 
   @Override
   public void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      new ExportPass(in).run(visitor);
+    try (ExportPass pass = new ExportPass(0)) {
+      pass.run(visitor);
+    }
+  }
+
+  @Override
+  public List<SnapshotCopy> snapshots(Consumer<StateFinding> problems)
+      throws ChainException, IOException {
+    try (ExportPass pass = new ExportPass(0)) {
+      try {
+        pass.readCopies();
+      } catch (IOException e) {
+        throw pass.invalid(e);
+      }
+      return pass.copies;
     }
   }
 
@@ -84,17 +106,47 @@ public final class ExportedChain implements ChainSource {
     private final MessageDigest digest = Sha256Hasher.newDigest();
     private final InputStream in;
     private BlockId last = BlockId.genesis(cluster);
-    private ByteBuffer body;
+    private ByteBuffer body = ByteBuffer.allocate(0);
     private boolean inState;
+    private final List<SnapshotCopy> copies = new ArrayList<>();
+    private long offsetBytes;
 
-    ExportPass(InputStream bytes) {
+    /**
+     * @param start 0, or the offset of a snapshot's first part to read only that state
+     */
+    ExportPass(long start) throws IOException {
+      InputStream bytes = Channels.newInputStream(Files.newByteChannel(file).position(start));
       in = new DigestInputStream(new BufferedInputStream(bytes, ExportWriter.BUFFER_BYTES), digest);
+      inState = start > 0;
+    }
+
+    /** Reads up to the chain, and returns the type of its first record. */
+    int readCopies() throws IOException {
+      take(headerBytes);
+      int type = nextRecord();
+      for (;
+          type == ExportWriter.COPY && format == ExportWriter.FORMAT_WITH_COPIES;
+          type = nextRecord()) {
+        int nameBytes = body.remaining() - ExportWriter.ID_BYTES;
+        require(nameBytes > 0 && nameBytes <= MAX_NAME_BYTES, "a record has the wrong length");
+        require(copies.size() < MAX_COPIES, "it has too many snapshots");
+        BlockId after = new BlockId(body.getLong(), Sha256Hasher.get(body));
+        require(after.height() > 0, "a snapshot has no height");
+        long start = offsetBytes;
+        copies.add(
+            new SnapshotCopy(
+                StandardCharsets.UTF_8.decode(body).toString(),
+                after,
+                () -> new ExportPass(start)));
+        inState = true;
+        transferTo(OutputStream.nullOutputStream());
+      }
+      return type;
     }
 
     void run(ChainVisitor visitor) throws ChainException, IOException {
       try {
-        take(headerBytes);
-        for (int type = nextRecord(); type != ExportWriter.END; type = nextRecord()) {
+        for (int type = readCopies(); type != ExportWriter.END; type = nextRecord()) {
           if (type == ExportWriter.BLOCK) {
             Block block = Sha256Hasher.decode(body, WireLimits.STANDARD.blockTransactions());
             require(block != null, "a block is malformed");
@@ -113,12 +165,17 @@ public final class ExportedChain implements ChainSource {
         require(Arrays.equals(checksum, take(checksum.length)), "its checksum is wrong");
         require(in.read() < 0, "data follows its end");
       } catch (IOException e) {
-        if (!(e.getCause() instanceof WireException || e instanceof NewerStateException)) {
-          throw e;
-        }
-        throw new ChainException(
-            file + " is invalid after height " + last.height() + ": " + e.getMessage(), e);
+        throw invalid(e);
       }
+    }
+
+    /** Describes damage, and rethrows any other failure. */
+    ChainException invalid(IOException e) throws IOException {
+      if (!(e.getCause() instanceof WireException || e instanceof NewerStateException)) {
+        throw e;
+      }
+      return new ChainException(
+          file + " is invalid after height " + last.height() + ": " + e.getMessage(), e);
     }
 
     private int nextRecord() throws IOException {
@@ -132,6 +189,7 @@ public final class ExportedChain implements ChainSource {
     private byte[] take(int length) throws IOException {
       byte[] bytes = new byte[length];
       require(in.readNBytes(bytes, 0, length) == length, "it is truncated");
+      offsetBytes += length;
       return bytes;
     }
 
@@ -168,6 +226,11 @@ public final class ExportedChain implements ChainSource {
       int count = Math.min(length, body.remaining());
       body.get(into, from, count);
       return count;
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
     }
   }
 }

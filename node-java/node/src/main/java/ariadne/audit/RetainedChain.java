@@ -65,6 +65,8 @@ abstract class RetainedChain implements ChainSource {
           visitor.onSnapshot(BlockId.of(bridge), state);
         }
       }
+      // The visitor may have read a member's keys at a later height.
+      end = Math.min(wanted.last(), Math.max(end, decidedHeight()));
     }
   }
 

@@ -8,14 +8,21 @@ import ariadne.audit.ChainSource;
 import ariadne.audit.ExportedChain;
 import ariadne.audit.KeyHistoryReader;
 import ariadne.audit.ReplayedBlock;
+import ariadne.audit.SnapshotCopy;
+import ariadne.audit.StateAudit;
+import ariadne.audit.StateReport;
 import ariadne.chain.AtomicOutputFile;
 import ariadne.chain.ChainException;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
+import ariadne.kv.Bytes;
+import ariadne.kv.KeyRange;
+import ariadne.process.StateFindingText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,6 +113,14 @@ public final class ChainCommand implements Subcommand {
 
     @Mixin private KeySyntax syntax;
 
+    @Option(names = "--prefix", description = "Print the writes of all keys that start with KEY.")
+    private boolean prefix;
+
+    @Option(
+        names = "--quoted",
+        description = "Parse KEY as the interactive client does, where $'\\xff' is a byte.")
+    private boolean quoted;
+
     @Option(names = "--allow-gaps", description = ALLOW_GAPS)
     private boolean allowGaps;
 
@@ -120,9 +135,20 @@ public final class ChainCommand implements Subcommand {
     @Override
     int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
         throws ChainException, IOException {
+      if (!quoted && key.startsWith("$'")) {
+        printer.printWarning("the key is taken as plain text; for escaped bytes, add --quoted");
+      }
+      syntax.requireOneSyntax();
+      List<Bytes> words = quoted ? syntax.split(key) : List.of(syntax.bytes(key));
+      if (words.size() != 1) {
+        throw new BadInput("with --quoted, KEY must be one word; put quotes around spaces");
+      }
+      KeyRange keys =
+          prefix ? KeyRange.startingWith(words.getFirst()) : KeyRange.of(words.getFirst());
+      ChainPrinter entries = printer.withSyntax(syntax);
       return printer.printCoverage(
           "read",
-          KeyHistoryReader.read(chain, syntax.bytes(key), printer::printEntry, progress),
+          KeyHistoryReader.read(chain, keys, entry -> entries.printEntry(entry, prefix), progress),
           allowGaps);
     }
   }
@@ -132,10 +158,16 @@ public final class ChainCommand implements Subcommand {
     @Parameters(
         index = "0",
         paramLabel = "FILE",
-        description = "The file to write. An earlier export of this chain is extended.")
+        description =
+            "The file to write. An earlier export of this chain is extended and its gaps filled.")
     private Path file;
 
-    @Option(names = "--allow-gaps", description = ALLOW_GAPS)
+    @Option(
+        names = "--state",
+        description = "Include each node's newest snapshot, for chain verify --state and restores.")
+    private boolean state;
+
+    @Option(names = "--allow-gaps", description = ALLOW_GAPS + " Extend FILE even across a gap.")
     private boolean allowGaps;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
@@ -151,9 +183,22 @@ public final class ChainCommand implements Subcommand {
         throws ChainException, IOException {
       try (AtomicOutputFile output = OutputFiles.create(file);
           ChainSource earlier = earlierExport(chain.cluster())) {
-        ChainCoverage coverage = ChainExport.write(earlier, chain, output.stream(), progress);
+        List<SnapshotCopy> copies =
+            state
+                ? ChainExport.newestSnapshots(
+                    chain, problem -> printer.printWarning(StateFindingText.of(problem)))
+                : List.of();
+        ChainExport export = ChainExport.write(earlier, chain, copies, output.stream(), progress);
+        if (!export.continuous()) {
+          String unproved = "a gap leaves it unproved that the source continues the earlier export";
+          if (!allowGaps) {
+            throw new ChainException(
+                unproved + "; use a source with the missing blocks, or --allow-gaps");
+          }
+          printer.printWarning(unproved);
+        }
         output.commit();
-        return printer.printCoverage("exported", coverage, allowGaps);
+        return printer.printCoverage("exported", export.coverage(), allowGaps);
       } catch (ChainException e) {
         throw new ChainException(file + " was not written: " + e.getMessage(), e);
       }
@@ -185,6 +230,13 @@ public final class ChainCommand implements Subcommand {
 
     private BlockId anchor;
 
+    @Option(
+        names = "--state",
+        description =
+            "Also replay the chain, and compare the keys and values with every snapshot"
+                + " and every running member. Needs the heap of a node.")
+    private boolean state;
+
     @Option(names = "--allow-gaps", description = ALLOW_GAPS)
     private boolean allowGaps;
 
@@ -194,6 +246,11 @@ public final class ChainCommand implements Subcommand {
     @Override
     Path source() {
       return source;
+    }
+
+    @Override
+    boolean toleratesAlarms() {
+      return state;
     }
 
     @Override
@@ -208,8 +265,10 @@ public final class ChainCommand implements Subcommand {
     @Override
     int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
         throws ChainException, IOException {
-      ChainCoverage coverage = ChainAudit.verify(chain, anchor, progress);
-      return printer.printCoverage("verified", coverage, allowGaps, anchor);
+      StateReport report = state ? StateAudit.verify(chain, anchor, progress) : null;
+      ChainCoverage coverage =
+          state ? report.coverage() : ChainAudit.verify(chain, anchor, progress);
+      return printer.printVerification(coverage, allowGaps, anchor, chain.nodesRead(), report);
     }
   }
 }

@@ -31,6 +31,11 @@ abstract class ChainReadCommand implements Subcommand {
   /** Throws {@link BadInput} for a wrong argument, before the source is opened. */
   void checkArguments() {}
 
+  /** Whether the command reads a cluster whose members report that they differ. */
+  boolean toleratesAlarms() {
+    return false;
+  }
+
   abstract int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
       throws ChainException, IOException;
 
@@ -45,7 +50,9 @@ abstract class ChainReadCommand implements Subcommand {
     try (ChainProgress progress = new ChainProgress(output.err());
         ClusterSession session = source() == null ? new ClusterSession(cluster.load(), 1) : null;
         ChainSource chain =
-            session == null ? open(source()) : session.chain(output::printWarning)) {
+            session == null
+                ? open(source())
+                : session.chain(toleratesAlarms(), output::printWarning)) {
       return run(chain, new ChainPrinter(output), progress);
     } catch (ChainException e) {
       return output.printError(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The connections of one command to a cluster: a client of all nodes, and one for each node's own
@@ -80,21 +81,24 @@ final class ClusterSession implements Closeable {
   }
 
   /** The chain of the current members, or without a quorum that of the cluster file's nodes. */
-  ClusterChain chain(Consumer<String> warnings) throws ChainException, IOException {
+  ClusterChain chain(boolean toleratesAlarms, Consumer<String> warnings)
+      throws ChainException, IOException {
     List<Endpoint> nodes =
         cluster.members().entrySet().stream()
             .map(node -> Endpoint.parse(node.getKey(), node.getValue()))
             .toList();
     // After this linearizable read, some node has applied every acknowledged write.
     Outcome<ClientResponse.MemberList> members = AriadneClient.await(client.members());
+    Function<Endpoint, ClientSettings> settings =
+        node -> ClientSettings.standard(cluster.cluster(), List.of(node)).withoutRetries();
     ClusterChain chain =
         new ClusterChain(
             members instanceof Outcome.Ok<ClientResponse.MemberList> ok
                 ? List.copyOf(MemberEndpoints.of(ok.value(), nodes).values())
                 : nodes,
-            node ->
-                network.client(
-                    ClientSettings.standard(cluster.cluster(), List.of(node)).withoutRetries()),
+            node -> network.client(settings.apply(node)),
+            node -> network.client(settings.apply(node).withName(ClusterChain.AUDITOR)),
+            toleratesAlarms,
             warnings);
     if (!(members instanceof Outcome.Ok)) {
       warnings.accept("no quorum responded, so the newest blocks may be missing");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ariadne.command.Arguments;
 import ariadne.command.BadInput;
+import ariadne.command.ShellQuotes;
 import ariadne.kv.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -92,6 +93,20 @@ final class KeySyntax {
           "standard input is not UTF-8, so it can't be a "
               + (json ? "JSON" : "Python")
               + " literal");
+    }
+  }
+
+  /** Prints a stored literal as it is typed, and quotes all other bytes as a shell does. */
+  String quote(byte[] stored) {
+    String quoted = ShellQuotes.quote(stored);
+    String text = new String(stored, UTF_8);
+    boolean printable = quoted.equals(ShellQuotes.quote(text));
+    try {
+      return (json || python) && printable && split(text).equals(List.of(Bytes.of(stored)))
+          ? text
+          : quoted;
+    } catch (BadInput notALiteral) {
+      return quoted;
     }
   }
 

@@ -1,11 +1,13 @@
 package ariadne.cli;
 
+import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import ariadne.process.EtcdApiProvider;
 import ariadne.process.ReopenLoop;
+import ariadne.process.RestoreCheck;
 import ariadne.process.ServerProcess;
 import ariadne.server.NodeFactory;
 import ariadne.settings.NodeClock;
@@ -51,9 +53,19 @@ final class ServerCommands {
                 + " same file.")
     private Path export;
 
+    @Option(
+        names = RestoreCheck.OPTION,
+        description =
+            "Restore the keys that the chain yields, even if a snapshot in the export differs.")
+    private boolean allowMismatch;
+
     @Override
     public Integer call() {
-      System.out.print(ServerProcess.format(config, export));
+      if (allowMismatch && export == null) {
+        throw new BadInput(RestoreCheck.OPTION + " needs --restore");
+      }
+      RestoreCheck check = new RestoreCheck(allowMismatch, new ResultPrinter(false)::printWarning);
+      System.out.print(ServerProcess.format(config, export, check));
       System.out.println(
           Launcher.named("next: ./ariadne server --config ")
               + ShellQuotes.quote(config.toString()));

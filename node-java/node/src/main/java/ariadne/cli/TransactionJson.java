@@ -12,6 +12,7 @@ import ariadne.kv.SingleKeyWrite;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,14 @@ final class TransactionJson {
         executed == null
             ? "unknown"
             : executed.repeat() ? "duplicate" : ResultKind.of(executed.result()).word());
+    return fields;
+  }
+
+  static Map<String, Object> of(ReplayedTransaction replayed, List<Bytes> removed) {
+    Map<String, Object> fields = of(replayed);
+    if (!removed.isEmpty()) {
+      fields.put("removed", removed.stream().map(key -> range(KeyRange.of(key))).toList());
+    }
     return fields;
   }
 
@@ -81,6 +90,9 @@ final class TransactionJson {
       case TxnOperation.RangeDelete delete -> named("delete", range(delete.keys()));
       case TxnOperation.KeyPut put -> {
         Map<String, Object> fields = of(new SingleKeyWrite("put", put.key(), null, put.value()));
+        if (put.value() == null) {
+          fields.put("keepsValue", true);
+        }
         if (put.lease() != 0) {
           fields.put("lease", "" + put.lease());
         }

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Prints a block in one line. */
@@ -26,6 +27,7 @@ public final class BlockFormatter {
   private final TransactionCodec transactions;
   private final int maxTransactions;
   private final int maxValueBytes;
+  private final Function<byte[], String> quote;
 
   /** Prints whole blocks. */
   public BlockFormatter(WireLimits limits) {
@@ -39,6 +41,13 @@ public final class BlockFormatter {
    * @param shownBytes printed of a key or a value, at most
    */
   public BlockFormatter(WireLimits limits, int shownTransactions, int shownBytes) {
+    this(limits, shownTransactions, shownBytes, ShellQuotes::quote);
+  }
+
+  /** The same with other quotes than a shell's, for keys and values that are not shortened. */
+  public BlockFormatter(
+      WireLimits limits, int shownTransactions, int shownBytes, Function<byte[], String> quote) {
+    this.quote = quote;
     this.transactions = new TransactionCodec(limits);
     this.maxTransactions = shownTransactions;
     this.maxValueBytes = shownBytes;
@@ -167,7 +176,10 @@ public final class BlockFormatter {
                 switch (operation) {
                   case TxnOperation.RangeRead read -> "get " + formatRange(read.keys());
                   case TxnOperation.KeyPut put ->
-                      "put " + formatValue(put.key()) + " " + formatValue(put.value());
+                      "put "
+                          + formatValue(put.key())
+                          + " "
+                          + (put.value() == null ? "(value kept)" : formatValue(put.value()));
                   case TxnOperation.RangeDelete delete -> "delete " + formatRange(delete.keys());
                   case Txn txn -> formatTxn(txn);
                 })
@@ -175,7 +187,17 @@ public final class BlockFormatter {
   }
 
   private String formatRange(KeyRange keys) {
-    return formatValue(keys.first()) + (keys.isSingle() ? "" : ".." + formatValue(keys.end()));
+    String first = formatValue(keys.first());
+    if (keys.isSingle()) {
+      return first;
+    } else if (keys.equals(KeyRange.ALL)) {
+      return "all keys";
+    } else if (keys.equals(KeyRange.startingWith(keys.first()))) {
+      return "prefix " + first;
+    }
+    return "from "
+        + first
+        + (keys.end().equals(KeyRange.NO_END) ? " on" : " until " + formatValue(keys.end()));
   }
 
   /** A key or a value, quoted for a shell. */
@@ -184,7 +206,7 @@ public final class BlockFormatter {
       return "(absent)";
     }
     if (bytes.length() <= maxValueBytes) {
-      return ShellQuotes.quote(bytes.array());
+      return quote.apply(bytes.array());
     }
     int shown = maxValueBytes;
     while (shown > maxValueBytes - 3 && (bytes.array()[shown] & 0xc0) == 0x80) {

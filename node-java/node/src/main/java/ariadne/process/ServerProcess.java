@@ -59,16 +59,17 @@ public final class ServerProcess {
    * @throws BadInput when the directory is not empty or can't be written
    */
   public static String format(Path config) {
-    return format(config, null);
+    return format(config, null, null);
   }
 
   /**
    * The same for a new cluster that starts with the keys and leases of a backup.
    *
    * @param export a file of {@code chain export}; null for an empty cluster
+   * @param check applied to the export, if there is one
    */
-  public static String format(Path config, Path export) {
-    VerifiedBackup backup = export == null ? null : VerifiedBackup.read(export);
+  public static String format(Path config, Path export, RestoreCheck check) {
+    VerifiedBackup backup = export == null ? null : VerifiedBackup.read(export, check);
     List<Path> newSecret = new ArrayList<>();
     NodeConfig node = NodeConfig.loadForFormat(config, newSecret::add);
     String made = "";

@@ -1,9 +1,9 @@
 package ariadne.process;
 
 import ariadne.audit.BlockId;
-import ariadne.audit.ChainReplay;
 import ariadne.audit.ChainSource;
 import ariadne.audit.ExportedChain;
+import ariadne.audit.StateReport;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
@@ -23,15 +23,14 @@ record VerifiedBackup(String cluster, BlockId head, InitialState state) {
   /** This key links the new chain to the old one. Its value is "CLUSTER HEIGHT:HASH". */
   static final String ORIGIN_KEY = "ariadne/restored-from";
 
-  /** Throws {@link BadInput} unless the whole file is intact. */
-  static VerifiedBackup read(Path export) {
+  /** Throws {@link BadInput} unless the whole file is intact and passes the check. */
+  static VerifiedBackup read(Path export, RestoreCheck check) {
     try (ChainSource source = new ExportedChain(export)) {
-      ChainReplay replay = ChainReplay.of(source);
-      Bytes origin = utf8(source.cluster() + " " + replay.head());
+      StateReport report = check.verify(source);
+      BlockId head = report.coverage().head();
+      Bytes origin = utf8(source.cluster() + " " + head);
       return new VerifiedBackup(
-          source.cluster(),
-          replay.head(),
-          InitialState.afterPut(replay.store(), utf8(ORIGIN_KEY), origin));
+          source.cluster(), head, InitialState.afterPut(report.store(), utf8(ORIGIN_KEY), origin));
     } catch (ChainException | IOException e) {
       throw new BadInput("nothing was restored: " + e.getMessage());
     }

@@ -1,7 +1,9 @@
 package ariadne.server;
 
+import ariadne.audit.ClusterChain;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.Snapshot;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientLoop;
 import ariadne.client.ClientSettings;
@@ -24,6 +26,7 @@ import ariadne.paxos.RememberedState;
 import ariadne.paxos.ReplicaEvent;
 import ariadne.paxos.ReplicaSettings;
 import ariadne.paxos.VoterSet;
+import ariadne.port.InboundConnections;
 import ariadne.port.MemberDirectory;
 import ariadne.port.NodeClients;
 import ariadne.port.PeerAuthentication;
@@ -483,7 +486,7 @@ public final class Node implements AutoCloseable {
 
     @Override
     public void onRequest(Connection client, long requestId, ClientRequest request) {
-      if (!notServingReason().isEmpty() && !(request instanceof ClientRequest.Status)) {
+      if (!notServingReason().isEmpty() && !isDiagnostic(client, request)) {
         clientRequests.refuse(
             client,
             requestId,
@@ -520,6 +523,16 @@ public final class Node implements AutoCloseable {
         case ClientRequest.BlocksByHash blocks -> onChainRequest(client, requestId, request);
         case ClientRequest.FetchSnapshot snapshot -> onChainRequest(client, requestId, request);
       }
+    }
+
+    /** Whether a node answers this request even when it is unavailable. */
+    private static boolean isDiagnostic(Connection client, ClientRequest request) {
+      boolean readsState =
+          request instanceof ClientRequest.FetchSnapshot
+              || (request instanceof ClientRequest.Query query && !query.linearizable());
+      return request instanceof ClientRequest.Status
+          || (readsState
+              && InboundConnections.dialerOf(client).name().equals(ClusterChain.AUDITOR));
     }
 
     private void onSigningRequest(Connection client, long requestId, ClientRequest request) {
@@ -737,6 +750,8 @@ public final class Node implements AutoCloseable {
         status,
         snapshotter.newestHeight()
             + (snapshotter.error().isEmpty() ? "" : "; " + snapshotter.error()));
+    StatusField.SNAPSHOTS.put(
+        status, chain.snapshots().intact().reversed().stream().map(Snapshot::height).toList());
     StatusField.MEMORY.put(status, memory.usage());
     StatusField.MEMORY_BYTES.put(status, stateMachine.store.bytes());
     StatusField.QUOTA_BYTES.put(status, config.quotaBytes());

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class ExportedChainTest {
@@ -72,6 +74,7 @@ class ExportedChainTest {
   }
 
   private ChainReplay replay(byte[] export) throws Exception {
+    Files.deleteIfExists(dir.resolve("export")); // Truncation would make ext4 flush the file.
     return ChainReplay.of(new ExportedChain(Files.write(dir.resolve("export"), export)));
   }
 
@@ -80,8 +83,8 @@ class ExportedChainTest {
     assertThatThrownBy(() -> replay(bytes.toByteArray())).hasMessageContaining(message);
   }
 
-  private byte[] recording() throws IOException {
-    try (InputStream in = getClass().getResourceAsStream("export-1")) {
+  private byte[] recording(int format) throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("export-" + format)) {
       return in.readAllBytes();
     }
   }
@@ -93,22 +96,40 @@ class ExportedChainTest {
     writeSnapshot();
     writer.onBlock(nextBlock());
     writer.finish(head);
-    assertThat(bytes.toByteArray()).isEqualTo(recording());
-    assertThat(replay(recording()).store().keys()).isEqualTo(3);
-    assertThat(replay(recording()).coverage().gaps()).containsExactly(new HeightRange(2, 2));
+    assertThat(bytes.toByteArray()).isEqualTo(recording(1));
+    assertThat(replay(recording(1)).store().keys()).isEqualTo(3);
+    assertThat(replay(recording(1)).coverage().gaps()).containsExactly(new HeightRange(2, 2));
   }
 
   @Test
-  void everyTruncationAndEveryChangedByteIsRejected() throws Exception {
+  void format2IsReadAndWritten() throws Exception {
+    GeneratedChain chain = new GeneratedChain(1, 2, false, 0, 0);
+    chain.copies.add(chain.copy("n1", 1, chain.images.get(1)));
+    Path file = chain.export(dir.resolve("export"));
+    assertThat(file).hasBinaryContent(recording(2));
+    assertThat(StateAudit.verify(new ExportedChain(file), null, height -> {}).findings())
+        .extracting(StateFinding::verdict)
+        .containsExactly(StateFinding.StateVerdict.MATCHES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void everyTruncationAndEveryChangedByteIsRejected(int format) throws Exception {
     long seed = Long.getLong("ariadne.seed", System.nanoTime());
     System.out.println("ExportedChainTest: replay with -Dariadne.seed=" + seed);
     Random random = new Random(seed);
-    byte[] export = recording();
+    byte[] export = recording(format);
     for (int i = 0; i < export.length; i++) {
       byte[] changed = export.clone();
       changed[i] ^= (byte) random.nextInt(1, 256);
       for (byte[] damaged : List.of(changed, Arrays.copyOf(export, i))) {
         assertThatThrownBy(() -> replay(damaged), "byte %d", i).isInstanceOf(ChainException.class);
+        assertThatThrownBy(
+                () ->
+                    StateAudit.verify(new ExportedChain(dir.resolve("export")), null, height -> {}),
+                "byte %d",
+                i)
+            .isInstanceOf(ChainException.class);
       }
     }
     assertThatThrownBy(() -> replay(Arrays.copyOf(export, export.length + 1)))

@@ -2,19 +2,24 @@ package ariadne.cli;
 
 import static ariadne.server.StateMachineCluster.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.audit.ChainReplay;
 import ariadne.audit.ExportedChain;
+import ariadne.audit.ForgedState;
 import ariadne.client.AriadneClient;
+import ariadne.kv.Bytes;
 import ariadne.kv.KeyRange;
 import ariadne.kv.KeyValue;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
+import ariadne.process.RestoreCheck;
 import ariadne.repair.InitialState;
 import ariadne.server.HistoryFixture;
 import ariadne.server.MemoryCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,7 +68,7 @@ class ChainCommandTest extends HistoryFixture {
         .containsSubsequence(
             "put ab $'\\x1b[2J\\n\\xe2\\x80\\xae'",
             "cas ab 4 -> 6 (failed: the key had another value)\n",
-            "{delete a..b}  => (absent)",
+            "{delete prefix a}  => (absent)",
             "=> leased",
             "lease 7 has expired",
             "=> (absent)",
@@ -77,6 +82,7 @@ class ChainCommandTest extends HistoryFixture {
     assertThat(expect(0, "show", failed, export, "--output=json"))
         .contains("\"outcome\":\"mismatch\"");
     assertThat(expect(1, "show", 999, data)).contains("there is no block 999");
+    expect(0, "verify", "--state", data);
     expect(0, "verify", export, "--against", chain("head", data).out());
     assertThat(expect(1, "verify", export, "--against", "2:" + "0".repeat(64)))
         .contains("the history differs");
@@ -112,6 +118,72 @@ class ChainCommandTest extends HistoryFixture {
         .isEqualTo(cluster.nodes.get("n1").stateMachine.store.stateHash());
     expect(0, "export", whole, partial);
     assertThat(chain("head", whole).out()).isEqualTo(chain("head", data).out());
+    assertThat(expect(0, "export", partial, whole)).contains("exported blocks 1 to");
+  }
+
+  @Test
+  void aForgedBalanceFailsTheStateAuditAndTheRestore() throws Exception {
+    cluster.ok(client().put(bytes("alice"), bytes("100")));
+    put(1, 25);
+    Path data = data();
+    assertThat(expect(0, "verify", "--state", data))
+        .containsSubsequence("matches the chain", "matches the chain");
+    cluster.stop("n1");
+    ForgedState.inDirectory(cluster.config("n1", 0), "alice", "999");
+    String difference = "key alice is 999, expected 100";
+    assertThat(expect(0, "verify", data)).contains("from n1", "keys and values: not checked");
+    assertThat(expect(1, "verify", "--state", data)).contains("n1, snapshot", difference);
+    Path export = dir.resolve("export");
+    expect(0, "export", export, data);
+    assertThat(expect(0, "verify", "--state", export)).contains("not checked");
+    expect(0, "export", "--state", export, data);
+    assertThat(expect(1, "verify", "--state", export, "--output=json"))
+        .contains("\"key\":\"alice\",\"expected\":\"100\",\"found\":\"999\"");
+
+    Path restored = dir.resolve("new/data");
+    String config =
+        "--config="
+            + Files.writeString(
+                dir.resolve("config"),
+                "cluster=c\nnode=n1\nmember.n1=127.0.0.1:1\ndata=" + restored);
+    CommandOutput.of("format", config, "--restore=" + export).assertBadInput(difference);
+    assertThat(restored).doesNotExist();
+    assertThat(CommandOutput.of("format", config, "--restore=" + export, RestoreCheck.OPTION).err())
+        .contains(difference);
+    assertThat(InitialState.ofNode(restored).keyValues().getFirst().value())
+        .isEqualTo(bytes("100"));
+    List<String> warnings = new ArrayList<>();
+    assertThatThrownBy(() -> new RestoreCheck(false, warnings::add).stateOf(data))
+        .hasMessageContaining(difference);
+    assertThat(new RestoreCheck(true, warnings::add).stateOf(data).keyValues().getFirst().value())
+        .isEqualTo(bytes("999"));
+    assertThat(warnings).singleElement().asString().contains(difference);
+  }
+
+  @Test
+  void rangeDeletesNameTheirKeysAndEveryKeyCanBeNamed() throws Exception {
+    AriadneClient client = client();
+    for (String key : List.of("/app/a", "/app/b", "/app0", "{'k': 'v'}")) {
+      cluster.ok(client.put(bytes(key), bytes("1")));
+    }
+    cluster.ok(client.put(Bytes.of(new byte[] {-1, 1}), bytes("binary")));
+    Txn delete = Txn.of(new TxnOperation.RangeDelete(KeyRange.startingWith(bytes("/app/")), false));
+    long height = cluster.ok(client.txn(delete)).position().height();
+    cluster.ok(client.txn(Txn.of(new TxnOperation.KeyPut(bytes("/app0"), null))));
+    Path data = data();
+    assertThat(expect(0, "show", height, data))
+        .contains("{delete prefix /app/}\n    removed /app/a\n    removed /app/b\nread");
+    assertThat(expect(0, "show", height, data, "--output=json"))
+        .contains("\"removed\":[{\"key\":\"/app/a\"},{\"key\":\"/app/b\"}]");
+    assertThat(expect(0, "history", "/app/never", data)).doesNotContain("delete");
+    assertThat(expect(0, "history", "--prefix", "/app/", data))
+        .containsSubsequence(
+            "=> /app/a 1", "=> /app/b 1", "=> /app/a (absent)", "=> /app/b (absent)")
+        .doesNotContain("/app0");
+    assertThat(expect(0, "history", "/app0", data)).contains("{put /app0 (value kept)}  => 1");
+    assertThat(expect(0, "history", "--python", "{'k':'v'}", data)).contains("put {'k': 'v'} 1");
+    assertThat(expect(0, "history", "--quoted", "$'\\xff\\x01'", data)).contains("=> binary");
+    assertThat(expect(0, "history", "$'\\xff\\x01'", data)).contains("add --quoted");
   }
 
   @Test
@@ -126,6 +198,10 @@ class ChainCommandTest extends HistoryFixture {
     Path export = dir.resolve("export");
     assertThat(expect(0, "export", export, data())).contains("exported blocks 1 to");
     assertThat(expect(0, "history", "a", export)).startsWith("1  snapshot  => b\n");
+    assertThat(expect(0, "verify", "--state", cluster.config("n1", 0).data()))
+        .contains(
+            "not checked: it is the restored state",
+            "matches the chain as replayed from snapshot 1");
     assertThat(expect(0, "show", 1, export)).contains("restored from a backup");
   }
 }

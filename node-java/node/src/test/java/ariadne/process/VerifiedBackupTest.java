@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class VerifiedBackupTest {
+  private static final RestoreCheck CHECK = new RestoreCheck(false, warning -> {});
+
   @TempDir private Path dir;
   private Path export;
   private Path config;
@@ -58,14 +60,14 @@ class VerifiedBackupTest {
 
   @Test
   void theNewClusterHasTheKeysAndNamesItsOrigin() {
-    ServerProcess.format(config, export);
+    ServerProcess.format(config, export, CHECK);
     assertThat(InitialState.ofNode(dir.resolve("new/data")).keyValues())
         .flatExtracting(KeyValue::key, KeyValue::value)
         .containsExactly(
             bytes("a"),
             bytes("1"),
             bytes(VerifiedBackup.ORIGIN_KEY),
-            bytes(old.cluster() + " " + VerifiedBackup.read(export).head()),
+            bytes(old.cluster() + " " + VerifiedBackup.read(export, CHECK).head()),
             bytes("z"),
             bytes("1"));
   }
@@ -73,8 +75,9 @@ class VerifiedBackupTest {
   /** Without etcd's API, nothing would ever compact old versions. */
   @Test
   void aRestoreDoesNotTurnOnVersionsAndCanBeBackedUpAgain() {
-    ServerProcess.format(config, export);
-    InitialState again = VerifiedBackup.read(export(dir.resolve("new/data"), "again")).state();
+    ServerProcess.format(config, export, CHECK);
+    InitialState again =
+        VerifiedBackup.read(export(dir.resolve("new/data"), "again"), CHECK).state();
     assertThat(again.keepsVersions()).isFalse();
     assertThat(again.keyValues()).hasSize(3);
   }
@@ -84,7 +87,7 @@ class VerifiedBackupTest {
     byte[] bytes = Files.readAllBytes(export);
     bytes[bytes.length / 2] ^= 1;
     Files.write(export, bytes);
-    assertThatThrownBy(() -> ServerProcess.format(config, export))
+    assertThatThrownBy(() -> ServerProcess.format(config, export, CHECK))
         .hasMessageStartingWith("nothing was restored");
     assertThat(dir.resolve("new")).doesNotExist();
   }
@@ -92,9 +95,10 @@ class VerifiedBackupTest {
   @Test
   void dataAndTheOldClusterIdAreRefused() {
     ServerProcess.format(config);
-    assertThatThrownBy(() -> ServerProcess.format(config, export)).hasMessageContaining("has data");
+    assertThatThrownBy(() -> ServerProcess.format(config, export, CHECK))
+        .hasMessageContaining("has data");
     assertThatThrownBy(
-            () -> VerifiedBackup.read(export).restore(old.withData(dir.resolve("empty"))))
+            () -> VerifiedBackup.read(export, CHECK).restore(old.withData(dir.resolve("empty"))))
         .hasMessageContaining("cluster.secret is the old one");
   }
 }

@@ -56,7 +56,7 @@ public final class RecordedData {
   }
 
   /** All data directories in a folder. */
-  static List<Path> directories(Path folder) throws IOException {
+  public static List<Path> directories(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.filter(each -> Files.exists(each.resolve("identity.properties"))).toList();
     }
