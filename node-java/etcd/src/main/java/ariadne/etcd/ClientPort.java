@@ -3,6 +3,7 @@ package ariadne.etcd;
 import ariadne.command.BadInput;
 import ariadne.process.FileDescriptors;
 import com.google.gson.JsonObject;
+import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
@@ -12,6 +13,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.AdaptiveByteBufAllocator;
 import io.netty.buffer.ByteBufAllocator;
@@ -87,25 +89,63 @@ final class ClientPort implements Closeable {
     }
     monitoring.addTo(builder);
     List<HostUrl> clientUrls = new ArrayList<>();
-    List<HostUrl> metricsUrls = new ArrayList<>(flags.listenMetricsUrls());
+    List<HostUrl> restrictedUrls = new ArrayList<>();
     for (HostUrl url : flags.listenClientUrls()) {
       if (url.isHttps() || files.trustedAuthority() == null) {
         clientUrls.add(url);
-      } else {
+      } else if (flags.allowsHttpClients()) {
         LOG.warn(
-            "clients need certificates, so http://{} serves only health and metrics",
-            url.address());
-        metricsUrls.add(url);
+            "{}: {} serves clients without a certificate", ServiceFlags.ALLOW_HTTP_CLIENTS, url);
+        clientUrls.add(url);
+      } else {
+        LOG.warn(restriction(url.toString()));
+        restrictedUrls.add(url);
       }
     }
     listen(builder, clientUrls, tls);
     servers.add(builder.build());
-    if (!metricsUrls.isEmpty()) {
-      ServerBuilder metrics = Server.builder();
-      monitoring.addTo(metrics);
-      listen(metrics, metricsUrls, tls);
-      servers.add(metrics.build());
+    addMonitoring(monitoring, flags.listenMetricsUrls(), tls, server -> {});
+    addMonitoring(
+        monitoring,
+        restrictedUrls,
+        tls,
+        server -> server.serviceUnder("/", (context, request) -> refuse(request)));
+  }
+
+  private void addMonitoring(
+      Monitoring monitoring,
+      List<HostUrl> urls,
+      PemFiles.ForClients tls,
+      Consumer<ServerBuilder> otherPaths) {
+    if (!urls.isEmpty()) {
+      ServerBuilder server = Server.builder();
+      monitoring.addTo(server);
+      otherPaths.accept(server);
+      listen(server, urls, tls);
+      servers.add(server.build());
     }
+  }
+
+  private static String restriction(String url) {
+    return "clients need certificates, so "
+        + url
+        + " serves only health and metrics; use https, or start the server with "
+        + ServiceFlags.ALLOW_HTTP_CLIENTS;
+  }
+
+  /** A gRPC client shows only the message of a gRPC status, not the body of an HTTP error. */
+  private static HttpResponse refuse(HttpRequest request) {
+    String message = restriction("this URL");
+    if (!request.headers().get("content-type", "").startsWith("application/grpc")) {
+      return HttpResponse.of(HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, message + "\n");
+    }
+    return HttpResponse.of(
+        com.linecorp.armeria.common.ResponseHeaders.builder(HttpStatus.OK)
+            .add("content-type", "application/grpc")
+            .addInt("grpc-status", Status.Code.UNIMPLEMENTED.value())
+            .add("grpc-message", message)
+            .endOfStream(true)
+            .build());
   }
 
   /** Makes the servers for connections that only gRPC can be meant for, and leads these there. */

@@ -15,6 +15,8 @@ import picocli.CommandLine.Option;
 
 /** etcd's flags for what clients see. */
 final class ServiceFlags {
+  static final String ALLOW_HTTP_CLIENTS = "--allow-http-clients";
+
   private static final Logger LOG = LogManager.getLogger(ServiceFlags.class);
 
   private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(10);
@@ -35,6 +37,16 @@ final class ServiceFlags {
       description =
           "URLs at which clients reach this member (default: same as --listen-client-urls).")
   private String advertisedClientUrls;
+
+  @Option(
+      names = ALLOW_HTTP_CLIENTS,
+      arity = "0..1",
+      paramLabel = "BOOL",
+      fallbackValue = "true",
+      description =
+          "Serve the http URLs in --listen-client-urls although https clients need certificates,"
+              + " as etcd does. Whoever reaches them has full access.")
+  private boolean allowHttpClients;
 
   /** Since etcd 3.5. The others then take no HTTP/1, which nobody can want. */
   @Option(names = "--listen-client-http-urls", defaultValue = "", hidden = true)
@@ -235,5 +247,9 @@ final class ServiceFlags {
   /** Whose web pages may use the port; "*" for those of everybody. */
   List<String> origins() {
     return List.of(origins.split("\\s*,\\s*", -1));
+  }
+
+  boolean allowsHttpClients() {
+    return allowHttpClients;
   }
 }

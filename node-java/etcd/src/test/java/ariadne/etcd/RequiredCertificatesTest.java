@@ -1,9 +1,15 @@
 package ariadne.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.command.Main;
+import ariadne.etcd.api.EtcdApi.PutRequest;
+import ariadne.etcd.api.KVGrpc;
 import ariadne.settings.ClusterSecret;
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -32,15 +39,7 @@ class RequiredCertificatesTest {
   @BeforeAll
   static void start() throws Exception {
     clearUrl = "http://127.0.0.1:" + ServedNode.freePort();
-    node =
-        new EtcdProcesses(
-            dir,
-            1,
-            "--listen-client-urls=" + clearUrl + ",https://127.0.0.1:" + ServedNode.freePort(),
-            "--client-cert-auth",
-            "--cert-file=" + NamedClientsTest.file("alice.pem"),
-            "--key-file=" + NamedClientsTest.file("alice-key.pem"),
-            "--trusted-ca-file=" + NamedClientsTest.file("authority.pem"));
+    node = startNode(dir, clearUrl, "--client-cert-auth");
     int peerPort = node.peerPorts.getFirst();
     Matcher moved =
         Pattern.compile("console is at port (\\d+)").matcher(Files.readString(node.log(1)));
@@ -50,6 +49,35 @@ class RequiredCertificatesTest {
             + Files.write(
                 dir.resolve("cluster.properties"),
                 List.of("cluster=etcd", "member.n1=127.0.0.1:" + peerPort, "admin.n1=" + console));
+  }
+
+  private static EtcdProcesses startNode(Path home, String httpUrl, String option)
+      throws Exception {
+    return new EtcdProcesses(
+        home,
+        1,
+        "--listen-client-urls=" + httpUrl + ",https://127.0.0.1:" + ServedNode.freePort(),
+        option,
+        "--cert-file=" + NamedClientsTest.file("alice.pem"),
+        "--key-file=" + NamedClientsTest.file("alice-key.pem"),
+        "--trusted-ca-file=" + NamedClientsTest.file("authority.pem"));
+  }
+
+  private static long put(String url) {
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", URI.create(url).getPort())
+            .usePlaintext()
+            .build();
+    try {
+      PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+      return KVGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(60, TimeUnit.SECONDS)
+          .put(put)
+          .getHeader()
+          .getRevision();
+    } finally {
+      channel.shutdownNow();
+    }
   }
 
   @AfterAll
@@ -95,6 +123,22 @@ class RequiredCertificatesTest {
   void aClientUrlWithoutTlsServesOnlyMonitoring() throws Exception {
     assertThat(statusCode("POST", clearUrl + "/v3/kv/range", "{\"key\":\"YQ==\"}")).isEqualTo(404);
     assertThat(statusCode("GET", clearUrl + "/livez", "")).isEqualTo(200);
+    assertThatThrownBy(() -> put(clearUrl)).hasMessageContaining("--allow-http-clients");
+    assertThat(node.log(1)).content().containsPattern("WARN .*only health.*--allow-http-clients");
+  }
+
+  @Test
+  void anOptionOpensTheClientUrlWithoutTlsButNotThePeerPort(@TempDir Path home) throws Exception {
+    String url = "http://127.0.0.1:" + ServedNode.freePort();
+    try (EtcdProcesses open = startNode(home, url, "--allow-http-clients")) {
+      assertThat(put(url)).isPositive();
+      assertThat(open.log(1)).content().containsPattern("WARN .*without a certificate");
+      Path file =
+          Files.write(
+              home.resolve("cluster.properties"),
+              List.of("cluster=etcd", "member.n1=127.0.0.1:" + open.peerPorts.getFirst()));
+      assertThat(run("put", "--cluster-file=" + file, "key", "value")).isEqualTo(Main.NOT_DONE);
+    }
   }
 
   @Test
