@@ -129,6 +129,7 @@ public final class UpCommand implements Subcommand {
             %s%s; data and logs in %s
             in other terminals:
               ./ariadne client%s
+              ./ariadne client --python%s   # keys and values as Python literals
               ./ariadne console n1%s
             Ctrl-C stops the cluster and keeps its data
             """
@@ -136,6 +137,7 @@ public final class UpCommand implements Subcommand {
                     all.getFirst(),
                     all.size() == 1 ? "" : " to " + all.getLast(),
                     dir,
+                    where,
                     where,
                     where)));
   }

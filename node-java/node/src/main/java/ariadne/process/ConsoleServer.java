@@ -37,6 +37,18 @@ final class ConsoleServer implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(ConsoleServer.class);
   private static final int MAX_REQUESTS = 32;
   private static final int BACKLOG = 16;
+  private static final String INDEX =
+      """
+      GET  /status
+      GET  /print/{blockchain,kvstore,depth,queue,links}
+      POST /fail-link/NODE
+      POST /fix-link/NODE
+      POST /delay/MILLISECONDS
+      POST /debug/{on,off}
+      POST /nominate
+      POST /fail-process
+      A POST needs the header "Ariadne-Console: 1".
+      """;
 
   static {
     // The JDK's server reads these once. A request has five seconds to arrive, and so has its
@@ -73,7 +85,8 @@ final class ConsoleServer implements AutoCloseable {
     this.node = node;
     this.printer = new ConsolePrinter(node);
     this.access = new ConsoleAccess(node.config);
-    getActions = Map.of("status", path -> printer.status(), "print", path -> printer.print(path));
+    getActions =
+        Map.of("", path -> INDEX, "status", path -> printer.status(), "print", printer::print);
     postActions =
         Map.of(
             "fail-link",

@@ -37,7 +37,7 @@ class UpCommandTest {
             .redirectErrorStream(true)
             .start();
     try {
-      assertThat(up.inputReader().lines().anyMatch(line -> line.contains("data and logs in")))
+      assertThat(up.inputReader().lines().anyMatch(line -> line.contains("client --python")))
           .isTrue();
       ClusterFile cluster = ClusterFile.load(dir.resolve(ClusterFile.NAME));
       for (String node : List.of("n1", "n2")) {

@@ -213,7 +213,8 @@ class ConsoleServerTest {
     assertResponse("POST", "/debug/off", 200, "every message is not logged");
     assertResponse("POST", "/debug/maybe", 400, "debug needs on or off");
     assertResponse("POST", "/nominate", 400, "can't campaign: n1 is not connected to a majority");
-    assertResponse("GET", "/", 400, "no such page: GET /");
+    assertResponse("GET", "/", 200, "GET  /status");
+    assertResponse("GET", "/none", 400, "no such page: GET /none");
     assertResponse("GET", "/print/", 400, "print blockchain, kvstore, depth, queue");
     assertResponse("GET", "/fail-process", 400, "no such page: GET /fail-process");
     assertResponse("PUT", "/fail-process", 400, "no such page: PUT /fail-process");
