@@ -7,6 +7,23 @@
   any_errors_fatal: true
   gather_subset: [min]
   tasks:
+    - name: Check the node's certificate
+      ansible.builtin.command:
+        cmd: openssl x509 -checkend 0 -in /etc/ariadne/node.pem
+      register: upgrade_certificate
+      when: ariadne_tls | default(false) | bool
+      check_mode: false
+      changed_when: false
+      failed_when: false
+
+    - name: Require a certificate with which the health check can connect
+      ansible.builtin.assert:
+        that: "'will expire' not in upgrade_certificate.stdout | default('')"
+        fail_msg: >-
+          the certificate of {{ inventory_hostname }} has expired; delete the expired certificates
+          on the control machine, and run site.yml, which renews them and keeps the data
+        quiet: true
+
     - name: Check the cluster
       ansible.builtin.include_role:
         name: ariadne

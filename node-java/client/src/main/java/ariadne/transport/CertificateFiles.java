@@ -14,6 +14,7 @@ import java.security.SignatureException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -34,12 +35,29 @@ public record CertificateFiles(Path certificate, Path key, Path authority) {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
         keys().getKeyManagers(), authority == null ? null : trusted().getTrustManagers(), null);
-    return new TlsSettings(context, authority != null, true);
+    return new TlsSettings(context, authority != null, true, expiryMillis());
+  }
+
+  /** When the certificate or one of its issuers expires, in milliseconds since 1970. */
+  public long expiryMillis() throws IOException, GeneralSecurityException {
+    List<X509Certificate> chain = certificates(certificate);
+    List<X509Certificate> authorities = authority == null ? List.of() : certificates(authority);
+    // A bundle may also hold unrelated CAs, and earlier certificates of the same CA.
+    long ofAuthority =
+        authorities.stream()
+            .filter(
+                ca -> ca.getSubjectX500Principal().equals(chain.getLast().getIssuerX500Principal()))
+            .mapToLong(ca -> ca.getNotAfter().getTime())
+            .max()
+            .orElse(TlsSettings.NO_EXPIRY);
+    return chain.stream()
+        .mapToLong(each -> each.getNotAfter().getTime())
+        .reduce(ofAuthority, Math::min);
   }
 
   public KeyManagerFactory keys() throws IOException, GeneralSecurityException {
     PrivateKey privateKey = PemKey.read(key);
-    List<Certificate> chain = certificates(certificate);
+    List<X509Certificate> chain = certificates(certificate);
     requirePair(privateKey, chain.getFirst().getPublicKey());
     KeyStore store = emptyStore();
     store.setKeyEntry("own", privateKey, PASSWORD, chain.toArray(new Certificate[0]));
@@ -48,11 +66,14 @@ public record CertificateFiles(Path certificate, Path key, Path authority) {
     return keys;
   }
 
-  private static List<Certificate> certificates(Path file)
+  private static List<X509Certificate> certificates(Path file)
       throws IOException, GeneralSecurityException {
-    List<Certificate> found = List.of();
+    List<X509Certificate> found = List.of();
     try (InputStream in = Files.newInputStream(file)) {
-      found = List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
+      found =
+          CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+              .map(X509Certificate.class::cast)
+              .toList();
     } catch (CertificateException e) {
       // Its message would be of a parser.
     }

@@ -11,8 +11,16 @@ import javax.net.ssl.SSLParameters;
  * @param context with the certificate of this side, and with those that it trusts
  * @param requiresCertificate whether whoever connects needs a trusted certificate
  * @param checksHost whether the certificate of a dialed side must name its host
+ * @param expiryMillis see {@link CertificateFiles#expiryMillis}
  */
-public record TlsSettings(SSLContext context, boolean requiresCertificate, boolean checksHost) {
+public record TlsSettings(
+    SSLContext context, boolean requiresCertificate, boolean checksHost, long expiryMillis) {
+  public static final long NO_EXPIRY = Long.MAX_VALUE;
+
+  public TlsSettings(SSLContext context, boolean requiresCertificate, boolean checksHost) {
+    this(context, requiresCertificate, checksHost, NO_EXPIRY);
+  }
+
   SSLEngine acceptingEngine() {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);

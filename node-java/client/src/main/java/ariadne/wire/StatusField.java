@@ -80,6 +80,9 @@ public final class StatusField<T> {
   /** Absent if every client may change members. */
   public static final StatusField<List<String>> ADMINISTRATORS = list("administrators", ",");
 
+  /** When its first certificate expires, in milliseconds since 1970. Absent without TLS. */
+  public static final StatusField<Long> TLS_EXPIRY_MILLIS = number("tls-expiry-millis");
+
   private final String name;
   private final T defaultValue;
   private final Function<String, T> parser;

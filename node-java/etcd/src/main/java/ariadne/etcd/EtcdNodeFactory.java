@@ -45,6 +45,11 @@ final class EtcdNodeFactory extends NodeFactory {
     return betweenNodes;
   }
 
+  @Override
+  public long tlsExpiryMillis(NodeConfig config) {
+    return Math.min(super.tlsExpiryMillis(config), clientFiles.expiryMillis());
+  }
+
   /** Runs the node with its front end until it stops, and returns the exit code. */
   int run(NodeClock clock) {
     // Netty's leak detector would take a stack trace of every 128th buffer.

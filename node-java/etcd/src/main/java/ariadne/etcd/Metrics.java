@@ -38,6 +38,12 @@ final class Metrics {
     MetricsText text = new MetricsText();
     addServer(text, status);
     addStorage(text, status);
+    if (status.tlsExpiryMillis() > 0) {
+      text.gauge(
+          "ariadne_tls_expiry_timestamp_seconds",
+          "When the first of this member's certificates or their CAs expires.",
+          status.tlsExpiryMillis() / 1e3);
+    }
     addPeers(text);
     calls.addTo(text);
     addProcess(text);

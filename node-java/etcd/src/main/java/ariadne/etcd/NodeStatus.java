@@ -17,6 +17,7 @@ import java.util.List;
  * @param epoch how often the members have changed
  * @param term grows with each leader
  * @param revision of the keys that it has applied
+ * @param tlsExpiryMillis 0 without certificates
  * @param clientUrls where it serves clients
  * @param alarms why it is restricted
  */
@@ -34,6 +35,7 @@ record NodeStatus(
     long quotaBytes,
     long keys,
     long pendingWrites,
+    long tlsExpiryMillis,
     List<String> clientUrls,
     List<AlarmType> alarms,
     NodeHealth health) {
@@ -65,6 +67,7 @@ record NodeStatus(
         status.get(StatusField.QUOTA_BYTES),
         status.get(StatusField.KEYS),
         status.get(StatusField.PENDING_WRITES),
+        status.get(StatusField.TLS_EXPIRY_MILLIS),
         status.get(StatusField.CLIENT_URLS),
         List.copyOf(alarms),
         health);

@@ -101,6 +101,14 @@ record PemFiles(
     }
   }
 
+  long expiryMillis() {
+    try {
+      return certificate == null ? TlsSettings.NO_EXPIRY : files().expiryMillis();
+    } catch (IOException | GeneralSecurityException e) {
+      throw unusable(e);
+    }
+  }
+
   private static BadInput unusable(Exception e) {
     return new BadInput("can't use the certificates: " + e.getMessage());
   }

@@ -10,13 +10,16 @@ import ariadne.settings.ClusterSecret;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -144,5 +147,15 @@ class RequiredCertificatesTest {
   @Test
   void theNodeWarnsOfPeersWithoutTls() {
     assertThat(node.log(1)).content().containsPattern("WARN .*peers have no TLS.*public default");
+  }
+
+  @Test
+  void aMetricHasTheExpiryOfTheCertificate() throws Exception {
+    try (InputStream page = URI.create(clearUrl + "/metrics").toURL().openStream()) {
+      long expiry = Instant.parse("2120-01-01T00:00:00Z").getEpochSecond();
+      assertThat(page)
+          .asString(StandardCharsets.UTF_8)
+          .contains("\nariadne_tls_expiry_timestamp_seconds " + expiry + "\n");
+    }
   }
 }

@@ -103,6 +103,7 @@ public final class Node implements AutoCloseable {
   final Snapshotter snapshotter;
   private final Disk disk;
   private final SpaceCheck space;
+  private final CertificateExpiry certificates;
   private final PeerLinks links;
   private final DecidedHashes decidedHashes;
   private final ServerPort serverPort;
@@ -157,6 +158,7 @@ public final class Node implements AutoCloseable {
         new DirectoryCopyDetector(
             stateMachine, directory, environment.clock(), chain, saved, incarnation);
     this.space = new SpaceCheck(config, chain.reserve(), stateMachine);
+    this.certificates = new CertificateExpiry(factory.tlsExpiryMillis(config), environment.clock());
     this.memory = new MemoryQuota(store, config);
     FrameCodec codec = factory.frames(limits.wire(), hasher);
     PeerAuthentication authentication = new PeerAuthentication(config, codec, random);
@@ -332,6 +334,7 @@ public final class Node implements AutoCloseable {
       clientRequests.expire(now);
       decidedHashes.tick(now);
       memory.tick();
+      certificates.tick();
       frontEndClients.tick();
       if (takesPart) {
         lessor.tick(now);
@@ -771,6 +774,7 @@ public final class Node implements AutoCloseable {
     if (config.ports().administrators() != null) {
       StatusField.ADMINISTRATORS.put(status, config.ports().administrators());
     }
+    certificates.addTo(status);
     return status;
   }
 
@@ -788,7 +792,11 @@ public final class Node implements AutoCloseable {
   }
 
   private String warning() {
-    return Stream.of(space.diskFullMessage(), memory.warning(), chainReader.warning())
+    return Stream.of(
+            space.diskFullMessage(),
+            memory.warning(),
+            certificates.warning(),
+            chainReader.warning())
         .filter(warning -> !warning.isEmpty())
         .findFirst()
         .orElse("");

@@ -96,6 +96,12 @@ public class NodeFactory {
     return config.ports().tls();
   }
 
+  /** When the first certificate of any port expires, or {@link TlsSettings#NO_EXPIRY}. */
+  public long tlsExpiryMillis(NodeConfig config) {
+    TlsSettings tls = tls(config);
+    return tls == null ? TlsSettings.NO_EXPIRY : tls.expiryMillis();
+  }
+
   protected static OperationId operationId(byte[] transaction) {
     try {
       return TransactionCodec.id(transaction);
