@@ -22,7 +22,8 @@ ariadne_admin_port: 7101
 
 # The port of etcd's API, /metrics and /health, such as 2379. Empty for none.
 ariadne_etcd_port: ""
-# How long that API keeps old versions of keys, such as 1h. Empty: until a client compacts them.
+# How long that API keeps old versions of keys, such as 1h. 0: until a client compacts them.
+# Empty is like 0, with a warning.
 ariadne_etcd_retention: ""
 
 # TLS with client certificates on every port.

@@ -23,3 +23,13 @@
       the machine that deployed them, or create a new CA there with make-certificate
     quiet: true
   when: settings_tls.rc == 0 and ariadne_tls | bool
+
+- name: Warn of an etcd port without a retention
+  ansible.builtin.debug:
+    msg: >-
+      WARNING: after the first etcd write, old versions of all keys fill the memory. Set
+      ariadne_etcd_retention, for example to 1h, or to 0 if a client compacts them
+  run_once: true
+  when:
+    - ariadne_etcd_port | string | length > 0
+    - ariadne_etcd_retention in ['', none]
