@@ -61,6 +61,8 @@
     cmd: >-
       /opt/ariadne/current/bin/ariadne-node format --config /etc/ariadne/node.properties
       {{ '--restore /var/lib/ariadne/restore.chain' if format_backup.stat.exists else '' }}
+      {{ '--allow-state-mismatch'
+      if format_backup.stat.exists and ariadne_allow_state_mismatch | default(false) | bool else '' }}
     # An interrupted format leaves a directory without this file, and can be repeated.
     creates: /var/lib/ariadne/data/identity.properties
   environment:

@@ -8,7 +8,9 @@
 
 - name: Verify the backup
   ansible.builtin.command:
-    argv: ["{{ ariadne_source }}/ariadne", chain, verify, --allow-gaps, "{{ ariadne_restore | expanduser | realpath }}"]
+    argv: >-
+      {{ [ariadne_source ~ '/ariadne', 'chain', 'verify', '--allow-gaps', ariadne_restore | expanduser | realpath]
+      + ([] if ariadne_allow_state_mismatch | default(false) | bool else ['--state']) }}
   environment:
     ARIADNE_HEAP: "{{ ariadne_heap }}"
   changed_when: false
