@@ -70,6 +70,7 @@ class DependencyRulesTest {
           "ariadne.chain",
               List.of(
                   "ariadne.paxos",
+                  "ariadne.kv",
                   "java.util*",
                   "java.io",
                   "java.nio*",

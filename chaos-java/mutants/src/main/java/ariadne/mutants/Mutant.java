@@ -400,6 +400,11 @@ enum Mutant {
       LabResult.NEEDS_SNAPSHOTS,
       2,
       MutantFactory.losesTasks()),
+  SKIPPED_HISTORY(
+      "a node never copies the blocks that a snapshot skipped",
+      LabResult.NEEDS_SNAPSHOTS,
+      11,
+      MutantFactory.skipsHistory()),
   ENDLESS_SYNC(
       "a follower that needed two syncs is synced again and again",
       LabResult.TOO_RARE,

@@ -204,6 +204,15 @@ final class MutantFactory {
     };
   }
 
+  static NodeFactory skipsHistory() {
+    return new NodeFactory() {
+      @Override
+      public boolean copiesHistory(NodeConfig config) {
+        return false;
+      }
+    };
+  }
+
   /** A node whose disk was full once never writes again. */
   static NodeFactory waitsForEver() {
     return disk(

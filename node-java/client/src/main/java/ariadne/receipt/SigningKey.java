@@ -7,7 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.EdECPrivateKeySpec;
@@ -31,12 +31,18 @@ public final class SigningKey {
   }
 
   public static SigningKey generate(String name) {
+    return generate(name, new SecureRandom());
+  }
+
+  public static SigningKey generate(String name, SecureRandom random) {
     try {
-      KeyPair pair = KeyPairGenerator.getInstance(VerifierKey.ALGORITHM).generateKeyPair();
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(VerifierKey.ALGORITHM);
+      generator.initialize(NamedParameterSpec.ED25519, random);
+      KeyPair pair = generator.generateKeyPair();
       return new SigningKey(
           VerifierKey.of(name, pair.getPublic().getEncoded()),
           ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow());
-    } catch (NoSuchAlgorithmException e) {
+    } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has " + VerifierKey.ALGORITHM, e);
     }
   }

@@ -46,7 +46,9 @@ public sealed interface ClientRequest {
   record Lookup(OperationId id) implements ClientRequest {}
 
   /**
-   * Decided blocks, lowest first. The response is {@link ClientResponse.ChainPart}.
+   * Decided blocks, lowest first. The response is {@link ClientResponse.ChainPart}. A node that
+   * catches up gets none from the archive, so that it takes a snapshot instead; it can still ask
+   * for a single one with a {@code maxBytes} of 0.
    *
    * @param fromHeight of the first block wanted, 1 or more
    * @param maxBytes of transactions; the first block comes even if it is larger
@@ -54,8 +56,9 @@ public sealed interface ClientRequest {
   record Blocks(long fromHeight, int maxBytes) implements ClientRequest {}
 
   /**
-   * Blocks by their hashes, decided or not, for a node that repairs its log. The response is {@link
-   * ClientResponse.BlocksFound}; a node whose own log is under repair sends it too.
+   * Blocks by their hashes, decided or not, for a node that repairs its log or copies history. The
+   * response is {@link ClientResponse.BlocksFound}; a node whose own log is under repair sends it
+   * too.
    *
    * @param wanted at most {@link WireLimits#maxRanges}
    * @param maxBytes of transactions; the first block comes even if it is larger

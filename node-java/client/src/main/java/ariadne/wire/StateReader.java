@@ -143,6 +143,11 @@ public final class StateReader {
         rules);
   }
 
+  /** The state hash that the stream names, and {@link #check} confirms. */
+  public long stateHash() {
+    return stateHash;
+  }
+
   /**
    * Checks that the whole stream was read and that its content has its hash.
    *

@@ -1,5 +1,6 @@
 package ariadne.wire;
 
+import ariadne.kv.HeightSet;
 import ariadne.paxos.Ballot;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,13 @@ public final class StatusField<T> {
   public static final StatusField<Integer> EPOCH = integer("epoch", 0);
   public static final StatusField<Long> LOG_START = number("log-start");
 
+  /** See {@link NodeHistory} for this entry and the next three. */
+  public static final StatusField<HeightSet> HISTORY = heights("history");
+
+  static final StatusField<HeightSet> HISTORY_SERVED = heights("history-served");
+  static final StatusField<HeightSet> HISTORY_MISSING = heights("history-missing");
+  static final StatusField<Boolean> HISTORY_INDEXING = flag("indexing");
+
   /** For display: the height of the newest snapshot, and the last error. */
   public static final StatusField<String> SNAPSHOT = text("snapshot");
 
@@ -56,8 +64,7 @@ public final class StatusField<T> {
   public static final StatusField<String> MEMORY = text("memory");
   public static final StatusField<Long> MEMORY_BYTES = number("memory-bytes");
   public static final StatusField<Long> QUOTA_BYTES = number("quota-bytes");
-  public static final StatusField<Boolean> FULL =
-      new StatusField<>("full", false, "yes"::equals, full -> full ? "yes" : "no");
+  public static final StatusField<Boolean> FULL = flag("full");
   public static final StatusField<String> WARNING = text("warning");
 
   /** How members have diverged; empty if they agree. */
@@ -124,6 +131,14 @@ public final class StatusField<T> {
 
   private static StatusField<Long> number(String name) {
     return new StatusField<>(name, 0L, text -> Long.valueOf(unsigned(text)), Object::toString);
+  }
+
+  private static StatusField<Boolean> flag(String name) {
+    return new StatusField<>(name, false, "yes"::equals, set -> set ? "yes" : "no");
+  }
+
+  private static StatusField<HeightSet> heights(String name) {
+    return new StatusField<>(name, HeightSet.EMPTY, HeightSet::parse, HeightSet::toString);
   }
 
   private static String unsigned(String number) {

@@ -33,6 +33,7 @@ final class ClusterFlags {
   static final String RESTORE = "--restore";
 
   static final String LOG_LIMITS = "--log-limits";
+  static final String ARCHIVE_SERVE = "--archive-serve";
 
   private static final String DEFAULT_TOKEN = "etcd-cluster";
   private static final String DEFAULT_PEER_URL = "http://localhost:2380";
@@ -137,6 +138,15 @@ final class ClusterFlags {
               + " member that was down has to fetch a snapshot (default: ${DEFAULT-VALUE}).")
   private String logLimits;
 
+  @Option(
+      names = ARCHIVE_SERVE,
+      paramLabel = "yes|no",
+      defaultValue = "yes",
+      description =
+          "Whether the peer port serves archived blocks, which include deleted values (default:"
+              + " ${DEFAULT-VALUE}).")
+  private String archiveServe;
+
   /** Whether members speak with each other over TLS. */
   boolean usesHttps() {
     return scheme().equals("https");
@@ -190,6 +200,7 @@ final class ClusterFlags {
     properties.setProperty("listen", address("--listen-peer-urls", listenPeerUrls));
     properties.setProperty("client.urls", advertisedClientUrls);
     properties.setProperty("log.limits", logLimits);
+    properties.setProperty("archive.serve", archiveServe);
     if (quotaBytes > 0) {
       long most = Runtime.getRuntime().maxMemory() / 2; // Else the process would end, not a put.
       properties.setProperty("quota.bytes", Long.toString(Math.min(quotaBytes, most)));

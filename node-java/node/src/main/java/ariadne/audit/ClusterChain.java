@@ -11,6 +11,7 @@ import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
 import ariadne.kv.Bytes;
 import ariadne.kv.ExecutedRequest;
+import ariadne.kv.HeightSet;
 import ariadne.kv.KeyRange;
 import ariadne.kv.OperationResult;
 import ariadne.kv.Result;
@@ -19,6 +20,7 @@ import ariadne.kv.TxnOperation;
 import ariadne.paxos.Block;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.NodeHistory;
 import ariadne.wire.StatusField;
 import java.io.EOFException;
 import java.io.IOException;
@@ -189,8 +191,13 @@ public final class ClusterChain extends RetainedChain {
           Collections.swap(reachable, 0, reachable.indexOf(node));
           return part.getFirst();
         }
-        long start = await(nodes.get(node).status()).get(StatusField.LOG_START);
-        nextStart = start > height ? Math.min(nextStart, start) : nextStart;
+        HeightSet served = NodeHistory.of(await(nodes.get(node).status())).served();
+        HeightSet above = served.minus(HeightSet.of(1, height));
+        if (height > 1 && served.contains(height)) { // Block 1 may be a restored state.
+          failure = new IOException(node.name() + " has only just received it; try again");
+        } else if (!above.isEmpty()) {
+          nextStart = Math.min(nextStart, above.first());
+        }
       } catch (IOException e) {
         failure = e;
       }

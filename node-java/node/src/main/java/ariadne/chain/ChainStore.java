@@ -386,6 +386,18 @@ public final class ChainStore implements AutoCloseable {
     }
   }
 
+  /** Opens the blocks below the log, without reading yet. A node does this once. */
+  public HistoryArchive historyArchive() {
+    return new HistoryArchive(reserve.plainFileSystem(), directory, identity);
+  }
+
+  /** Where the log begins. The store must be complete. */
+  public HistoryArchive.LogBoundary logBoundary() {
+    long first = log.firstHeight;
+    int segment = first > log.tip ? segments.last() : segments.numberAt(log.index.get(first));
+    return new HistoryArchive.LogBoundary(first - 1, log.firstParent, segments.first(), segment);
+  }
+
   /** The space that is reserved for a full disk. */
   public DiskReserve reserve() {
     return reserve;

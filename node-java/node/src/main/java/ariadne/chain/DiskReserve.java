@@ -99,6 +99,11 @@ public final class DiskReserve {
     return true;
   }
 
+  /** The file system for writes that must not use the reserve. */
+  FileSystem plainFileSystem() {
+    return fileSystem;
+  }
+
   /** The file system for the log. It may use the whole reserve, and then waits. */
   FileSystem logFileSystem(DiskFullHandler onDiskFull) {
     return new ReservedFileSystem(

@@ -73,6 +73,11 @@ public interface FileSystem {
     return "";
   }
 
+  /** The free space on the disk of a directory; {@code Long.MAX_VALUE} if there is no limit. */
+  default long usableBytes(Path directory) throws IOException {
+    return Long.MAX_VALUE;
+  }
+
   /** Size of a file; 0 when it does not exist. */
   default long sizeBytes(Path path) throws IOException {
     if (!exists(path)) {

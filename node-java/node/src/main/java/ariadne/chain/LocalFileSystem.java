@@ -186,6 +186,11 @@ public class LocalFileSystem implements FileSystem {
   }
 
   @Override
+  public long usableBytes(Path directory) {
+    return directory.toFile().getUsableSpace();
+  }
+
+  @Override
   public ByteBuffer buffer(int bytes) {
     ByteBuffer memory = ByteBuffer.allocateDirect(bytes + DISK_BLOCK_BYTES);
     int offset = DISK_BLOCK_BYTES - memory.alignmentOffset(0, DISK_BLOCK_BYTES);

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class LogRepair {
   private static final String DRAFT = "repair";
-  private static final String QUARANTINE = "damaged";
+  static final String QUARANTINE = "damaged";
 
   private final LogScan scan;
   private final ScannedLog log;

@@ -229,6 +229,11 @@ public class MemoryFileSystem implements FileSystem {
   }
 
   @Override
+  public long usableBytes(Path directory) {
+    return freeBytes();
+  }
+
+  @Override
   public ByteBuffer buffer(int bytes) {
     return ByteBuffer.allocate(bytes);
   }

@@ -195,9 +195,20 @@ public final class Snapshots {
    * @throws ChainException when the disk fails
    */
   public SnapshotReceiver receive(Snapshot offered) throws ChainException {
-    Path partFile = SnapshotReceiver.partFile(directory, offered);
+    return receiveIn(directory, offered);
+  }
+
+  /** As {@link #receive}, for an old snapshot. One transfer of each kind may run at a time. */
+  public SnapshotReceiver receiveHistory(Snapshot offered) throws IOException, ChainException {
+    Path archive = directory.resolve(LogLayout.ARCHIVE);
+    fileSystem.createDirectories(archive);
+    return receiveIn(archive, offered);
+  }
+
+  private SnapshotReceiver receiveIn(Path parts, Snapshot offered) throws ChainException {
+    Path partFile = SnapshotReceiver.partFile(parts, offered);
     try {
-      for (Path file : fileSystem.list(directory)) {
+      for (Path file : fileSystem.list(parts)) {
         if (SnapshotReceiver.isPart(file) && !file.equals(partFile)) {
           fileSystem.delete(file);
         }

@@ -6,10 +6,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The decided blocks in a directory's log and archive. They can have gaps: a snapshot may have
@@ -31,8 +36,17 @@ final class StoredHistory {
 
   private Hash belowHash;
 
+  private final LogScan live;
+
+  /** The copies that fill gaps between the parts, by their last heights. */
+  private final TreeMap<Long, CopiedSegment> copies = new TreeMap<>();
+
+  /** The blocks of the copy that was read last. */
+  private List<Block> copied = List.of();
+
   /** Scans the archive, from the newest run of consecutive segments to the oldest. */
   StoredHistory(LogScan live, long decided) throws IOException, ChainException {
+    this.live = live;
     Path archive = live.directory.resolve(LogLayout.ARCHIVE);
     TreeSet<Integer> numbers = new TreeSet<>();
     if (live.fileSystem.exists(archive)) {
@@ -55,6 +69,36 @@ final class StoredHistory {
       corruptRanges.removeIf(
           range -> range.file().equals(known.file()) && range.offsetBytes() == known.offsetBytes());
     }
+    if (live.fileSystem.exists(archive)) {
+      for (Path file : live.fileSystem.list(archive).reversed()) {
+        Optional<CopiedSegment> copy = CopiedSegment.of(file);
+        if (copy.isPresent()) {
+          addCopy(copy.get());
+        }
+      }
+    }
+  }
+
+  /** Copies are added from the highest down, and checked against the blocks next to them. */
+  private void addCopy(CopiedSegment copy) throws IOException, ChainException {
+    HeightRange heights = copy.heights();
+    List<Block> blocks = copy.read(live.fileSystem, live.genesis, corruptRanges::add);
+    if (!blocks.isEmpty() && corruptRanges.isEmpty() && !live.log.isDamaged()) {
+      if (contradict(blocks.getLast(), blockFrom(heights.last() + 1))
+          || contradict(ownBlockFrom(heights.first() - 1), blocks.getFirst())) {
+        corruptRanges.add(copy.damage(0, "it does not link to the blocks next to it"));
+      }
+    }
+    copies.headMap(heights.last()).clear(); // This one contains them.
+    copies.put(heights.last(), copy);
+    copied = blocks;
+  }
+
+  private static boolean contradict(Block parent, Block child) {
+    return parent != null
+        && child != null
+        && parent.height() + 1 == child.height()
+        && !parent.hash().equals(child.parent());
   }
 
   private static int startOfRun(Set<Integer> numbers, int last) {
@@ -100,11 +144,43 @@ final class StoredHistory {
 
   /** The heights from 1 to {@code decided} that are not stored, lowest first. */
   List<HeightRange> gaps(long decided) {
-    return HeightRange.complement(parts.stream().map(HistoryPart::heights).toList(), decided);
+    return HeightRange.complement(
+        Stream.concat(
+                parts.stream().map(HistoryPart::heights),
+                copies.values().stream().map(CopiedSegment::heights))
+            .filter(range -> range.first() <= decided)
+            .sorted(Comparator.comparingLong(HeightRange::first))
+            .toList(),
+        decided);
   }
 
   /** The lowest stored block at or above a height; null if there is none. */
   Block blockFrom(long height) throws ChainException {
+    Map.Entry<Long, CopiedSegment> copy = copies.ceilingEntry(height);
+    if (copy == null) {
+      return ownBlockFrom(height);
+    }
+    long first = Math.max(height, copy.getValue().heights().first());
+    boolean ownComesFirst =
+        parts.stream().anyMatch(p -> p.heights.first() <= first && height <= p.heights.last());
+    return ownComesFirst ? ownBlockFrom(height) : copiedBlock(copy.getValue(), first);
+  }
+
+  private Block copiedBlock(CopiedSegment copy, long height) throws ChainException {
+    if (copied.isEmpty() || copied.getLast().height() != copy.heights().last()) {
+      try {
+        copied = copy.read(live.fileSystem, live.genesis, corruptRanges::add);
+      } catch (IOException e) {
+        throw DataDirectory.failed("read", copy.path(), e);
+      }
+    }
+    if (copied.isEmpty()) {
+      throw new ChainException(copy.path() + " is damaged; ./ariadne verify says where");
+    }
+    return copied.get((int) (height - copy.heights().first()));
+  }
+
+  private Block ownBlockFrom(long height) throws ChainException {
     for (HistoryPart part : parts) {
       if (height <= part.heights.last()) {
         return part.scan.block(Math.max(height, part.heights.first()));

@@ -16,15 +16,21 @@ final class ClusterStatus {
 
   private final Map<String, String> addresses;
   private final Map<String, StatusReport> states;
+  private final HistoryReplication history;
 
   /** Asks all nodes, and blocks until each has responded or timed out. */
   ClusterStatus(ClusterSession session) {
     addresses = session.nodes();
     states = session.nodeStates();
+    history = new HistoryReplication(states);
   }
 
   boolean isHealthy() {
     return states.values().stream().map(NodeHealth::of).allMatch(NodeHealth::isHealthy);
+  }
+
+  boolean isHistoryCopied() {
+    return isHealthy() && history.isComplete();
   }
 
   /** Returns exit code 1 when a node does not respond. */
@@ -36,6 +42,9 @@ final class ClusterStatus {
       states.forEach((name, state) -> nodes.add(fields(name, addresses.get(name), state)));
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("nodes", nodes);
+      if (!history.summary().isEmpty()) {
+        fields.put("historyCopied", isHistoryCopied());
+      }
       fields.put("majority", hasMajority);
       fields.put("healthy", isHealthy());
       output.printJson(fields);
@@ -44,9 +53,10 @@ final class ClusterStatus {
       rows.add(List.of("node", "address", "role", "height", "ballot", "tip", "keys", "healthy"));
       states.forEach((name, state) -> rows.add(row(name, addresses.get(name), state)));
       output.printTable(rows);
+      history.summary().forEach(output.out()::println);
       states.forEach(
           (name, state) ->
-              remarks(state).forEach(line -> output.out().println(name + ": " + line)));
+              remarks(name, state).forEach(line -> output.out().println(name + ": " + line)));
       if (unreachable > 0) {
         output
             .out()
@@ -63,7 +73,7 @@ final class ClusterStatus {
     return unreachable == 0 ? Main.DONE : Main.NOT_DONE;
   }
 
-  private static List<String> remarks(StatusReport state) {
+  private List<String> remarks(String name, StatusReport state) {
     if (state.isEmpty()) {
       return List.of();
     }
@@ -71,6 +81,7 @@ final class ClusterStatus {
     if (!state.get(StatusField.WARNING).isEmpty()) {
       remarks.add(state.get(StatusField.WARNING));
     }
+    remarks.addAll(history.remarks(name));
     return remarks;
   }
 
@@ -96,7 +107,7 @@ final class ClusterStatus {
     return state.isLeader() ? "leader" : "follower";
   }
 
-  private static Map<String, Object> fields(String name, String address, StatusReport state) {
+  private Map<String, Object> fields(String name, String address, StatusReport state) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", name);
     fields.put("address", address);
@@ -114,6 +125,11 @@ final class ClusterStatus {
       fields.put("votes", health.isVoting());
       fields.put("alarm", health.alarm());
       fields.put("problems", health.problems());
+    }
+    if (state.has(StatusField.LOG_START)) {
+      fields.put("history", history.of(name).stored().toString());
+      fields.put("historyPending", history.pending(name).toString());
+      fields.put("onlyCopy", history.onlyCopy(name).toString());
     }
     fields.put("healthy", health.isHealthy());
     return fields;

@@ -45,6 +45,7 @@ final class PortAccess {
   private final FrameCodec codec;
   private final PeerAuthentication authentication;
   private final Set<Connection> authenticated = new HashSet<>();
+  private final Set<Connection> nodes = new HashSet<>();
   private final Set<Connection> possibleOldNodes = new HashSet<>();
   private final Map<String, PortProbe> probes = new HashMap<>();
   private long nextProbeNanos;
@@ -74,6 +75,9 @@ final class PortAccess {
 
   /** Returns whether to answer this client's hello with a challenge. */
   boolean onHello(Connection client, Frame.Hello hello) {
+    if (PeerAuthentication.isOffer(hello) && hello.cluster().equals(config.cluster())) {
+      nodes.add(client);
+    }
     if (!restricts(client)) {
       return PeerAuthentication.isOffer(hello) && needsProofToChangeMembers(client);
     }
@@ -84,11 +88,16 @@ final class PortAccess {
     return offersProof;
   }
 
+  boolean isNode(Connection client) {
+    return nodes.contains(client);
+  }
+
   void onAuthenticated(Connection client) {
     authenticated.add(client);
   }
 
   void onClosed(Connection client) {
+    nodes.remove(client);
     authenticated.remove(client);
     possibleOldNodes.remove(client);
   }

@@ -107,6 +107,11 @@ public final class ServerPort implements ConnectionHandler {
     }
   }
 
+  /** Whether a client introduced itself as nodes do since 0.4.0. This is a hint, not a proof. */
+  public boolean isNode(Connection client) {
+    return access.isNode(client);
+  }
+
   /** Logs that a client is over a limit or violates the protocol. */
   public void logRefusal(Connection client, String reason) {
     refusals.logClient(client, reason);

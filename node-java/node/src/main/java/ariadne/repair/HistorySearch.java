@@ -69,10 +69,10 @@ final class HistorySearch {
     } else if (asked.size() < peers || !asked.containsValue(true)) {
       return Optional.empty();
     } else if (!asked.containsValue(false)) {
-      return Optional.of("no other node has the damaged blocks in its log");
+      return Optional.of("no other node has the damaged blocks");
     }
     return nowNanos - firstAnswerNanos.orElseThrow() < GRACE_NANOS
         ? Optional.empty()
-        : Optional.of("no node that responds has the damaged blocks in its log");
+        : Optional.of("no node that responds has the damaged blocks");
   }
 }

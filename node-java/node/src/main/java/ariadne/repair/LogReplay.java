@@ -110,10 +110,13 @@ public final class LogReplay {
    * The same in the background of a node.
    *
    * @param rest called after each {@link #RESTED_BYTES}
+   * @return the state hash
    */
-  public void check(InputStream body, Runnable rest) throws IOException {
+  public long check(InputStream body, Runnable rest) throws IOException {
     try {
-      feed(body, StateReader.checkOnly(limits), rest);
+      StateReader reader = StateReader.checkOnly(limits);
+      feed(body, reader, rest);
+      return reader.stateHash();
     } catch (WireException e) {
       throw new IOException(e.getMessage(), e);
     }

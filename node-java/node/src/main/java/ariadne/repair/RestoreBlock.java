@@ -14,7 +14,11 @@ public final class RestoreBlock {
   private RestoreBlock() {}
 
   public static Block of(String cluster, StateImage restored) {
-    byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(restored.stateHash()).array();
+    return of(cluster, restored.stateHash());
+  }
+
+  public static Block of(String cluster, long stateHash) {
+    byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(stateHash).array();
     return new Sha256Hasher().block(1, Sha256Hasher.genesis(cluster), List.of(content));
   }
 

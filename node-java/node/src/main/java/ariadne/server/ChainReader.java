@@ -15,6 +15,7 @@ import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -30,6 +31,7 @@ final class ChainReader {
 
   private final ReplicatedStateMachine stateMachine;
   private final ChainStore chain;
+  private final ArchiveService archive;
   private final MemberDirectory directory;
   private final ActiveFetches fetches;
   private final Clock clock;
@@ -39,11 +41,13 @@ final class ChainReader {
   ChainReader(
       ReplicatedStateMachine stateMachine,
       ChainStore chain,
+      ArchiveService archive,
       MemberDirectory directory,
       ActiveFetches fetches,
       Environment environment) {
     this.stateMachine = stateMachine;
     this.chain = chain;
+    this.archive = archive;
     this.directory = directory;
     this.fetches = fetches;
     this.clock = environment.clock();
@@ -51,17 +55,81 @@ final class ChainReader {
   }
 
   /**
-   * Serves a request for blocks or a snapshot.
+   * Serves a request for blocks or a snapshot. It responds on the node's thread: at once, or later
+   * if it reads the archive.
    *
-   * @throws ChainException when there is no such snapshot, or it or the first block can't be read
+   * @param fromNode whether the client introduced itself as a node
    */
-  ClientResponse responseTo(Connection client, ClientRequest request) throws ChainException {
-    return switch (request) {
-      case ClientRequest.Blocks blocks -> blocks(client, blocks);
-      case ClientRequest.BlocksByHash blocks -> RepairBlockServer.find(chain, blocks, messageBytes);
-      case ClientRequest.FetchSnapshot snapshot -> snapshot(client, snapshot);
-      default -> throw new IllegalArgumentException("not a request for the chain: " + request);
-    };
+  void onRequest(
+      Connection client,
+      boolean fromNode,
+      ClientRequest request,
+      Consumer<ClientResponse> respond) {
+    try {
+      switch (request) {
+        case ClientRequest.Blocks blocks when isForArchive(blocks, fromNode || isMember(client)) ->
+            archivedBlocks(blocks, respond);
+        case ClientRequest.Blocks blocks -> respond.accept(blocks(client, blocks));
+        case ClientRequest.BlocksByHash blocks -> blocksByHash(blocks, respond);
+        case ClientRequest.FetchSnapshot snapshot -> respond.accept(snapshot(client, snapshot));
+        default -> throw new IllegalArgumentException("not a request for the chain: " + request);
+      }
+    } catch (ChainException e) {
+      respond.accept(unavailable(e.getMessage()));
+    }
+  }
+
+  private static ClientResponse unavailable(String why) {
+    return new ClientResponse.Refused(ClientResponse.RefusalCode.UNAVAILABLE, why, "");
+  }
+
+  /** A node that catches up votes sooner with a snapshot than by replaying the whole archive. */
+  private boolean isForArchive(ClientRequest.Blocks request, boolean fromNode) {
+    long from = Math.max(1, request.fromHeight());
+    return from < firstHeight() && archive.mayServe(from) && (!fromNode || request.maxBytes() == 0);
+  }
+
+  private void archivedBlocks(ClientRequest.Blocks request, Consumer<ClientResponse> respond) {
+    if (archive.isBusy()) {
+      respond.accept(
+          new ClientResponse.Refused(
+              ClientResponse.RefusalCode.BUSY, "too many reads of the archive are pending", ""));
+      return;
+    }
+    long from = Math.max(1, request.fromHeight());
+    long decided = stateMachine.applied();
+    archive.submit(
+        files -> files.read(from, decided, Math.min(request.maxBytes(), messageBytes)),
+        blocks ->
+            respond.accept(
+                blocks.isEmpty() && !archive.isIndexed(from)
+                    ? unavailable("the archive is not indexed yet")
+                    : new ClientResponse.ChainPart(decided, blocks)),
+        failure -> respond.accept(unavailable("can't read block " + from + ": " + failure)));
+  }
+
+  /** The archive can only add blocks to the answer of the log, on which a repair relies. */
+  private void blocksByHash(ClientRequest.BlocksByHash request, Consumer<ClientResponse> respond) {
+    ClientResponse.BlocksFound inLog = RepairBlockServer.find(chain, request, messageBytes);
+    ClientRequest.BlocksByHash.Range range =
+        request.wanted().stream()
+            .filter(each -> each.from() <= each.height() && archive.serves(each.height()))
+            .findFirst()
+            .orElse(null);
+    if (!inLog.blocks().isEmpty() || range == null || archive.isBusy()) {
+      respond.accept(inLog);
+      return;
+    }
+    long maxBytes = Math.min(request.maxBytes(), messageBytes);
+    archive.submit(
+        files -> files.read(range.height(), range.from(), maxBytes),
+        blocks ->
+            respond.accept(
+                blocks.isEmpty() || !blocks.getLast().hash().equals(range.hash())
+                    ? inLog
+                    : new ClientResponse.BlocksFound(
+                        inLog.complete(), inLog.snapshotHeight(), blocks)),
+        failure -> respond.accept(inLog));
   }
 
   private ClientResponse blocks(Connection client, ClientRequest.Blocks request)

@@ -45,6 +45,7 @@ import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.Frame;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.NodeHistory;
 import ariadne.wire.StatusField;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.VotingState;
@@ -111,6 +112,9 @@ public final class Node implements AutoCloseable {
   private final Watchers watchers;
   private final ClientRequests clientRequests;
   private final ActiveFetches fetches;
+  private final ArchiveService archive;
+  private final HistoryCopier historyCopier;
+  private final boolean copiesHistory;
   private final ChainReader chainReader;
   private final ReceiptSigner signer;
   private final MessageValidator validator;
@@ -177,11 +181,11 @@ public final class Node implements AutoCloseable {
     this.clientRequests =
         new ClientRequests(
             stateMachine, directory, links, serverPort, space, lessor, environment, firstRequestId);
-    this.chainReader = new ChainReader(stateMachine, chain, directory, fetches, environment);
-    this.signer = new ReceiptSigner(config, store, chainReader, environment, this::execute);
-    this.snapshotter =
-        new Snapshotter(
-            stateMachine, chain, fetches, config.retention(), environment, this::execute);
+    this.archive = createArchive(factory);
+    this.chainReader =
+        new ChainReader(stateMachine, chain, archive, directory, fetches, environment);
+    this.signer = createSigner(factory);
+    this.snapshotter = createSnapshotter();
     this.failedLinks = new FailedLinks(environment.network());
     this.nodeClients = new NodeClients(config, environment, failedLinks, codec);
     this.frontEndClients = createFrontEndClients(codec);
@@ -189,6 +193,8 @@ public final class Node implements AutoCloseable {
         new MemberChanges(stateMachine, directory, clientRequests, nodeClients, limits);
     this.catchUp =
         new CatchUp(stateMachine, directory, chain, snapshotter, nodeClients, environment);
+    this.historyCopier = createHistoryCopier();
+    this.copiesHistory = factory.copiesHistory(config);
     this.rulesUpgrade = new RulesUpgrade(stateMachine, directory, nodeClients, environment);
     this.membershipRequest =
         new MembershipRequest(config, stateMachine, directory, nodeClients, random.nextLong());
@@ -206,6 +212,31 @@ public final class Node implements AutoCloseable {
   private Lessor createLessor(NodeFactory factory, Incarnation incarnation, long firstRequestId) {
     return new Lessor(
         factory, stateMachine, directory, links, environment, incarnation, firstRequestId);
+  }
+
+  private ReceiptSigner createSigner(NodeFactory factory) {
+    return new ReceiptSigner(
+        config,
+        factory.signingKey(config),
+        stateMachine.store,
+        chainReader,
+        environment,
+        this::execute);
+  }
+
+  private Snapshotter createSnapshotter() {
+    return new Snapshotter(
+        stateMachine, chain, fetches, config.retention(), environment, this::execute);
+  }
+
+  private ArchiveService createArchive(NodeFactory factory) {
+    return new ArchiveService(
+        config.retention(), chain, environment, factory.archiveThread(environment), this::execute);
+  }
+
+  private HistoryCopier createHistoryCopier() {
+    return new HistoryCopier(
+        config, stateMachine.replica, directory, chain, archive, nodeClients, environment);
   }
 
   private static VoterSet voters(Store store) {
@@ -286,6 +317,7 @@ public final class Node implements AutoCloseable {
     if (notServingReason().isEmpty()) {
       rulesUpgrade.turn(environment.clock().nanoTime());
       catchUp.turn();
+      historyCopier.turn();
     }
     runTasks();
     runDueTicks();
@@ -340,6 +372,10 @@ public final class Node implements AutoCloseable {
         lessor.tick(now);
         catchUp.tick(now);
         membershipRequest.tick(now);
+        archive.tick(now);
+        if (copiesHistory) {
+          historyCopier.tick(now);
+        }
       }
     }
   }
@@ -422,6 +458,11 @@ public final class Node implements AutoCloseable {
    */
   public Block block(long height) throws ChainException {
     return chainReader.block(height);
+  }
+
+  /** The decided blocks that this node has and lacks. */
+  public NodeHistory history() {
+    return archive.history(stateMachine.applied());
   }
 
   /** Why the last snapshot failed; empty when it succeeded. */
@@ -548,13 +589,21 @@ public final class Node implements AutoCloseable {
     }
 
     private void onChainRequest(Connection client, long requestId, ClientRequest request) {
-      if (clientRequests.admitsResponse(client, requestId, environment.limits().messageBytes())) {
-        try {
-          clientRequests.respond(client, requestId, chainReader.responseTo(client, request));
-        } catch (ChainException e) {
-          clientRequests.refuse(
-              client, requestId, ClientResponse.RefusalCode.UNAVAILABLE, e.getMessage());
-        }
+      long bytes = environment.limits().messageBytes();
+      if (clientRequests.admitsResponse(client, requestId, bytes)) {
+        chainReader.onRequest(
+            client,
+            serverPort.isNode(client),
+            request,
+            response -> {
+              if (response instanceof ClientResponse.Refused refused) {
+                clientRequests.refuse(client, requestId, refused.code(), refused.why());
+              } else if (client.isOpen()
+                  && clientRequests.admitsResponse(client, requestId, bytes)) {
+                // Checked again: other responses may have been queued while the archive was read.
+                clientRequests.respond(client, requestId, response);
+              }
+            });
       }
     }
 
@@ -749,6 +798,9 @@ public final class Node implements AutoCloseable {
     StatusField.KNOWN_RULES.put(status, stateMachine.store.knownRules());
     StatusField.EPOCH.put(status, stateMachine.replica.voters().epoch());
     StatusField.LOG_START.put(status, stateMachine.replica.firstHeight());
+    if (archive.keepsHistory()) {
+      history().put(status, environment.limits().wire());
+    }
     StatusField.SNAPSHOT.put(
         status,
         snapshotter.newestHeight()
@@ -796,7 +848,9 @@ public final class Node implements AutoCloseable {
             space.diskFullMessage(),
             memory.warning(),
             certificates.warning(),
-            chainReader.warning())
+            chainReader.warning(),
+            archive.warning(),
+            historyCopier.warning())
         .filter(warning -> !warning.isEmpty())
         .findFirst()
         .orElse("");

@@ -28,6 +28,7 @@ import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireException;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Creates the parts of a node. Each mutant of the lab replaces one of them. */
@@ -79,6 +80,20 @@ public class NodeFactory {
    */
   public Watchers watchers(Store store, Consumer<Runnable> nodeThread) {
     return new Watchers(store, nodeThread);
+  }
+
+  /** Runs the reads and writes of the archive. */
+  public Executor archiveThread(Environment environment) {
+    return environment.background();
+  }
+
+  /** Whether the node copies the blocks that it has skipped. */
+  public boolean copiesHistory(NodeConfig config) {
+    return config.retention().compaction() != NodeConfig.CompactionMode.DROP;
+  }
+
+  public SigningKeySource signingKey(NodeConfig config) {
+    return new SigningKeyFile(config)::get;
   }
 
   /** Encodes the newest version of the frames that a node speaks. */

@@ -40,7 +40,7 @@ final class ReceiptSigner {
       CompletableFuture<ClientResponse> response) {}
 
   private final String cluster;
-  private final SigningKeyFile keyFile;
+  private final SigningKeySource keyFile;
   private final Store store;
   private final ChainReader blocks;
   private final TransactionCodec codec;
@@ -58,12 +58,13 @@ final class ReceiptSigner {
 
   ReceiptSigner(
       NodeConfig config,
+      SigningKeySource keyFile,
       Store store,
       ChainReader blocks,
       Environment environment,
       Executor nodeThread) {
     this.cluster = config.cluster();
-    this.keyFile = new SigningKeyFile(config);
+    this.keyFile = keyFile;
     this.store = store;
     this.blocks = blocks;
     this.codec = new TransactionCodec(environment.limits().wire());

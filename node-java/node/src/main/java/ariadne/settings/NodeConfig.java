@@ -75,15 +75,20 @@ public record NodeConfig(
    * @param limits among them the size of a segment, and how much of the log survives a snapshot
    * @param fetchExpiryNanos how long compaction waits for a node that catches up. The node requests
    *     nothing while it installs a large snapshot
+   * @param servesArchive whether peers and clients may read the blocks below the log
    */
   public record Retention(
-      long snapshotBlocks, CompactionMode compaction, NodeLimits limits, long fetchExpiryNanos) {
+      long snapshotBlocks,
+      CompactionMode compaction,
+      NodeLimits limits,
+      long fetchExpiryNanos,
+      boolean servesArchive) {
     public static final Retention STANDARD =
-        new Retention(10_000, CompactionMode.ARCHIVE, NodeLimits.STANDARD, 60_000_000_000L);
+        new Retention(10_000, CompactionMode.ARCHIVE, NodeLimits.STANDARD, 60_000_000_000L, true);
 
     /** For tests: a node that was down for seconds has to fetch a snapshot. */
     static final Retention SMALL =
-        new Retention(100, CompactionMode.ARCHIVE, NodeLimits.SHORT_LOG, 2_000_000_000L);
+        new Retention(100, CompactionMode.ARCHIVE, NodeLimits.SHORT_LOG, 2_000_000_000L, true);
   }
 
   private static final int ADMIN_PORT_OFFSET = 100;
@@ -107,6 +112,7 @@ public record NodeConfig(
           "snapshot.blocks",
           "log",
           "log.limits",
+          "archive.serve",
           "id",
           "known",
           "rejoin",
@@ -268,7 +274,12 @@ public record NodeConfig(
   /** The same config for a node whose compaction does not wait for nodes that catch up. */
   public NodeConfig withEagerCompaction() {
     Retention eager =
-        new Retention(retention.snapshotBlocks(), retention.compaction(), retention.limits(), 0);
+        new Retention(
+            retention.snapshotBlocks(),
+            retention.compaction(),
+            retention.limits(),
+            0,
+            retention.servesArchive());
     return with(cluster, self, data, eager, reserveBytes, remedies, secret, restricted);
   }
 
@@ -428,11 +439,16 @@ public record NodeConfig(
     if (!log.matches("keep|archive|drop")) {
       throw new BadInput("log=" + log + " is none of keep, archive, drop");
     }
+    String serve = properties.getProperty("archive.serve", "yes").trim();
+    if (!serve.matches("yes|no")) {
+      throw new BadInput("archive.serve=" + serve + " must be yes or no");
+    }
     return new Retention(
         Long.parseLong(blocks),
         CompactionMode.valueOf(log.toUpperCase(Locale.ROOT)),
         defaults.limits(),
-        defaults.fetchExpiryNanos());
+        defaults.fetchExpiryNanos(),
+        serve.equals("yes"));
   }
 
   /** The directory that contains the data directory, also if that is a bare name such as n1. */

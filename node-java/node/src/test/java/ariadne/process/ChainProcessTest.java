@@ -39,7 +39,7 @@ class ChainProcessTest {
   @Test
   void gapsAreFilledByOtherNodesOrBridgedByASnapshot() throws Exception {
     try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(), List.of("log.limits=small"))) {
+        new ProcessCluster(dir, 3, new Random(), List.of("log.limits=small", "archive.serve=no"))) {
       Files.writeString(cluster.config(2), "log=keep\n", StandardOpenOption.APPEND);
       cluster.startAll();
       AriadneClient keeper = cluster.clientOf(2);

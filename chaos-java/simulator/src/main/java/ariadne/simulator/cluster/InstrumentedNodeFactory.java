@@ -22,23 +22,27 @@ import ariadne.paxos.VoterSet;
 import ariadne.server.Disk;
 import ariadne.server.NodeFactory;
 import ariadne.server.ProposalQueue;
+import ariadne.server.SigningKeySource;
 import ariadne.server.Watchers;
 import ariadne.settings.Environment;
+import ariadne.settings.NodeConfig;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
  * Makes the parts of a node and reports to the oracle what they do. It changes nothing else than
- * the release.
+ * the release, the signing key and the thread of the archive.
  */
 final class InstrumentedNodeFactory extends NodeFactory {
   private final NodeFactory nodeFactory;
   private final Oracle oracle;
   private final int node;
   private final SimulatedFileSystem fileSystem;
+  private final Executor archiveThread;
 
   /** Whether the node is one of the first release: in what it speaks, and in the rules it knows. */
   private final boolean firstRelease;
@@ -55,11 +59,13 @@ final class InstrumentedNodeFactory extends NodeFactory {
       Oracle oracle,
       int node,
       SimulatedFileSystem fileSystem,
+      Executor archiveThread,
       boolean firstRelease) {
     this.nodeFactory = nodeFactory;
     this.oracle = oracle;
     this.node = node;
     this.fileSystem = fileSystem;
+    this.archiveThread = archiveThread;
     this.firstRelease = firstRelease;
   }
 
@@ -146,6 +152,21 @@ final class InstrumentedNodeFactory extends NodeFactory {
   @Override
   public Watchers watchers(Store applied, Consumer<Runnable> nodeThread) {
     return nodeFactory.watchers(applied, nodeThread);
+  }
+
+  @Override
+  public Executor archiveThread(Environment environment) {
+    return archiveThread;
+  }
+
+  @Override
+  public boolean copiesHistory(NodeConfig config) {
+    return nodeFactory.copiesHistory(config);
+  }
+
+  @Override
+  public SigningKeySource signingKey(NodeConfig config) {
+    return () -> SimulatedKeys.of(config.self());
   }
 
   @Override

@@ -119,6 +119,9 @@ final class NodeInspector implements ConnectionHandler {
     for (long height :
         new TreeSet<>(
             List.of(0L, first - 1, first, (first + tip) / 2, tip, tip + 1, Long.MAX_VALUE))) {
+      if (machine.isServing() && cluster.plan().keepsHistory() && Math.max(1, height) < first) {
+        continue; // The archive is read in the background, which HistoryPhase covers.
+      }
       Hash hash = cluster.oracle().hash(Math.min(height, cluster.oracle().height()));
       requests.add(new ClientRequest.Blocks(height, RESPONSE_BYTES));
       requests.add(

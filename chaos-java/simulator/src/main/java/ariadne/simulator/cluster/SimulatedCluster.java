@@ -160,6 +160,10 @@ final class SimulatedCluster {
 
   /** The configuration of a node that has moved so often. */
   NodeConfig config(int id, int moves) {
+    return config(id, moves, plan.snapshotBlocks());
+  }
+
+  NodeConfig config(int id, int moves, int snapshotBlocks) {
     Properties properties = new Properties();
     properties.put("cluster", SimulatedMachine.CLUSTER);
     properties.put("node", "n" + id);
@@ -170,8 +174,8 @@ final class SimulatedCluster {
       properties.put("id", "" + id);
     }
     properties.put("quota.bytes", "" + plan.quotaBytes());
-    properties.put("snapshot.blocks", "" + plan.snapshotBlocks());
-    properties.put("log", plan.snapshotBlocks() % 2 == 0 ? "archive" : "drop");
+    properties.put("snapshot.blocks", "" + snapshotBlocks);
+    properties.put("log", plan.keepsHistory() ? "archive" : "drop");
     for (int member = 1; member <= plan.nodes(); member++) {
       properties.put("member.n" + member, "10.0.0." + member + ":4000");
     }
@@ -341,6 +345,11 @@ final class SimulatedCluster {
         consoles[id] = null;
       }
     }
+  }
+
+  /** The operator asks the cluster, with retries. */
+  void askAnyNode(Consumer<AriadneClient> request) {
+    operator.execute(() -> request.accept(operator.client));
   }
 
   /** The operator asks one node, without retries. */

@@ -32,6 +32,8 @@ enum SimulatedFault {
   LOG_REPAIRED("logs repaired from other nodes"),
   NON_VOTING("nodes that started recovering"),
   SNAPSHOT_INSTALLED("snapshots installed"),
+  ARCHIVE_INTERRUPTED("writes of history interrupted"),
+  RECEIPT_VERIFIED("receipts verified"),
   SESSION_EXPIRED("sessions that expired"),
   IMPERSONATED("connections that impersonated a node"),
   FLOODED("floods of a hostile client"),

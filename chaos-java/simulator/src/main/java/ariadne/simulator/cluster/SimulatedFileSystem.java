@@ -8,6 +8,11 @@ import java.nio.file.Path;
 
 /** The disk of one machine. Forces take time and can fail, and so can reads. */
 final class SimulatedFileSystem extends MemoryFileSystem {
+  /** Runs before a write, fsync or change of a name, and may make it fail. */
+  interface ChangeFault {
+    void before(boolean isFsync) throws IOException;
+  }
+
   final BadSectors badSectors;
 
   private final SimulatedHost host;
@@ -15,6 +20,7 @@ final class SimulatedFileSystem extends MemoryFileSystem {
   private SimulationPlan plan;
   private long delayMicros;
   private long changes;
+  private ChangeFault changeFault;
   private boolean failNextForce;
   private boolean failNextRead;
   private boolean writeFailed;
@@ -108,6 +114,10 @@ final class SimulatedFileSystem extends MemoryFileSystem {
   @Override
   protected void beforeChange(boolean forces) throws IOException {
     changes++;
+    if (changeFault != null) {
+      changeFault.before(forces);
+      return;
+    }
     if (!forces) {
       return;
     }
@@ -131,6 +141,19 @@ final class SimulatedFileSystem extends MemoryFileSystem {
     } catch (IOException e) {
       file.markClean();
       throw e;
+    }
+  }
+
+  /**
+   * Runs work that a node repeats after a failure, instead of exiting. Its fsyncs fail only by this
+   * fault, and leave the scheduled ones to the log.
+   */
+  void runRepeatable(Runnable work, ChangeFault fault) {
+    changeFault = fault;
+    try {
+      work.run();
+    } finally {
+      changeFault = null;
     }
   }
 

@@ -49,8 +49,10 @@ final class SimulatedMachine implements SimulatedHost.Program {
 
   final SimulatedHost host;
   final SimulatedFileSystem fileSystem;
+  final ArchiveThread archiveThread;
   private final SimulatedCluster cluster;
   private NodeConfig config;
+  private long segmentBytes;
   private final NodeFactory nodeFactory;
   private final NodeInspector inspector;
   private Node node;
@@ -99,8 +101,10 @@ final class SimulatedMachine implements SimulatedHost.Program {
     this.cluster = cluster;
     this.host = host;
     this.config = config;
+    this.segmentBytes = cluster.plan().segmentBytes();
     this.nodeFactory = nodeFactory;
     this.fileSystem = new SimulatedFileSystem(cluster.seed(), cluster.plan(), host);
+    this.archiveThread = new ArchiveThread(cluster, this);
     this.inspector = new NodeInspector(cluster, this);
     this.enabled = config.firstMembers().containsKey(host.id);
     this.firstRelease = enabled && cluster.plan().upgrade();
@@ -136,6 +140,13 @@ final class SimulatedMachine implements SimulatedHost.Program {
       kill(false);
       start();
     }
+  }
+
+  void restartWithFrequentCompaction() {
+    config = cluster.config(host.id, cluster.network().moves(host.id), 8).withEagerCompaction();
+    segmentBytes = 16 << 10;
+    kill(false);
+    start();
   }
 
   boolean knowsNewestRules() {
@@ -244,13 +255,12 @@ final class SimulatedMachine implements SimulatedHost.Program {
     return ChainVerification.of(fileSystem, config.data());
   }
 
-  /**
-   * Drops the page cache after the run. Unless a fault damaged it, the disk has the decided chain.
-   */
-  void auditDisk() {
-    if (fileSystem.badSectors.hasDamage() || hasOtherBlock) {
-      return;
-    }
+  boolean hasIntactDisk() {
+    return !fileSystem.badSectors.hasDamage() && !hasOtherBlock;
+  }
+
+  /** Drops the page cache after the run. An intact disk has the decided chain. */
+  ChainVerification auditDisk() {
     fileSystem.endFaults();
     fileSystem.dropPageCache();
     Oracle oracle = cluster.oracle();
@@ -266,6 +276,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
                   "the disk of node %d has %s as decided",
                   host.id,
                   block));
+      return found;
     } catch (ChainException e) {
       throw new Violation("the disk of node " + host.id + " can't be read: " + e.getMessage(), e);
     }
@@ -314,7 +325,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
         new NodeRandom(new SeededRandom(cluster.seed(), "node/" + host.id + "/" + incarnation));
     instruments =
         new InstrumentedNodeFactory(
-            nodeFactory, cluster.oracle(), host.id, fileSystem, firstRelease);
+            nodeFactory, cluster.oracle(), host.id, fileSystem, archiveThread, firstRelease);
     try {
       if (startsWithOtherBlock) {
         startsWithOtherBlock = false;
@@ -326,7 +337,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
               config.data(),
               CLUSTER,
               host.id,
-              cluster.plan().segmentBytes(),
+              segmentBytes,
               cluster.plan().reserveBytes(),
               e -> {
                 throw e;

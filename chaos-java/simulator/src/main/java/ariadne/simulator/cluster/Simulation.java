@@ -135,7 +135,7 @@ public final class Simulation {
     }
     checkRules();
     cluster.history().checkHistory();
-    cluster.machines().forEach(SimulatedMachine::auditDisk);
+    new HistoryPhase(cluster).run();
   }
 
   /** When all members run and know the newest rules, the chain must go on by them. */

@@ -315,6 +315,11 @@ public record SimulationPlan(
     return with("damageEverywhere false, upgrade false, spares " + machines);
   }
 
+  /** Whether nodes archive their old log instead of dropping it. */
+  boolean keepsHistory() {
+    return snapshotBlocks % 2 == 0;
+  }
+
   /** The same plan with a snapshot after each so many blocks, and small segments. */
   SimulationPlan withSnapshotBlocks(int blocks) {
     return with("segmentBytes 16384, snapshotBlocks " + blocks);

@@ -1,0 +1,93 @@
+package ariadne.cli;
+
+import ariadne.kv.HeightSet;
+import ariadne.wire.ClientResponse;
+import ariadne.wire.NodeHistory;
+import ariadne.wire.StatusField;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Function;
+
+/** Compares the histories that the nodes report. A node that did not respond has none. */
+record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
+  NodeHistory of(String node) {
+    return NodeHistory.of(states.get(node));
+  }
+
+  private HeightSet ofOthers(String node, Function<NodeHistory, HeightSet> blocks) {
+    return states.keySet().stream()
+        .filter(other -> !other.equals(node))
+        .map(other -> blocks.apply(of(other)))
+        .reduce(HeightSet.EMPTY, HeightSet::union);
+  }
+
+  /** The blocks that a node lacks and a peer serves. */
+  HeightSet pending(String node) {
+    return of(node).missing().intersection(ofOthers(node, NodeHistory::served));
+  }
+
+  /** The blocks that only this node has, except new ones that no other node has applied yet. */
+  HeightSet onlyCopy(String node) {
+    if (!states.get(node).has(StatusField.HISTORY) || isIndexing()) {
+      return HeightSet.EMPTY;
+    }
+    long applied =
+        states.entrySet().stream()
+            .filter(other -> !other.getKey().equals(node))
+            .mapToLong(other -> other.getValue().get(StatusField.APPLIED))
+            .max()
+            .orElse(0);
+    return of(node)
+        .stored()
+        .intersection(HeightSet.of(1, applied))
+        .minus(ofOthers(node, NodeHistory::stored));
+  }
+
+  private boolean isIndexing() {
+    return states.keySet().stream().anyMatch(node -> of(node).indexing());
+  }
+
+  /** Whether all nodes responded, and none has blocks to copy or may yet skip any by a snapshot. */
+  boolean isComplete() {
+    long logStart =
+        states.values().stream().mapToLong(s -> s.get(StatusField.LOG_START)).max().orElse(0);
+    return !isIndexing()
+        && states.keySet().stream().allMatch(node -> pending(node).isEmpty())
+        && states.values().stream()
+            .allMatch(state -> !state.isEmpty() && state.get(StatusField.APPLIED) >= logStart - 1);
+  }
+
+  /** One line for each group of nodes with the same blocks. */
+  List<String> summary() {
+    Map<HeightSet, StringJoiner> groups = new LinkedHashMap<>();
+    for (String node : states.keySet()) {
+      if (states.get(node).has(StatusField.LOG_START)) {
+        groups.computeIfAbsent(of(node).stored(), blocks -> new StringJoiner(", ")).add(node);
+      }
+    }
+    return groups.entrySet().stream()
+        .map(group -> "history: " + group.getKey() + " on " + group.getValue())
+        .toList();
+  }
+
+  List<String> remarks(String node) {
+    List<String> remarks = new ArrayList<>();
+    if (of(node).indexing()) {
+      remarks.add("is indexing its archive");
+    }
+    if (!pending(node).isEmpty()) {
+      remarks.add("has yet to copy blocks " + pending(node) + " from the other nodes");
+    }
+    HeightSet unserved = of(node).missing().minus(pending(node));
+    if (!unserved.isEmpty()) {
+      remarks.add("lacks blocks " + unserved + ", which no other node serves now");
+    }
+    if (!onlyCopy(node).isEmpty()) {
+      remarks.add("ONLY COPY: no other node reports blocks " + onlyCopy(node) + "; keep this disk");
+    }
+    return remarks;
+  }
+}
