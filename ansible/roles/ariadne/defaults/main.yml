@@ -52,6 +52,8 @@ ariadne_disk_reserve_bytes: 67108864
 # auto: a machine that lost its disk or was reinstalled joins as a new member. Keep this value in
 # the inventory afterwards, because the id of the node no longer follows from its name.
 ariadne_rejoin: never
+# How long site.yml waits for such a machine to copy the old blocks from the others.
+ariadne_history_seconds: 3600
 
 # With gigabytes of heap use -XX:+UseG1GC: the serial collector would stop the node too long.
 ariadne_heap: 512m

@@ -103,3 +103,17 @@
 
 - name: Schedule the backups
   ansible.builtin.import_tasks: backup.yml
+
+# Otherwise replacing the next machine could destroy the last copy of old blocks.
+- name: Wait until a replaced node has copied the history
+  ansible.builtin.command:
+    cmd: >-
+      /opt/ariadne/current/bin/ariadne-node status --wait-history {{ ariadne_history_seconds }}
+      --cluster-file /etc/ariadne/cluster.properties
+  register: history_wait
+  changed_when: false
+  # Older releases lack the option, and copy nothing.
+  failed_when: history_wait.rc != 0 and 'unknown option' not in history_wait.stderr | lower
+  when:
+    - not format_mark.stat.exists
+    - format_others | length > 0
