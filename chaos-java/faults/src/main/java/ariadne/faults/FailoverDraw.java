@@ -29,7 +29,7 @@ public final class FailoverDraw {
   private static final double ELECTION_CRASH_CHANCE = 0.1;
   private static final double WHOLE_QUORUM_CHANCE = 0.85;
   private static final double MINORITY_CRASH_CHANCE = 0.08;
-  private static final double PAUSE_CHANCE = 0.1;
+  private static final double PAUSE_CHANCE = 0.2;
   private static final double CLOCK_CHANCE = 0.6;
   private static final double CLOCK_BACK_CHANCE = 0.85;
   private static final long MIN_CLOCK_STEP_MILLIS = 10_000;
@@ -59,12 +59,21 @@ public final class FailoverDraw {
     Collections.shuffle(this.nodes, random);
   }
 
+  /**
+   * Whether the next recovery ends in a crash, whose loss a minority that is current would hide.
+   */
+  boolean isQuorumCrashDue() {
+    return recoveriesUntilCrash <= 1;
+  }
+
   /** A step while the cluster acknowledges writes. A crash tests whether they are durable. */
   FailoverStep afterRecovery(boolean mayCrash, long failoverMillis) {
     List<String> quorum = majority();
     rotate(nodes.getFirst());
     Optional<Fault> crash = Optional.empty();
-    if (--recoveriesUntilCrash <= 0 && mayCrash) {
+    boolean crashesQuorum = mayCrash && isQuorumCrashDue();
+    recoveriesUntilCrash--;
+    if (crashesQuorum) {
       recoveriesUntilCrash = RECOVERIES_PER_CRASH;
       crash = crash(FaultKind.POWER, quorum);
     } else if (mayCrash && chance(MINORITY_CRASH_CHANCE)) {
@@ -130,8 +139,7 @@ public final class FailoverDraw {
         && isolating == FaultKind.PARTITION
         && shapes.containsKey(FaultKind.PAUSE)
         && chance(PAUSE_CHANCE)) {
-      long lengthMillis = (long) (failoverMillis * random.nextDouble(0.75, 1.5));
-      faults.add(new StepFault(stop(FaultKind.PAUSE, minority), lengthMillis));
+      faults.add(new StepFault(stop(FaultKind.PAUSE, minority), StepFault.WHOLE_STEP));
     }
     return new FailoverStep(minority, direction != CutDirection.SYMMETRIC, faults);
   }

@@ -28,6 +28,15 @@ public final class FailoverPacer {
   private static final double INTERRUPT_CHANCE = 0.65;
   private static final int MAX_INTERRUPTS_IN_A_ROW = 4;
 
+  /**
+   * After this share of the recoveries, all links heal briefly so that the minority catches up.
+   * Otherwise every election would have a voter whose log is far behind.
+   */
+  private static final double CATCH_UP_CHANCE = 0.4;
+
+  /** The length of a step without a failover, as a share of the failover time. */
+  private static final double INTERLUDE_LENGTH = 0.3;
+
   /** A faster recovery had no failover: the leader was not isolated. */
   private static final long MIN_FAILOVER_MILLIS = 150;
 
@@ -75,6 +84,9 @@ public final class FailoverPacer {
   /** Whether reaching {@link #dueMillis} in an outage means that the cluster needs a rest. */
   private boolean awaitsRecovery;
 
+  /** Whether the step only resumes the minority or lets it catch up, and so needs no failover. */
+  private boolean isInterlude;
+
   private ElectionDetector election;
   private int turnToInterrupt;
   private String sender = "";
@@ -118,10 +130,13 @@ public final class FailoverPacer {
     }
     interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
     boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    isInterlude = false;
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
     } else if (hasRecovered) {
-      step = draw.afterRecovery(mayCrash, failoverMillis());
+      Optional<FailoverStep> interlude = step.resumed().or(() -> catchUp(mayCrash));
+      isInterlude = interlude.isPresent();
+      step = interlude.orElseGet(() -> draw.afterRecovery(mayCrash, failoverMillis()));
     } else if (phase == StepPhase.ELECTION) {
       step =
           draw.inElection(
@@ -131,6 +146,13 @@ public final class FailoverPacer {
     }
     phase = StepPhase.CHANGING;
     return Optional.of(step);
+  }
+
+  private Optional<FailoverStep> catchUp(boolean mayCrash) {
+    boolean isUseful = !isResting() && !(mayCrash && draw.isQuorumCrashDue());
+    return isUseful && random.nextDouble() < CATCH_UP_CHANCE
+        ? Optional.of(FailoverStep.REST)
+        : Optional.empty();
   }
 
   /** The faults of the step are in effect. */
@@ -143,7 +165,11 @@ public final class FailoverPacer {
     awaitsRecovery = !isResting();
     long failoverMillis = failoverMillis();
     dueMillis = nowMillis + Math.max(timeoutMillis, 3 * failoverMillis);
-    if (isResting()) {
+    if (isInterlude && !isResting()) {
+      // The resumed nodes may depose the leader, and a one-way cut may then prevent an election.
+      dueMillis = nowMillis + 2 * failoverMillis;
+    }
+    if (isResting() || isInterlude) {
       return;
     }
     isolations++;
@@ -185,16 +211,22 @@ public final class FailoverPacer {
     recoveredMillis = nowMillis;
     long outageMillis = nowMillis - beganMillis;
     availableMillis += Math.min(outageMillis, UNNOTICED_MILLIS);
-    if (!isResting()) {
+    if (!isResting() && !isInterlude) {
       countRecovery(outageMillis);
     }
-    // Clients need some time to write to the new leader, and to read from the old one.
-    double lingerMillis =
-        isResting()
-            ? WARM_UP_MILLIS
-            : Math.min(failoverMillis(), MAX_LINGER_MILLIS) * random.nextDouble(0.2, 1);
     double owedMillis = (AVAILABLE_SHARE * nowMillis - availableMillis) / (1 - AVAILABLE_SHARE);
-    dueMillis = nowMillis + (long) (lingerMillis + Math.max(0, owedMillis));
+    dueMillis = nowMillis + (long) (lingerMillis() + Math.max(0, owedMillis));
+  }
+
+  private double lingerMillis() {
+    long scaleMillis = Math.min(failoverMillis(), MAX_LINGER_MILLIS);
+    if (isInterlude) {
+      return scaleMillis * INTERLUDE_LENGTH;
+    } else if (isResting()) {
+      return WARM_UP_MILLIS;
+    }
+    // Clients need some time to write to the new leader, and to read from the old one.
+    return scaleMillis * random.nextDouble(0.2, 1);
   }
 
   private void countRecovery(long outageMillis) {

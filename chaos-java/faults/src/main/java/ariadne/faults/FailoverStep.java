@@ -1,6 +1,7 @@
 package ariadne.faults;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The faults that replace those of the previous step of the failover pace.
@@ -16,6 +17,20 @@ public record FailoverStep(List<String> minority, boolean isOneWay, List<StepFau
   /** A fault that ends after its length, or with its step if that is earlier. */
   public record StepFault(Fault fault, long lengthMillis) {
     static final long WHOLE_STEP = Integer.MAX_VALUE;
+  }
+
+  /**
+   * The same cut without the pause behind it; empty if there is none. A leader that is resumed
+   * after its successor's first writes has had no chance to notice its isolation.
+   */
+  Optional<FailoverStep> resumed() {
+    if (faults.stream().noneMatch(it -> it.fault.kind() == FaultKind.PAUSE)) {
+      return Optional.empty();
+    }
+    return faults.stream()
+        .filter(it -> it.fault.kind() == FaultKind.PARTITION)
+        .findFirst()
+        .map(cut -> new FailoverStep(minority, isOneWay, List.of(cut)));
   }
 
   /** Whether nodes are killed and started again at once. */

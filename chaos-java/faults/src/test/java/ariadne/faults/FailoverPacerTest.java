@@ -55,6 +55,10 @@ final class FailoverPacerTest {
       }
     }
 
+    Stream<FailoverStep> isolations() {
+      return steps.stream().filter(step -> !step.equals(FailoverStep.REST));
+    }
+
     Stream<Fault> faults() {
       return steps.stream().flatMap(step -> step.faults().stream()).map(it -> it.fault());
     }
@@ -83,6 +87,40 @@ final class FailoverPacerTest {
   }
 
   @Test
+  void theMinorityCatchesUpBeforeSomeFailovers() {
+    for (int seed = 0; seed < 30; seed++) {
+      ModelCluster cluster = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, 300);
+      double isolatedShare = (double) cluster.isolations().count() / cluster.steps.size();
+      assertThat(isolatedShare).as("seed %d", seed).isBetween(0.7, 0.9);
+      assertThat(cluster.steps).doesNotContainSequence(FailoverStep.REST, FailoverStep.REST);
+    }
+  }
+
+  @Test
+  void aPausedMinorityIsResumedBehindItsCutAfterTheRecovery() {
+    int resumed = 0;
+    for (int seed = 0; seed < 30; seed++) {
+      FailoverPacer pacer = pacer(seed, "partition:symmetric,pause", THREE, false);
+      pacer.onWrite("", 1, 2);
+      FailoverStep first = pacer.poll(2_000).orElseThrow();
+      pacer.began(2_000);
+      assertThat(pacer.poll(4_000)).isEmpty();
+      pacer.onWrite("", 4_000, 4_010);
+      FailoverStep second = pacer.poll(5_600).orElseThrow();
+      if (first.faults().getLast().fault() instanceof PauseFault) {
+        resumed++;
+        assertThat(second.faults()).containsExactly(first.faults().getFirst());
+        pacer.began(5_600);
+        pacer.onWrite("", 5_601, 5_602);
+        assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 1, 2_010));
+      } else {
+        assertThat(second.minority()).isNotEqualTo(first.minority());
+      }
+    }
+    assertThat(resumed).isPositive();
+  }
+
+  @Test
   void onlyANewWriteOfTheMajorityIsARecovery() {
     FailoverPacer pacer = pacer(1, "partition:symmetric", THREE, false);
     pacer.onWrite("n1", 1, 2);
@@ -96,7 +134,7 @@ final class FailoverPacerTest {
 
     pacer.onWrite(other, 4_000, 4_010);
     assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 1, 2_000));
-    assertThat(pacer.poll(5_600).orElseThrow().minority()).hasSize(1).doesNotContain(isolated);
+    assertThat(pacer.poll(5_600).orElseThrow().minority()).doesNotContain(isolated);
   }
 
   @Test
@@ -104,7 +142,7 @@ final class FailoverPacerTest {
     List<String> five = Nodes.named(5);
     ModelCluster cluster = new ModelCluster(pacer(1, ALL, five, false), five, 300);
     assertThat(cluster.faults().map(Fault::kind)).hasSameElementsAs(FailoverDraw.KINDS);
-    assertThat(cluster.steps).allMatch(step -> step.minority().size() == 2);
+    assertThat(cluster.isolations()).allMatch(step -> step.minority().size() == 2);
     assertThat(cluster.faults())
         .anyMatch(it -> it.kind() == FaultKind.POWER && it.nodes().size() == 3)
         .allMatch(it -> FaultParser.parse(it.text(), word -> word).text().equals(it.text()));
@@ -120,7 +158,7 @@ final class FailoverPacerTest {
 
   @Test
   void withoutPartitionsAnotherFaultIsolates() {
-    assertThat(new ModelCluster(pacer(1, "kill", THREE, false), THREE, 300).steps)
+    assertThat(new ModelCluster(pacer(1, "kill", THREE, false), THREE, 300).isolations())
         .isNotEmpty()
         .allMatch(it -> it.faults().getFirst().fault().equals(new KillFault("one", it.minority())));
   }
