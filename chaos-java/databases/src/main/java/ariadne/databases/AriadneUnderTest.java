@@ -11,6 +11,7 @@ import ariadne.checker.checks.NodeChain;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
+import ariadne.faults.FaultPace;
 import ariadne.transport.Endpoint;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
@@ -37,13 +38,14 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   /**
    * @param reopens whether the nodes were started {@link NodeCommand#onCopies}
    */
-  AriadneUnderTest(Lab lab, int concurrency, boolean reopens, Consumer<String> eventListener)
+  AriadneUnderTest(
+      Lab lab, int concurrency, FaultPace pace, boolean reopens, Consumer<String> eventListener)
       throws IOException {
     this.lab = lab;
     this.reopens = reopens;
     this.eventListener = eventListener;
     this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
-    this.connections = new WorkerConnections(lab, network, concurrency);
+    this.connections = new WorkerConnections(lab, network, concurrency, pace == FaultPace.FAILOVER);
     this.replacer =
         new NodeReplacer(
             lab,

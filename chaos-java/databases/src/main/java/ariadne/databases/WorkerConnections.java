@@ -39,13 +39,17 @@ final class WorkerConnections {
   private final Lab lab;
   private final ClientNetwork network;
   private final boolean shared;
+  private final boolean hasSingleAttempts;
   private final Map<Long, AriadneClient> sharedClients = new ConcurrentHashMap<>();
 
   /**
    * @param network closes the shared clients when it is closed
    * @param concurrency number of processes at a time
+   * @param hasSingleAttempts whether half of a node's processes ask only that node, and only once.
+   *     A client that retries leaves an isolated node, and never reports its late answers
    */
-  WorkerConnections(Lab lab, ClientNetwork network, int concurrency) {
+  WorkerConnections(Lab lab, ClientNetwork network, int concurrency, boolean hasSingleAttempts) {
+    this.hasSingleAttempts = hasSingleAttempts;
     this.lab = lab;
     this.network = network;
     this.shared = concurrency > MAX_OWN_CLIENTS;
@@ -89,13 +93,28 @@ final class WorkerConnections {
     return network.client(settings(process));
   }
 
-  private ClientSettings settings(long process) {
+  ClientSettings settings(long process) {
     List<Endpoint> endpoints = endpoints(lab);
     Collections.rotate(endpoints, -(int) (process % endpoints.size()));
-    return ClientSettings.standard(lab.clusterId(), endpoints)
-        .withName((shared ? "processes-" : "process-") + process)
-        .withTimeouts(OPERATION_TIMEOUT_MILLIS, ATTEMPT_TIMEOUT_MILLIS)
-        .withReadsPinned();
+    ClientSettings retrying =
+        ClientSettings.standard(lab.clusterId(), endpoints)
+            .withName((shared ? "processes-" : "process-") + process)
+            .withTimeouts(OPERATION_TIMEOUT_MILLIS, ATTEMPT_TIMEOUT_MILLIS)
+            .withReadsPinned();
+    if (!hasSingleAttempts || process / endpoints.size() % 2 == 0) {
+      return retrying;
+    }
+    return new ClientSettings(
+        retrying.cluster(),
+        retrying.name(),
+        List.of(endpoints.getFirst()),
+        OPERATION_TIMEOUT_MILLIS,
+        OPERATION_TIMEOUT_MILLIS,
+        retrying.retryDelayMillis(),
+        retrying.readsPinned(),
+        /* retries= */ false,
+        retrying.maxOutstandingOperations(),
+        retrying.maxOutstandingWrites());
   }
 
   /** The client addresses of all nodes, in the order of the nodes. */

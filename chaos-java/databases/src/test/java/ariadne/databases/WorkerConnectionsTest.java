@@ -7,6 +7,7 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.workload.Database;
 import ariadne.client.ClientNetwork;
+import ariadne.client.ClientSettings;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
 import java.lang.reflect.Proxy;
@@ -22,12 +23,25 @@ final class WorkerConnectionsTest {
   void aProcessContactsItsNodeFirstWithOwnAndSharedClients(int concurrency) throws Exception {
     try (ClientNetwork network =
         new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()))) {
-      WorkerConnections connections = new WorkerConnections(lab(), network, concurrency);
+      WorkerConnections connections = new WorkerConnections(lab(), network, concurrency, true);
       for (long process = 0; process < 3L * concurrency; process += 7) {
         try (Database database = connections.open(process)) {
           assertThat(database.node()).isEqualTo("n" + (process % 5 + 1));
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void everyNodeGetsBothKindsOfClientsOnlyOnRequest(boolean hasSingleAttempts) {
+    WorkerConnections connections = new WorkerConnections(lab(), null, 150, hasSingleAttempts);
+    for (int node = 0; node < NODES.size(); node++) {
+      assertThat(connections.settings(node).retries()).isTrue();
+      ClientSettings second = connections.settings(node + NODES.size());
+      assertThat(second.retries()).isEqualTo(!hasSingleAttempts);
+      assertThat(second.endpoints()).hasSize(hasSingleAttempts ? 1 : NODES.size());
+      assertThat(second.endpoints().getFirst().name()).isEqualTo(NODES.get(node));
     }
   }
 
