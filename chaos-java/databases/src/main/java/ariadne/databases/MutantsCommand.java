@@ -20,6 +20,9 @@ import picocli.CommandLine.Parameters;
     name = "mutants",
     description = "Check that deterministic simulation and the lab find each injected bug.")
 public final class MutantsCommand implements Subcommand {
+  /** A diverged node never recovers, and a test waits for it twice. A correct one needs seconds. */
+  private static final String START_LIMIT = "--start-seconds=20";
+
   @Option(names = "--list", description = "Only list the names of the mutants, one per line.")
   private boolean list;
 
@@ -135,7 +138,10 @@ public final class MutantsCommand implements Subcommand {
 
   private int runTest(String mutant, int seed) throws Exception {
     TestOptions options =
-        TestOptions.parse(List.of()).mutant(mutant).pace(FaultPace.FAILOVER).seconds(seconds);
+        TestOptions.parse(List.of(START_LIMIT))
+            .mutant(mutant)
+            .pace(FaultPace.FAILOVER)
+            .seconds(seconds);
     return TestProcess.run(options.seed((long) seed).store(store).resolve()).exitCode();
   }
 }
