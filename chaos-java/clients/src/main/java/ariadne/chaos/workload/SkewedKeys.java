@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * overwritten, so a lost write stays visible until someone reads it. Not thread-safe.
  */
 final class SkewedKeys {
-  /** Of 100 keys, the hottest gets 22 % of the operations and the coldest 0.3 %. */
+  /** The hottest of 100 keys gets 22 % of the operations and the coldest 0.3 %. */
   private static final int EXPONENT = 3;
 
   /** The keys in use, hottest first. */

@@ -49,7 +49,7 @@ public final class FailoverDefaults {
     return faults(target.contract(), all);
   }
 
-  /** Those of the faults that the pace times, and whose effects the contract does not excuse. */
+  /** The given faults that the pace times, and whose effects the contract does not excuse. */
   public static List<String> faults(Contract contract, List<String> nemeses) {
     return nemeses.stream()
         .filter(

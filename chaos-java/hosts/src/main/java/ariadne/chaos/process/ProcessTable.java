@@ -86,7 +86,7 @@ public record ProcessTable(List<ProcessEntry> entries) {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // It has ended.
+      // The process has exited.
     }
     return sockets;
   }

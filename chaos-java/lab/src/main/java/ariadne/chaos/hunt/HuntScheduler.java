@@ -33,7 +33,7 @@ final class HuntScheduler {
   /** About how long a fault of the survey takes, with the quiet time after it. */
   private static final int SURVEY_FAULT_SECONDS = 6;
 
-  /** Of the clusters without failovers, the third runs at full speed, and then every eighth. */
+  /** The third cluster without failovers runs at full speed, and then every eighth. */
   private static final int FULL_SPEED_OFFSET = 2;
 
   private static final int FULL_SPEED_PERIOD = 8;
