@@ -25,7 +25,7 @@ public final class FailoverDraw {
 
   private static final double AIM_CHANCE = 0.85;
   private static final double ONE_WAY_CHANCE = 0.15;
-  private static final double VOTER_CRASH_CHANCE = 0.5;
+  private static final double VOTER_CRASH_CHANCE = 0.7;
   private static final double ELECTION_CRASH_CHANCE = 0.1;
   private static final double WHOLE_QUORUM_CHANCE = 0.85;
   private static final double MINORITY_CRASH_CHANCE = 0.08;

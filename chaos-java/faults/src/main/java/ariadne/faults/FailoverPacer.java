@@ -20,6 +20,12 @@ public final class FailoverPacer {
   /** A winner announces itself in these turns, without and with a pre-vote. */
   private static final List<Integer> WINNING_TURNS = List.of(3, 5);
 
+  /**
+   * With current logs, the winner is cut off and nobody crashes. The old leader then returns, and
+   * competes with it for the same log positions.
+   */
+  private static final List<Integer> TURNS_AFTER_REST = List.of(3, 3, 3, 5);
+
   /** The next election usually gets this many more turns, so its winner repairs part of a log. */
   private static final List<Integer> FURTHER_TURNS = List.of(0, 2, 4, 4, 4, 6);
 
@@ -87,6 +93,7 @@ public final class FailoverPacer {
   /** Whether the step only resumes the minority or lets it catch up, and so needs no failover. */
   private boolean isInterlude;
 
+  private boolean followsRest;
   private ElectionDetector election;
   private int turnToInterrupt;
   private String sender = "";
@@ -129,7 +136,8 @@ public final class FailoverPacer {
       restartMillis += (hasRecovered ? recoveredMillis : nowMillis) - beganMillis;
     }
     interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
-    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis && (hasRecovered || !followsRest);
+    followsRest = isResting();
     isInterlude = false;
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
@@ -184,9 +192,13 @@ public final class FailoverPacer {
       awaitsRecovery = interruptsInARow >= MAX_INTERRUPTS_IN_A_ROW;
     }
     // Only a recovery shows the damage of earlier interruptions, so further ones get rarer.
-    double chance = isFollowUp ? FOLLOW_UP_CHANCE : INTERRUPT_CHANCE / (1 + interruptsInARow);
+    double chance =
+        isFollowUp || followsRest ? FOLLOW_UP_CHANCE : INTERRUPT_CHANCE / (1 + interruptsInARow);
     if (mayInterrupt && random.nextDouble() < chance) {
-      turnToInterrupt = isFollowUp ? previousTurn + draw.oneOf(FURTHER_TURNS) : draw.oneOf(TURNS);
+      turnToInterrupt =
+          isFollowUp
+              ? previousTurn + draw.oneOf(FURTHER_TURNS)
+              : draw.oneOf(followsRest ? TURNS_AFTER_REST : TURNS);
       election = new ElectionDetector(nowMillis, Math.max(MIN_SILENCE_MILLIS, failoverMillis / 5));
       if (!seesTraffic && !step.restartsNodes()) {
         dueMillis = nowMillis + (long) (failoverMillis * random.nextDouble(0.8, 1.2));
