@@ -17,18 +17,26 @@ import java.util.Optional;
 
 /** The database under test, through its own client library. */
 public final class AriadneDatabase implements Database {
+  /** A shared client that returned after every write would send most retries to a silent node. */
+  private static final int WRITES_PER_RETURN = 8;
+
   private final AriadneClient client;
   private final String firstNode;
+  private final boolean returnsToFirstNode;
   private final Runnable onClose;
   private String node;
 
   /**
    * @param firstNode name of the node that the client contacts first
+   * @param returnsToFirstNode whether writes keep coming back to that node. Otherwise all clients
+   *     end up at the leader, and no follower forwards a write
    * @param onClose closes the client; does nothing if the client is shared
    */
-  public AriadneDatabase(AriadneClient client, String firstNode, Runnable onClose) {
+  public AriadneDatabase(
+      AriadneClient client, String firstNode, boolean returnsToFirstNode, Runnable onClose) {
     this.client = client;
     this.firstNode = firstNode;
+    this.returnsToFirstNode = returnsToFirstNode;
     this.onClose = onClose;
     this.node = firstNode;
   }
@@ -71,6 +79,9 @@ public final class AriadneDatabase implements Database {
     return switch (outcome) {
       case Outcome.Ok<ExecutedRequest> ok -> {
         node = ok.node();
+        if (returnsToFirstNode && ok.id().orElseThrow().sequence() % WRITES_PER_RETURN == 0) {
+          client.preferFirstEndpoint();
+        }
         ExecutedRequest executed = ok.value();
         ChainPosition position =
             new ChainPosition(executed.position().height(), executed.position().index());

@@ -39,17 +39,18 @@ final class WorkerConnections {
   private final Lab lab;
   private final ClientNetwork network;
   private final boolean shared;
-  private final boolean hasSingleAttempts;
+  private final boolean asksEveryNode;
   private final Map<Long, AriadneClient> sharedClients = new ConcurrentHashMap<>();
 
   /**
    * @param network closes the shared clients when it is closed
    * @param concurrency number of processes at a time
-   * @param hasSingleAttempts whether half of a node's processes ask only that node, and only once.
-   *     A client that retries leaves an isolated node, and never reports its late answers
+   * @param asksEveryNode whether writes keep going to each process's own node. Half of the
+   *     processes then make only one attempt: a client that retries leaves an isolated node, and
+   *     never reports its late answers
    */
-  WorkerConnections(Lab lab, ClientNetwork network, int concurrency, boolean hasSingleAttempts) {
-    this.hasSingleAttempts = hasSingleAttempts;
+  WorkerConnections(Lab lab, ClientNetwork network, int concurrency, boolean asksEveryNode) {
+    this.asksEveryNode = asksEveryNode;
     this.lab = lab;
     this.network = network;
     this.shared = concurrency > MAX_OWN_CLIENTS;
@@ -64,10 +65,11 @@ final class WorkerConnections {
           sharedClients.computeIfAbsent(
               process % ((long) SHARED_CLIENTS_PER_NODE * nodes), this::client),
           first,
+          asksEveryNode,
           () -> {});
     }
     AriadneClient own = client(process);
-    return new AriadneDatabase(own, first, own::close);
+    return new AriadneDatabase(own, first, asksEveryNode, own::close);
   }
 
   /** Creates a client that notices a new leader at once. */
@@ -86,7 +88,7 @@ final class WorkerConnections {
                 usual.retries(),
                 usual.maxOutstandingOperations(),
                 usual.maxOutstandingWrites()));
-    return new AriadneDatabase(own, usual.endpoints().getFirst().name(), own::close);
+    return new AriadneDatabase(own, usual.endpoints().getFirst().name(), false, own::close);
   }
 
   private AriadneClient client(long process) {
@@ -101,7 +103,7 @@ final class WorkerConnections {
             .withName((shared ? "processes-" : "process-") + process)
             .withTimeouts(OPERATION_TIMEOUT_MILLIS, ATTEMPT_TIMEOUT_MILLIS)
             .withReadsPinned();
-    if (!hasSingleAttempts || process / endpoints.size() % 2 == 0) {
+    if (!asksEveryNode || process / endpoints.size() % 2 == 0) {
       return retrying;
     }
     return new ClientSettings(

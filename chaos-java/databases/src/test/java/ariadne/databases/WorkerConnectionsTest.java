@@ -34,13 +34,13 @@ final class WorkerConnectionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void everyNodeGetsBothKindsOfClientsOnlyOnRequest(boolean hasSingleAttempts) {
-    WorkerConnections connections = new WorkerConnections(lab(), null, 150, hasSingleAttempts);
+  void everyNodeGetsBothKindsOfClientsOnlyOnRequest(boolean asksEveryNode) {
+    WorkerConnections connections = new WorkerConnections(lab(), null, 150, asksEveryNode);
     for (int node = 0; node < NODES.size(); node++) {
       assertThat(connections.settings(node).retries()).isTrue();
       ClientSettings second = connections.settings(node + NODES.size());
-      assertThat(second.retries()).isEqualTo(!hasSingleAttempts);
-      assertThat(second.endpoints()).hasSize(hasSingleAttempts ? 1 : NODES.size());
+      assertThat(second.retries()).isEqualTo(!asksEveryNode);
+      assertThat(second.endpoints()).hasSize(asksEveryNode ? 1 : NODES.size());
       assertThat(second.endpoints().getFirst().name()).isEqualTo(NODES.get(node));
     }
   }
