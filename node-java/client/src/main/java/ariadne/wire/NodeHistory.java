@@ -17,9 +17,13 @@ public record NodeHistory(HeightSet stored, HeightSet served, HeightSet missing,
   /** Older releases and nodes with {@code log=drop} report only their log. */
   public static NodeHistory of(ClientResponse.StatusReport status) {
     if (!status.has(StatusField.HISTORY)) {
-      HeightSet log =
-          HeightSet.of(
-              Math.max(1, status.get(StatusField.LOG_START)), status.get(StatusField.APPLIED));
+      long start = Math.max(1, status.get(StatusField.LOG_START));
+      // The log of a restored cluster begins at 2. Older releases do not list snapshot 1.
+      boolean restored =
+          start == 2
+              && (!status.has(StatusField.SNAPSHOTS)
+                  || status.get(StatusField.SNAPSHOTS).contains(1L));
+      HeightSet log = HeightSet.of(restored ? 1 : start, status.get(StatusField.APPLIED));
       return new NodeHistory(log, log, HeightSet.EMPTY, false);
     }
     return new NodeHistory(

@@ -199,9 +199,6 @@ final class HistoryCopier {
         client.status(),
         status -> {
           offered = NodeHistory.of(status).served();
-          if (offered.contains(2)) {
-            offered = offered.union(FIRST_BLOCK); // Older releases do not report a restored state.
-          }
           copyNextRange();
         });
   }

@@ -51,6 +51,10 @@ class HistoryReplicationTest {
     assertThat(of(COMPLETE, node("81-100", "81-100", "none")).isComplete()).isTrue();
     Map<String, String> olderRelease = Map.of("applied", "100", "log-start", "70");
     assertThat(of(olderRelease, joined).pending("n2")).hasToString("70-80");
+    Map<String, String> restored = new HashMap<>(Map.of("applied", "100", "log-start", "2"));
+    assertThat(of(restored, joined).pending("n2")).hasToString("1-80");
+    restored.put("snapshots", "90");
+    assertThat(of(restored, joined).pending("n2")).hasToString("2-80");
   }
 
   @Test
