@@ -79,6 +79,7 @@ final class HistoryPhase {
         && plan.catchUpBlocks() <= MIN_SKIPPED_BLOCKS
         && plan.nodes() >= 3
         && plan.spares() == 0
+        && cluster.oracle().clusterConfig().ids().size() == plan.nodes()
         && !plan.fills()
         && !plan.frontEnds()
         && cluster.machines().stream()
