@@ -6,6 +6,7 @@ import ariadne.audit.DirectoryChain;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainVerification;
 import ariadne.chain.HeightRange;
+import ariadne.chain.Snapshot;
 import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
 import ariadne.client.ReceiptedWrite;
@@ -42,6 +43,7 @@ final class HistoryPhase {
   private static final long BOUND_MICROS = 3 * Simulation.PROGRESS_BOUND_MICROS;
   private static final int MIN_SKIPPED_BLOCKS = 10;
   private static final int MAX_WRITES = 2000;
+  private static final int WRITES_PER_SNAPSHOT = 50;
   private static final Bytes KEY = Bytes.of("audited".getBytes(StandardCharsets.UTF_8));
 
   private final SimulatedCluster cluster;
@@ -97,10 +99,23 @@ final class HistoryPhase {
     long skipped = receipted.height() + MIN_SKIPPED_BLOCKS;
     for (int i = 0; others.stream().anyMatch(m -> m.chain().firstHeight() <= skipped); i++) {
       Violation.check(i < MAX_WRITES, "stuck: a node does not compact its log");
-      ask(cluster::askAnyNode, client -> client.put(put.key(), put.value()));
+      ask(cluster::askAnyNode, client -> client.put(KEY, filler(others)));
     }
     others.forEach(SimulatedMachine::restartWithFrequentCompaction); // They cache blocks.
     return receipted;
+  }
+
+  /** A node takes its next snapshot only after writes of about the size of its last one. */
+  private Bytes filler(List<SimulatedMachine> machines) {
+    long snapshotBytes =
+        machines.stream()
+            .flatMap(m -> m.chain().snapshots().intact().stream())
+            .mapToLong(Snapshot::sizeBytes)
+            .max()
+            .orElse(0);
+    int maxBytes = plan.limits().wire().valueBytes();
+    return Bytes.of(
+        new byte[Math.clamp(snapshotBytes / WRITES_PER_SNAPSHOT, put.value().length(), maxBytes)]);
   }
 
   private void interruptCopy(SimulatedMachine absent) {
