@@ -5,7 +5,7 @@ import java.util.Locale;
 /** A node's place in the cluster's membership. */
 public enum MemberRole {
   MEMBER,
-  /** It follows the chain until an operator promotes it. */
+  /** A learner follows the chain until an operator promotes it. */
   LEARNER,
   JOINING,
   REMOVED;
