@@ -10,6 +10,7 @@ import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ import java.util.stream.Stream;
  *   <li>{@code :revision} returns the newest revision.
  *   <li>{@code :receive {:stream s :from [revision ...]}} reads a stream with a watch from each of
  *       those revisions. It returns {@code [watch :event revision k v]}, {@code [watch :progress
- *       revision]} and {@code [watch :compacted revision]}. {@code :final-receive} reads to the
- *       end.
+ *       revision]} and {@code [watch :compacted oldest-revision-left]}. {@code :final-receive}
+ *       reads to the end.
  *   <li>{@code :final-get {:key k}} returns the same with {@code :value}, after the last change.
  * </ul>
  */
@@ -65,6 +66,9 @@ public final class FeedCheck implements KeyCheck {
   /** The highest revision so far, by the time at which it was returned. */
   private final TreeMap<Long, FeedMessage> newest = new TreeMap<>();
 
+  /** Like {@link #newest}, for delivered events. */
+  private final TreeMap<Long, FeedMessage> delivered = new TreeMap<>();
+
   @Override
   public Optional<Counterexample> check(Object key, List<Op> ops) {
     return anomalies(ops).stream().findFirst();
@@ -72,7 +76,7 @@ public final class FeedCheck implements KeyCheck {
 
   @Override
   public String unseen() {
-    return watches.isEmpty() ? "no watch received anything" : "";
+    return delivered.isEmpty() ? "no watch delivered a change" : "";
   }
 
   /**
@@ -94,7 +98,7 @@ public final class FeedCheck implements KeyCheck {
       return List.of(found.values().iterator().next());
     }
     finalValues.forEach(this::checkFinalValue);
-    watches.forEach(this::checkWatch);
+    watches.forEach((watch, messages) -> new WatchReplay(watch).check(messages));
     return List.copyOf(found.values());
   }
 
@@ -146,9 +150,18 @@ public final class FeedCheck implements KeyCheck {
           call,
           before.getValue().call());
     }
-    if (newest.isEmpty() || newest.lastEntry().getValue().revision() < revision) {
-      newest.put((long) call.end(), new FeedMessage("revision", revision, null, call));
+    advance(newest, new FeedMessage("revision", revision, null, call));
+  }
+
+  private static void advance(TreeMap<Long, FeedMessage> highest, FeedMessage message) {
+    if (message.revision() > highestBefore(highest, Call.NEVER)) {
+      highest.put((long) message.call().end(), message);
     }
+  }
+
+  private static long highestBefore(TreeMap<Long, FeedMessage> highest, long time) {
+    Map.Entry<Long, FeedMessage> last = highest.lowerEntry(time);
+    return last == null ? Long.MIN_VALUE : last.getValue().revision();
   }
 
   private void addMessages(Op invocation, Op completion, Call call) {
@@ -160,13 +173,12 @@ public final class FeedCheck implements KeyCheck {
       if (!isEvent && !(List.of("progress", "compacted").contains(type) && parts.size() == 3)) {
         throw malformed(completion);
       }
-      messages(invocation, number(parts.get(0), completion))
-          .add(
-              new FeedMessage(
-                  type,
-                  number(parts.get(2), completion),
-                  isEvent ? new FeedChange(parts.get(3), parts.get(4), call) : null,
-                  call));
+      FeedChange event = isEvent ? new FeedChange(parts.get(3), parts.get(4), call) : null;
+      FeedMessage message = new FeedMessage(type, number(parts.get(2), completion), event, call);
+      messages(invocation, number(parts.get(0), completion)).add(message);
+      if (isEvent) {
+        advance(delivered, message);
+      }
     }
     if (invocation.f().equals("final-receive")) {
       long last = changes.isEmpty() ? 0 : changes.lastKey();
@@ -219,15 +231,18 @@ public final class FeedCheck implements KeyCheck {
     }
   }
 
+  /** A read includes each revision that was returned or delivered before it began. */
   private void checkFinalValue(FeedChange read) {
+    int start = read.call().start();
+    long reached = Math.max(highestBefore(newest, start), highestBefore(delivered, start));
     List<FeedChange> possible = new ArrayList<>(uncertain);
     FeedChange last = new FeedChange(read.key(), null, read.call());
-    for (FeedChange change : changes.descendingMap().values()) {
-      if (Objects.equals(change.key(), read.key()) && change.call().end() < read.call().start()) {
-        last = change;
-        break;
+    for (Map.Entry<Long, FeedChange> change : changes.entrySet()) {
+      if (change.getKey() > reached) {
+        possible.add(change.getValue());
+      } else if (Objects.equals(change.getValue().key(), read.key())) {
+        last = change.getValue();
       }
-      possible.add(change);
     }
     if (!read.isSameAs(last) && possible.stream().noneMatch(read::isSameAs)) {
       report(
@@ -243,84 +258,102 @@ public final class FeedCheck implements KeyCheck {
     }
   }
 
-  private void checkWatch(FeedWatch watch, List<FeedMessage> messages) {
-    long next = watch.from();
-    FeedMessage progress = null;
-    Call previous = messages.get(0).call();
-    for (FeedMessage message : messages) {
-      long revision = message.revision();
-      if (message.type().equals("compacted")) {
-        return;
-      } else if (message.type().equals("progress")) {
-        progress = progress == null || progress.revision() < revision ? message : progress;
-        continue;
+  /** Checks one watch. Each guarantee is a method, which reports a violation and returns false. */
+  private final class WatchReplay {
+    private final FeedWatch watch;
+    private long next;
+    private Call previous;
+
+    /** The highest progress so far; null if there was none. */
+    private FeedMessage progress;
+
+    WatchReplay(FeedWatch watch) {
+      this.watch = watch;
+      next = watch.from();
+    }
+
+    void check(List<FeedMessage> messages) {
+      for (FeedMessage message : messages) {
+        if (message.type().equals("progress")) {
+          progress =
+              progress == null || progress.revision() < message.revision() ? message : progress;
+        } else if (message.change() == null) {
+          if (message.type().equals("end") ? skipsNothing(message) : needsCompacted(message)) {
+            break;
+          }
+          return;
+        } else if (skipsNothing(message)
+            && isNew(message)
+            && progressIsBelow(message.revision(), message.call())) {
+          next = message.revision() + 1;
+          previous = message.call();
+        } else {
+          return;
+        }
       }
-      Call call = message.call();
       Long due = changes.ceilingKey(next);
-      if (due != null && due < revision) {
-        reportGap(watch, due, message);
-      } else if (message.change() == null) {
-        return;
-      } else if (revision < watch.from()) {
-        report(
-            AnomalyKind.EARLY_EVENT,
-            name(watch, call) + " delivered revision " + revision,
-            call,
-            call);
-      } else if (revision < next) {
-        report(
-            AnomalyKind.DUPLICATE,
-            name(watch, call) + " delivered revision " + revision + " again, after " + (next - 1),
-            call,
-            previous);
-      } else if (progress != null && revision <= progress.revision()) {
-        report(
-            AnomalyKind.EARLY_PROGRESS,
-            name(watch, call)
-                + " reported progress to "
-                + progress.revision()
-                + ", and then delivered revision "
-                + revision,
-            call,
-            progress.call());
-      } else {
-        next = revision + 1;
-        previous = call;
-        continue;
+      if (due != null) {
+        progressIsBelow(due, changes.get(due).call());
       }
-      return;
+    }
+
+    private boolean skipsNothing(FeedMessage message) {
+      Long due = changes.ceilingKey(next);
+      if (due == null || due >= message.revision()) {
+        return true;
+      }
+      Collection<FeedChange> missed = changes.subMap(due, message.revision()).values();
+      return violation(
+          missed.stream().allMatch(it -> it.value() == null)
+              ? AnomalyKind.MISSED_DELETE
+              : AnomalyKind.MISSED_WRITE,
+          "missed "
+              + changes.get(due).text()
+              + " at revision "
+              + due
+              + (missed.size() == 1 ? "" : " and " + (missed.size() - 1) + " more")
+              + (message.change() == null ? "" : ", and continued at " + message.revision()),
+          message,
+          changes.get(due).call());
+    }
+
+    private boolean isNew(FeedMessage event) {
+      if (event.revision() >= next) {
+        return true;
+      }
+      String text = "delivered revision " + event.revision();
+      return event.revision() < watch.from()
+          ? violation(AnomalyKind.EARLY_EVENT, text, event, event.call())
+          : violation(AnomalyKind.DUPLICATE, text + " again, after " + (next - 1), event, previous);
+    }
+
+    private boolean progressIsBelow(long undelivered, Call proof) {
+      if (progress == null || progress.revision() < undelivered) {
+        return true;
+      }
+      String text = "reported progress to " + progress.revision() + " before delivering revision ";
+      return violation(AnomalyKind.EARLY_PROGRESS, text + undelivered, progress, proof);
+    }
+
+    /** A compaction may cancel only a watch that needs a discarded revision. */
+    private boolean needsCompacted(FeedMessage end) {
+      String text = "was cancelled at " + next + " by a compaction below " + end.revision();
+      return next < end.revision()
+          || violation(AnomalyKind.FALSE_COMPACTION, text, end, end.call());
+    }
+
+    private boolean violation(AnomalyKind kind, String text, FeedMessage culprit, Call other) {
+      String node = culprit.call().completion().node();
+      String name = "a watch from revision " + watch.from() + (node == null ? "" : " on " + node);
+      report(kind, name + " " + text, culprit.call(), other);
+      return false;
     }
   }
 
-  private void reportGap(FeedWatch watch, long due, FeedMessage message) {
-    long revision = message.revision();
-    Call call = message.call();
-    Collection<FeedChange> missed = changes.subMap(due, revision).values();
-    report(
-        missed.stream().allMatch(it -> it.value() == null)
-            ? AnomalyKind.MISSED_DELETE
-            : AnomalyKind.MISSED_WRITE,
-        name(watch, call)
-            + " missed "
-            + changes.get(due).text()
-            + " at revision "
-            + due
-            + (missed.size() == 1 ? "" : " and " + (missed.size() - 1) + " more")
-            + (message.change() == null ? "" : ", and continued at " + revision),
-        call,
-        changes.get(due).call());
-  }
-
-  private static String name(FeedWatch watch, Call call) {
-    String node = call.completion().node();
-    return "a watch from revision " + watch.from() + (node == null ? "" : " on " + node);
-  }
-
   private void report(AnomalyKind kind, String sentence, Call culprit, Call other) {
-    found.putIfAbsent(
-        kind,
-        Counterexample.ofKey(
-            null, kind, sentence, culprit, Stream.of(other, culprit).distinct().toList()));
+    List<Call> calls =
+        Stream.of(other, culprit).distinct().sorted(Comparator.comparingInt(Call::start)).toList();
+    found.putIfAbsent(kind, Counterexample.ofKey(null, kind, sentence, culprit, calls));
   }
 
   private static FeedChange change(Op op, Call call) {

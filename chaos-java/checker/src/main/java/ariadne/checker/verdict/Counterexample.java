@@ -132,10 +132,12 @@ public record Counterexample(
     MISSED_DELETE("missed delete"),
     /** A watch delivered a revision before the one that it started from. */
     EARLY_EVENT("event before start"),
-    /** A watch reported progress past an event that it delivered later. */
+    /** A watch reported progress past a change that it had not delivered. */
     EARLY_PROGRESS("early progress"),
     /** A revision was reused, or is lower than one that had been returned before. */
-    REVISION_REGRESSION("revision regression");
+    REVISION_REGRESSION("revision regression"),
+    /** A watch was cancelled by a compaction that discarded no revision that it needed. */
+    FALSE_COMPACTION("false compaction");
 
     private final String label;
 

@@ -3,10 +3,14 @@ package ariadne.checker.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.checker.CheckBudget;
+import ariadne.checker.Checker;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
+import ariadne.checker.model.SequentialModel;
+import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +74,12 @@ final class FeedCheckTest {
   @CsvSource({
     "receive, 1, 1 2 progress 3, ''",
     "receive, 1, 1 progress 2, early progress",
+    "receive, 1, 1 progress, early progress",
+    "receive, 1, 1 progress compacted, early progress",
+    "receive, 1, 1 2 progress, ''",
+    "receive, 3, progress, ''",
+    "receive, 9, compacted, false compaction",
+    "receive, 1, 1 2 compacted, false compaction",
     "receive, 2, 3, missed delete",
     "receive, 2, progress 3, missed delete",
     "receive, 1, 3, missed write",
@@ -118,5 +128,25 @@ final class FeedCheckTest {
   void rejectsMalformedMessages(String messages) {
     call("receive", "{:stream 1 :from [1]}", messages);
     assertThatThrownBy(this::anomalies).isInstanceOf(BadHistoryException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"compacted, true", "1 compacted, false"})
+  void compactionsAloneProveNothing(String messages, boolean isUnknown) {
+    receive("final-receive", 1, messages);
+    assertThat(
+            Checker.check(History.of(ops), SequentialModel.FEED, CheckBudget.ofSeconds(5))
+                .verdict())
+        .isInstanceOf(isUnknown ? Verdict.Unknown.class : Verdict.Valid.class);
+  }
+
+  @Test
+  void aDeliveryProvesATimedOutWriteToLaterReads() {
+    ops.add(begin("change", "{:key 0 :value 40}").info("timeout", 9));
+    call("final-get", "{:key 0}", "{:key 0 :value 30}");
+    receive("receive", 3, "3 4");
+    assertThat(anomalies()).isEmpty();
+    call("final-get", "{:key 0}", "{:key 0 :value 30}");
+    assertThat(anomalies()).isEqualTo("stale read");
   }
 }
