@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class BenchCommandTest {
   @TempDir private Path dir;
@@ -43,6 +44,25 @@ class BenchCommandTest {
     Path file = Files.writeString(dir.resolve("file"), "");
     assertThat(refused("--peers", "bare", "--store", file.toString()))
         .contains("--store " + file + ": can't be written");
+  }
+
+  @Test
+  void helpHasValidExamplesAndGroupsAllOptions() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream before = System.out;
+    System.setOut(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+    try {
+      assertThat(Main.run("bench", "--help")).isZero();
+    } finally {
+      System.setOut(before);
+    }
+    String help = bytes.toString(StandardCharsets.UTF_8);
+    assertThat(help).doesNotContain("Other options:").doesNotContainPattern(".{81}");
+    String prefix = "  ./ariadne bench ";
+    assertThat(help.lines().filter(line -> line.startsWith(prefix)))
+        .map(line -> line.substring(prefix.length()).split(" "))
+        .hasSizeBetween(2, 3)
+        .allSatisfy(words -> new CommandLine(BenchCommand.class).parseArgs(words));
   }
 
   private static String refused(String... arguments) {

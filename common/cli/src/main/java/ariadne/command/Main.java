@@ -78,6 +78,7 @@ public final class Main {
     CommandLine commandLine = new CommandLine(new Main());
     // Picocli would not call the model transformer of one that it makes itself.
     commands.forEach(command -> commandLine.addSubcommand(new CommandLine(command)));
+    commandLine.getSubcommands().values().forEach(HelpLayout::install);
     return commandLine;
   }
 

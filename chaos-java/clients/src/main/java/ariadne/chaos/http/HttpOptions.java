@@ -26,30 +26,29 @@ public final class HttpOptions implements ClientKind {
   @Option(
       names = "--read",
       paramLabel = "REQUEST",
-      description = "With --client http: the request that reads a key (default: GET /{key}).")
+      description = "The request that reads a key (default: GET /{key}).")
   private String read;
 
   @Option(
       names = "--write",
       paramLabel = "REQUEST",
-      description =
-          "With --client http: the request that writes a key (default: PUT /{key} {value}).")
+      description = "The request that writes a key (default: PUT /{key} {value}).")
   private String write;
 
   @Option(
       names = "--cas",
       paramLabel = "REQUEST",
       description =
-          "With --client http: the compare-and-set request, such as 'PUT /{key}?old={old} {value}'"
-              + " (default: none).")
+          "The compare-and-set request, such as 'PUT /{key}?old={old} {value}' (default:"
+              + " none).")
   private String cas;
 
   @Option(
       names = "--delete",
       paramLabel = "REQUEST",
       description =
-          "With --client http: the request that deletes a key, or none (default: DELETE on the path"
-              + " of --write, if that ends in {key}).")
+          "The request that deletes a key, or none (default: DELETE on the path of --write,"
+              + " if that ends in {key}).")
   private String delete;
 
   @Option(
@@ -57,57 +56,55 @@ public final class HttpOptions implements ClientKind {
       paramLabel = "'NAME: VALUE'",
       converter = HiddenHeader.class,
       description =
-          "With --client http: a header of every request. Its value is neither printed nor stored."
-              + " Repeatable.")
+          "A header of every request. Its value is neither printed nor stored. Repeatable.")
   private List<String> headers = List.of();
 
   @Option(
       names = "--value-at",
       paramLabel = "POINTER",
       description =
-          "With --client http: where a read's JSON has the value, such as /data/value (default:"
-              + " found before the test).")
+          "Where a read's JSON has the value, such as /data/value (default: found before"
+              + " the test).")
   private String valueAt;
 
   @Option(
       names = "--success",
       paramLabel = "REGEX",
       description =
-          "With --client http: what the body of a successful update contains (default: it must"
-              + " resemble the successes seen before the test).")
+          "What the body of a successful update contains (default: it must resemble the"
+              + " successes seen before the test).")
   private String success;
 
   @Option(
       names = "--failure",
       paramLabel = "REGEX",
-      description = "With --client http: what the body of an error contains, even with status 200.")
+      description = "What the body of an error contains, even with status 200.")
   private String failure;
 
   @Option(
       names = "--version-at",
       paramLabel = "PLACE",
       description =
-          "With --client http: compare-and-set by the version that a read has in this header or at"
-              + " this JSON pointer, such as ETag. It is sent as {version} of --cas, or else as"
-              + " If-Match.")
+          "Compare-and-set by the version that a read has in this header or at this JSON"
+              + " pointer, such as ETag. It is sent as {version} of --cas, or else as If-Match.")
   private String versionAt;
 
   @Option(
       names = "--tls-ca",
       paramLabel = "FILE",
-      description = "With --client http: use HTTPS, and trust the CA in this PEM file.")
+      description = "Use HTTPS, and trust the CA in this PEM file.")
   private Path tlsCa;
 
   @Option(
       names = "--tls-cert",
       paramLabel = "FILE",
-      description = "With --client http: the client certificate for HTTPS.")
+      description = "The client certificate for HTTPS.")
   private Path tlsCert;
 
   @Option(
       names = "--tls-key",
       paramLabel = "FILE",
-      description = "With --client http: its private key (default: in the file of --tls-cert).")
+      description = "The certificate's private key (default: in the file of --tls-cert).")
   private Path tlsKey;
 
   /** Replaces the value of a header by a reference to it. */

@@ -22,17 +22,17 @@ public final class JdbcOptions implements ClientKind {
       names = "--driver",
       paramLabel = "JAR",
       description =
-          "With --client jdbc:...: a jar of the driver. Repeatable (default: fetched with Maven,"
-              + " for derby, duckdb, h2, hsqldb, mariadb, mysql, postgresql and sqlite).")
+          "A jar of the driver. Repeatable (default: fetched with Maven, for derby, duckdb,"
+              + " h2, hsqldb, mariadb, mysql, postgresql and sqlite).")
   private List<Path> jars = List.of();
 
   @Option(
       names = "--isolation",
       paramLabel = "LEVEL",
       description =
-          "With --client jdbc:...: the isolation level of the connections: read-uncommitted,"
-              + " read-committed, repeatable-read, snapshot or serializable (default: the one that"
-              + " should satisfy --level).")
+          "The isolation level of the connections: read-uncommitted, read-committed,"
+              + " repeatable-read, snapshot or serializable (default: the one that should satisfy"
+              + " --level).")
   private String isolation;
 
   /** The name of the database in its URL, such as {@code postgresql}. */

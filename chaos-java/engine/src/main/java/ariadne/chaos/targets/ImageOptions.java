@@ -34,8 +34,8 @@ final class ImageOptions {
       paramLabel = "TEXT",
       parameterConsumer = AnyArgument.class,
       description =
-          "With --image or --maelstrom: an argument for the program. Repeatable; or put all"
-              + " arguments at the end, after --.")
+          "An argument for the program of an image, or for a Maelstrom program. Repeatable;"
+              + " or put all arguments at the end, after --.")
   private List<String> arguments = new ArrayList<>();
 
   @Option(

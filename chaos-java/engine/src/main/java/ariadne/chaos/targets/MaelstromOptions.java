@@ -28,18 +28,14 @@ public final class MaelstromOptions {
       names = "--first-node",
       paramLabel = "0|1",
       defaultValue = "1",
-      description =
-          "With --maelstrom: the number in the name of the first node (default:"
-              + " ${DEFAULT-VALUE}).")
+      description = "The number in the name of the first node (default: ${DEFAULT-VALUE}).")
   private int firstNode;
 
   @Option(
       names = "--latency",
       paramLabel = "MILLIS",
       defaultValue = "0",
-      description =
-          "With --maelstrom: the mean latency of messages between nodes (default:"
-              + " ${DEFAULT-VALUE}).")
+      description = "The mean latency of messages between nodes (default: ${DEFAULT-VALUE}).")
   private double latency;
 
   @Option(
@@ -56,8 +52,8 @@ public final class MaelstromOptions {
       paramLabel = "KIND",
       defaultValue = "grid",
       description =
-          "With --maelstrom and the broadcast workload: the topology, one of line, grid, tree,"
-              + " tree2, tree3, tree4 or total (default: ${DEFAULT-VALUE}).")
+          "Topology of the broadcast workload: line, grid, tree, tree2, tree3, tree4 or"
+              + " total (default: ${DEFAULT-VALUE}).")
   private String topology;
 
   /** Sets these options. Null keeps a default. */

@@ -72,9 +72,7 @@ public final class TargetOptions {
   @Option(
       names = "--env",
       paramLabel = "NAME=VALUE",
-      description =
-          "With --start, --target or --image: an environment variable for the database's programs."
-              + " Repeatable.")
+      description = "An environment variable for the database's programs. Repeatable.")
   private Map<String, String> environment = new LinkedHashMap<>();
 
   @Option(
@@ -108,8 +106,9 @@ public final class TargetOptions {
       names = "--answer-seconds",
       paramLabel = "SECONDS",
       description =
-          "Timeout of an operation, 0.1 to 60 (default: 2.5; 1.5 for http and redis; 5 for jdbc; 10"
-              + " for Java). After a timeout, the next operation uses a new client.")
+          "Timeout of an operation, 0.1 to 60 (default: 2.5; 1.5 for http and redis; 5 for"
+              + " jdbc; 10 for Java; in a crash test always at least 5). After a timeout, the next"
+              + " operation uses a new client.")
   private String answerSeconds;
 
   @Mixin private HttpOptions http = new HttpOptions();
@@ -125,9 +124,8 @@ public final class TargetOptions {
       names = "--ready",
       paramLabel = "COMMAND",
       description =
-          "With --start or --target: a readiness check that exits with 0 if the node at"
-              + " $LAB_ADDRESS is available (default: the lab probes each node with a write and a"
-              + " read).")
+          "A readiness check that exits with 0 if the node at $LAB_ADDRESS is available"
+              + " (default: the lab probes each node with a write and a read).")
   private String ready;
 
   @Option(
@@ -147,8 +145,8 @@ public final class TargetOptions {
       names = "--start-order",
       paramLabel = "NODES",
       description =
-          "With --start or --target: nodes such as n1,n2 that a new cluster starts one by one, each"
-              + " until it listens, before the others (default: all start together).")
+          "Nodes such as n1,n2 that a new cluster starts one by one, each until it listens,"
+              + " before the others (default: all start together).")
   private String startOrder;
 
   @Mixin private ImageOptions image = new ImageOptions();

@@ -48,13 +48,7 @@ import picocli.CommandLine.Unmatched;
 /** Leaves the lab alone with a database. */
 @Command(
     name = "hunt",
-    customSynopsis = "ariadne hunt [--hours=H] [OPTIONS of ./ariadne test]...",
-    description = {
-      "Inject faults for hours, minimize each failure, and report the distinct causes.",
-      "Also accepts the options of ./ariadne test; select the database with --target, --start,"
-          + " --image or --maelstrom. By default, rounds last 30 s and use any workload and all"
-          + " faults; --time-limit, --workload and --nemesis change that."
-    })
+    description = "Inject faults for hours, minimize each failure, and report the distinct causes.")
 public final class HuntCommand implements Subcommand {
   private static final int ROUND_SECONDS = 30;
 

@@ -77,13 +77,11 @@ public final class TestOptions {
       defaultValue = "register",
       completionCandidates = WorkloadNames.class,
       description =
-          "The workload: register or set; with --target, as far as the database allows, any of"
-              + " ${COMPLETION-CANDIDATES}. register:reads=85+keys=20 makes 85 %% of the operations"
-              + " reads, on 20 keys at a time. queue:twice allows duplicate deliveries."
-              + " register:skewed uses hot and cold keys, and append:sorted avoids deadlocks."
-              + " Given a list such as set,lock, or the word any, the seed picks one;"
-              + " with each:set,lock the rounds take them in order (default:"
-              + " ${DEFAULT-VALUE}).")
+          "The workload (default: ${DEFAULT-VALUE}). As far as the database allows, any of"
+              + " ${COMPLETION-CANDIDATES}. Ariadne's own needs --target ariadne for more than"
+              + " register and set. Given a list such as set,lock, or the word any, the seed picks"
+              + " one; with each:set,lock the rounds take them in order. For parameters such as"
+              + " register:reads=85+keys=20, see docs/workloads.md.")
   private String workload;
 
   @Option(
@@ -223,14 +221,13 @@ public final class TestOptions {
       names = "--pace",
       paramLabel = "PACE",
       description =
-          "Timing of faults: standard; spaced (power cuts are also several seconds apart); dense"
-              + " (the next fault starts as soon as the cluster is available again); serial (one"
-              + " at a time, through all kinds); aimed (a sequence on one node); or failover (for"
-              + " replicated databases: isolates one minority after another, as soon as the others"
-              + " recover or during their election, and has its own defaults for nodes, faults and"
-              + " load)."
-              + " A seed below 1000000000 implies spaced; a seed of"
-              + " 10000000000 or more implies dense.")
+          "Timing of faults: standard; spaced (power cuts are also several seconds apart);"
+              + " dense (the next fault starts as soon as the cluster is available again); serial"
+              + " (one at a time, through all kinds); aimed (a sequence on one node); or failover"
+              + " (for replicated databases: isolates one minority after another, as soon as the"
+              + " others recover or during their election, and has its own defaults for nodes,"
+              + " faults and load). Default: standard, or the pace that --seed implies"
+              + " (docs/faults.md).")
   private String pace;
 
   @Mixin LevelOption level = new LevelOption();
