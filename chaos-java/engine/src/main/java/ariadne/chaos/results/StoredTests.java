@@ -1,6 +1,5 @@
 package ariadne.chaos.results;
 
-import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.report.StorePage;
 import ariadne.chaos.report.StorePage.StoredRow;
 import ariadne.chaos.report.VerdictKind;
@@ -42,26 +41,26 @@ public final class StoredTests {
   /** Empty if its files are not those of a test. */
   private static Optional<StoredRow> read(Path store, Path directory) {
     try {
-      EdnMap test = EdnMap.read(directory.resolve("test.edn"));
+      StoredSettings test = StoredSettings.read(directory);
       RunResult result = RunResult.read(directory);
       if (result.coverage().sentence().isEmpty()) {
         return Optional.empty(); // The first release did not measure availability.
       }
-      String name = test.text("name");
-      String workload = test.text("workload").replaceFirst(":.*", "");
+      String name = test.name();
+      String workload = test.workload().replaceFirst(":.*", "");
       String database = name.equals(workload) ? "" : name.substring(workload.length() + 1);
-      boolean isOurs = database.equals(test.text("mutant")); // Any other target is in the name.
+      boolean isOurs = database.equals(test.mutant()); // Any other target is in the name.
       return Optional.of(
           new StoredRow(
               store.relativize(directory).toString().replace('\\', '/'),
               workload,
               isOurs ? ("Ariadne " + database).strip() : database,
-              test.text("start-time"),
+              test.startTime(),
               VerdictKind.valueOf(result.validity().name()),
               result.coverage().faults(),
-              test.number("time-limit"),
-              test.texts("nodes").size(),
-              test.number("seed"),
+              test.seconds(),
+              test.nodes().size(),
+              test.seed(),
               result.coverage().okOperations(),
               result.coverage().availableShare(),
               result.reason()));

@@ -54,7 +54,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     map.put(
         Keyword.of("served"),
         plan.contract().minAvailablePercent().map(BigDecimal::doubleValue).orElse(null));
-    Files.writeString(store.file("test.edn"), Edn.pretty(map) + "\n");
+    Files.writeString(store.file(StoredSettings.FILE), Edn.pretty(map) + "\n");
   }
 
   /** The folder of the tested programs, as it is found from anywhere; empty if there is none. */

@@ -1,7 +1,7 @@
 package ariadne.chaos.cli;
 
-import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
@@ -10,12 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What is needed to repeat a test of the store, from its {@code test.edn} and {@code schedule.txt}.
- *
- * @param target the folder of the tested programs; empty if there is none
- * @param seconds its time limit
- * @param options of {@code ./ariadne test}, without target, time limit, seed and schedule
- * @param asksForServed whether they have {@code --served}
+ * The inputs for repeating a stored test, from its {@link StoredSettings} and {@code schedule.txt}.
  */
 record StoredTest(
     RunResult result,
@@ -33,20 +28,17 @@ record StoredTest(
    */
   static StoredTest read(Path directory) throws IOException {
     RunResult result = RunResult.read(directory);
-    BadInput.require(
-        Files.exists(directory.resolve("test.edn")),
-        "there are no results of a test in " + directory);
-    EdnMap test = EdnMap.read(directory.resolve("test.edn"));
+    StoredSettings test = StoredSettings.read(directory);
     try {
-      int seconds = Math.toIntExact(test.number("time-limit"));
+      int seconds = Math.toIntExact(test.seconds());
       return new StoredTest(
           result,
-          test.text("target"),
-          test.text("options"),
-          test.has("served"),
-          test.number("seed"),
+          test.target(),
+          test.options(),
+          test.asksForServed(),
+          test.seed(),
           seconds,
-          test.texts("nodes"),
+          test.nodes(),
           FaultSchedule.parse(
               Files.readString(directory.resolve("schedule.txt")), seconds * 1000L));
     } catch (ArithmeticException | IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
 import java.io.IOException;
@@ -60,7 +61,7 @@ record ClusterResults(Path folder, RoundLoads loads) {
           ? List.of()
           : List.of(noVerdict(result.reason(), test));
     }
-    EdnMap options = EdnMap.read(test.resolve("test.edn"));
+    StoredSettings options = StoredSettings.read(test);
     Map<String, EdnMap> lines = new LinkedHashMap<>();
     for (StoredFinding finding : result.failures()) {
       boolean isSuspected = finding.standing() == Standing.SUSPECTED;
@@ -74,8 +75,8 @@ record ClusterResults(Path folder, RoundLoads loads) {
               .with(
                   "sentence",
                   lines.isEmpty() && !isSuspected ? result.summary() : finding.sentence())
-              .with("workload", loads.workloadOf(options.text("workload")))
-              .with("seed", options.number("seed"))
+              .with("workload", loads.workloadOf(options.workload()))
+              .with("seed", options.seed())
               .with("kinds", List.copyOf(result.coverage().faults().keySet()))
               .with("directory", relative(test))
               .with("finding", (long) result.failures().indexOf(finding)));

@@ -1,0 +1,53 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.evidence.EdnMap;
+import ariadne.command.BadInput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The {@code test.edn} of a stored test. A key that an earlier release lacks reads as empty or 0.
+ *
+ * @param target the folder of the tested programs; empty if there is none
+ * @param options of {@code ./ariadne test}, without target, time limit, seed and faults
+ * @param asksForServed whether the test required a minimum availability
+ */
+public record StoredSettings(
+    String name,
+    String startTime,
+    String target,
+    String mutant,
+    String workload,
+    List<String> nodes,
+    List<String> nemeses,
+    long seconds,
+    long seed,
+    String options,
+    boolean asksForServed) {
+  static final String FILE = "test.edn";
+
+  /**
+   * Reads the directory of a test.
+   *
+   * @throws BadInput if the file is missing or malformed
+   */
+  public static StoredSettings read(Path directory) throws IOException {
+    Path file = directory.resolve(FILE);
+    BadInput.require(Files.exists(file), "there are no results of a test in " + directory);
+    EdnMap test = EdnMap.read(file);
+    return new StoredSettings(
+        test.text("name"),
+        test.text("start-time"),
+        test.text("target"),
+        test.text("mutant"),
+        test.text("workload"),
+        test.texts("nodes"),
+        test.texts("nemesis"),
+        test.number("time-limit"),
+        test.number("seed"),
+        test.text("options"),
+        test.has("served"));
+  }
+}
