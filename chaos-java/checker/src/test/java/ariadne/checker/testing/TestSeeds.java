@@ -15,8 +15,8 @@ public final class TestSeeds {
     return seed;
   }
 
-  /** How many histories a test takes: a hundred times as many with {@code -Dslow}. */
+  /** How many histories a test takes: with {@code -Dslow}, 100 or {@code -Dscale} times more. */
   public static int scaled(int count) {
-    return System.getProperty("slow") == null ? count : 100 * count;
+    return System.getProperty("slow") == null ? count : Integer.getInteger("scale", 100) * count;
   }
 }
