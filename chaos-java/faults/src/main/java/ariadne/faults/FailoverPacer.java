@@ -21,10 +21,13 @@ public final class FailoverPacer {
   private static final List<Integer> WINNING_TURNS = List.of(3, 5);
 
   /**
-   * With current logs, the winner is cut off and nobody crashes. The old leader then returns, and
-   * competes with it for the same log positions.
+   * With current logs, the first candidate wins, and is cut off. The old leader then returns, and
+   * competes with it: for the same log positions, or for the same votes if the voters crash.
    */
   private static final List<Integer> TURNS_AFTER_REST = List.of(3, 3, 3, 5);
+
+  /** This share of those elections is exempt from crashes, so that both cases are common. */
+  private static final double SPARE_CHANCE = 0.4;
 
   /** The next election usually gets this many more turns, so its winner repairs part of a log. */
   private static final List<Integer> FURTHER_TURNS = List.of(0, 2, 4, 4, 4, 6);
@@ -136,7 +139,8 @@ public final class FailoverPacer {
       restartMillis += (hasRecovered ? recoveredMillis : nowMillis) - beganMillis;
     }
     interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
-    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis && (hasRecovered || !followsRest);
+    boolean sparesVoters = followsRest && !hasRecovered && random.nextDouble() < SPARE_CHANCE;
+    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis && !sparesVoters;
     followsRest = isResting();
     isInterlude = false;
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
