@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /** The commands that start nodes and mutants, from the built source tree or from an archive. */
 final class NodeLaunchers {
+  private static final String NODE_MODULE = "node-java/node";
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-Xmx192m",
@@ -36,7 +37,7 @@ final class NodeLaunchers {
    */
   static NodeCommand command(String mutant) {
     return mutant.isEmpty()
-        ? new NodeCommand(javaCommand("node-java/node", JVM_OPTIONS), List.of())
+        ? new NodeCommand(javaCommand(NODE_MODULE, JVM_OPTIONS), List.of())
         : new NodeCommand(
             javaCommand("chaos-java/mutants", JVM_OPTIONS, "mutant"), List.of("--mutant", mutant));
   }
@@ -47,11 +48,11 @@ final class NodeLaunchers {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(options);
-    // A class-data archive makes the start faster. The JVM ignores a missing or unsuitable one.
-    command.addAll(
-        List.of(
-            "-XX:SharedArchiveFile=" + targetDirectory(module).resolve("classes.jsa"),
-            "-Xlog:cds*=off"));
+    // The archive halves the time of a start. Naming a missing one would disable the JDK's own.
+    Path classData = targetDirectory(NODE_MODULE).resolve("classes.jsa");
+    if (Files.exists(classData)) {
+      command.addAll(List.of("-XX:SharedArchiveFile=" + classData, "-Xlog:cds*=off"));
+    }
     command.addAll(List.of("-cp", classPath(module), Main.class.getName()));
     command.addAll(List.of(firstWords));
     return command;
@@ -65,15 +66,23 @@ final class NodeLaunchers {
     return home().resolve(module).resolve("target");
   }
 
+  /** Begins with the class path of the node, so that its class-data archive applies. */
   private static String classPath(String module) {
     Path lib = home().resolve("lib");
     if (Files.isDirectory(lib)) { // Of an archive; the launcher says what is where.
-      return module.equals("node-java/node")
+      return module.equals(NODE_MODULE)
           ? lib + "/*"
           : Stream.of("", "/lab", "/etcd", "/simulator")
               .map(folder -> lib + folder + "/*")
               .collect(Collectors.joining(File.pathSeparator));
     }
+    return Stream.of(NODE_MODULE, module)
+        .distinct()
+        .map(NodeLaunchers::builtJars)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static String builtJars(String module) {
     Path target = targetDirectory(module);
     try (DirectoryStream<Path> jars = Files.newDirectoryStream(target, "ariadne-*.jar")) {
       for (Path jar : jars) {
