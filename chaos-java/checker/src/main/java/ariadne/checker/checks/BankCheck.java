@@ -3,6 +3,7 @@ package ariadne.checker.checks;
 import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.model.Call;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
@@ -48,6 +49,7 @@ final class BankCheck implements KeyCheck {
         if (balance == null || balance.add(tolerance).signum() < 0) {
           return wrong(
               key,
+              ops.subList(0, place + 1),
               "process %s read %s in account %s",
               op.process(),
               CallFormatter.value(account.getValue()),
@@ -61,6 +63,7 @@ final class BankCheck implements KeyCheck {
       } else if (sum.subtract(total).abs().compareTo(tolerance) > 0) {
         return wrong(
             key,
+            ops.subList(0, place + 1),
             "process %s read %s in all accounts together, but process %s had read %s",
             op.process(),
             sum.toPlainString(),
@@ -91,8 +94,18 @@ final class BankCheck implements KeyCheck {
         : BigDecimal.ZERO;
   }
 
-  private static Optional<Counterexample> wrong(Object key, String text, Object... values) {
+  /** The last of the entries is the wrong response. */
+  private static Optional<Counterexample> wrong(
+      Object key, List<Op> ops, String text, Object... values) {
+    Op response = ops.getLast();
+    Call read =
+        ops.stream()
+            .filter(op -> op.type() == OpType.INVOKE && op.process().equals(response.process()))
+            .reduce((earlier, later) -> later)
+            .map(op -> Call.described(op, response, "read"))
+            .orElse(null);
     return Optional.of(
-        Counterexample.ofKey(key, AnomalyKind.WRONG_BALANCE, String.format(text, values)));
+        Counterexample.ofKey(
+            key, AnomalyKind.WRONG_BALANCE, String.format(text, values), read, List.of()));
   }
 }

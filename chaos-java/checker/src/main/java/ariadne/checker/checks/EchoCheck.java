@@ -30,7 +30,9 @@ final class EchoCheck implements KeyCheck {
                         .formatted(
                             call.invocation().process(),
                             CallFormatter.value(call.invocation().value()),
-                            CallFormatter.value(answer(call)))));
+                            CallFormatter.value(answer(call))),
+                    call,
+                    List.of()));
   }
 
   private static Object answer(Call call) {

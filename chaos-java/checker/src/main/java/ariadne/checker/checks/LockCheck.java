@@ -87,6 +87,7 @@ final class LockCheck implements KeyCheck {
       if (before != null && number <= number(before)) {
         return anomaly(
             AnomalyKind.OLD_FENCING_NUMBER,
+            call,
             "process %s got the lock with the number %d, after process %s had got it with %d",
             process(call),
             number,
@@ -97,6 +98,7 @@ final class LockCheck implements KeyCheck {
       if (other != null) {
         return anomaly(
             AnomalyKind.OLD_FENCING_NUMBER,
+            call,
             "process %s and process %s got the same number, %d",
             process(other),
             process(call),
@@ -126,6 +128,7 @@ final class LockCheck implements KeyCheck {
       if (++got > released + 1) {
         return anomaly(
             AnomalyKind.TWO_HOLDERS,
+            call,
             "process %s got the lock, though process %s had got it %sbefore; until then, it was got"
                 + " %d times and released %d times",
             process(call),
@@ -149,7 +152,9 @@ final class LockCheck implements KeyCheck {
     return call.invocation().process();
   }
 
-  private Optional<Counterexample> anomaly(AnomalyKind kind, String text, Object... values) {
-    return Optional.of(Counterexample.ofKey(key, kind, String.format(text, values)));
+  private Optional<Counterexample> anomaly(
+      AnomalyKind kind, Call culprit, String text, Object... values) {
+    return Optional.of(
+        Counterexample.ofKey(key, kind, String.format(text, values), culprit, List.of()));
   }
 }

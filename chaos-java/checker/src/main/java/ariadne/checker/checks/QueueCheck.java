@@ -2,6 +2,7 @@ package ariadne.checker.checks;
 
 import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.Op;
+import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.Calls;
 import ariadne.checker.verdict.CallFormatter;
@@ -137,6 +138,7 @@ final class QueueCheck implements KeyCheck {
     if (tooEarly.isPresent()) {
       return anomaly(
           AnomalyKind.VALUE_FROM_NOWHERE,
+          List.of(tooEarly.get()),
           "process %s received the element %s, which nobody %sput in",
           process(tooEarly.get()),
           CallFormatter.value(value),
@@ -145,6 +147,7 @@ final class QueueCheck implements KeyCheck {
     if (out.size() > in.size() && !mayRepeat) {
       return anomaly(
           AnomalyKind.DUPLICATE,
+          out.subList(0, 2),
           "the element %s was received twice, by process %s and by process %s",
           CallFormatter.value(value),
           process(out.get(0)),
@@ -204,6 +207,7 @@ final class QueueCheck implements KeyCheck {
       return inTheEnd && !cameOut
           ? anomaly(
                   AnomalyKind.LOST_ELEMENT,
+                  List.of(in, dequeue),
                   "%d of %d acknowledged elements were never received, though the queue is empty in"
                       + " the end; one of them is %s",
                   missing[last],
@@ -212,6 +216,7 @@ final class QueueCheck implements KeyCheck {
               .orElseThrow()
           : anomaly(
                   AnomalyKind.LOST_ELEMENT,
+                  List.of(in, dequeue),
                   "process %s found the queue empty, but the element %s was in it: process %s had"
                       + " put it in, acknowledged %sbefore that returned, and %s",
                   process(dequeue),
@@ -230,7 +235,24 @@ final class QueueCheck implements KeyCheck {
     return call.invocation().process();
   }
 
-  private Optional<Counterexample> anomaly(AnomalyKind kind, String text, Object... values) {
-    return Optional.of(Counterexample.ofKey(key, kind, String.format(text, values)));
+  /** The last of the calls is the one with the wrong response. */
+  private Optional<Counterexample> anomaly(
+      AnomalyKind kind, List<Call> calls, String text, Object... values) {
+    return Optional.of(
+        Counterexample.ofKey(
+            key,
+            kind,
+            String.format(text, values),
+            described(calls.getLast()),
+            calls.stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(Call::start))
+                .map(QueueCheck::described)
+                .toList()));
+  }
+
+  private static Call described(Call call) {
+    Op op = isEnqueue(call) ? call.invocation() : call.completion();
+    return call.withAction(new Action.Described(op.f() + " " + CallFormatter.value(op.value())));
   }
 }

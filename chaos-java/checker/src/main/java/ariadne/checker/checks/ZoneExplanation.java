@@ -240,15 +240,15 @@ final class ZoneExplanation {
     if (one.isInitial() && readsNil(oneInvoked)) {
       return lostKey(history, oneInvoked, twoReturned);
     }
+    if (oneInvoked.action().isReadOnly()) {
+      return staleRead(history, oneInvoked, twoReturned, oneReturned, twoInvoked);
+    }
+    if (twoInvoked.action().isReadOnly() && oneReturned != null) {
+      return staleRead(history, twoInvoked, oneReturned, twoReturned, oneInvoked);
+    }
     Set<Call> operations =
         new LinkedHashSet<>(Arrays.asList(oneReturned, twoInvoked, twoReturned, oneInvoked));
     operations.remove(null);
-    if (oneInvoked.action().isReadOnly()) {
-      return staleRead(history, oneInvoked, twoReturned, oneReturned, twoInvoked, operations);
-    }
-    if (twoInvoked.action().isReadOnly() && oneReturned != null) {
-      return staleRead(history, twoInvoked, oneReturned, twoReturned, oneInvoked, operations);
-    }
     if (oneReturned == null) {
       return needsStartValue(history, one, twoReturned, operations);
     }
@@ -279,16 +279,14 @@ final class ZoneExplanation {
    * {@code read} saw a value of the older chain, although {@code newer} had returned.
    *
    * @param before the operation of the older chain that returned first; null for the initial value
-   * @param after the operation of the newer chain that was invoked last, later than {@code before}
+   * @param last the operation of the newer chain that was invoked last, later than {@code before}
    *     returned
    */
   private static Counterexample staleRead(
-      KeyHistory history,
-      Call read,
-      Call newer,
-      Call before,
-      Call after,
-      Collection<Call> operations) {
+      KeyHistory history, Call read, Call newer, Call before, Call last) {
+    // A further operation is needed only if the order of the two values is otherwise open.
+    Call after = before == null || before.end() < newer.start() ? newer : last;
+    List<Call> operations = Stream.of(before, after, newer, read).filter(Objects::nonNull).toList();
     boolean wrote = !newer.action().isReadOnly();
     StringBuilder text =
         new StringBuilder(CallFormatter.observation(read))
@@ -350,7 +348,7 @@ final class ZoneExplanation {
   /** Any earlier write refutes a read of nil. The last one is the nearest to the cause. */
   private static Counterexample lostKey(KeyHistory history, Call read, Call otherProof) {
     Call proof = lastWrite(history, read).orElse(otherProof);
-    return staleRead(history, read, proof, null, proof, List.of(proof, read));
+    return staleRead(history, read, proof, null, proof);
   }
 
   private static Optional<Call> lastWrite(KeyHistory history, Call read) {

@@ -123,6 +123,16 @@ class ExplanationTest {
   }
 
   @Test
+  void writes_that_do_not_overlap_need_no_fourth_operation() {
+    says(
+        register(HandWrittenHistory.onKey("k").write(1, 1L).write(2, 2L).read(3, 1L).read(4, 2L)),
+        AnomalyKind.STALE_READ,
+        3,
+        "Key \"k\": read by process 3 returned 1; but process 2 had replaced it with 2,"
+            + " acknowledged 1 ms before that read began.");
+  }
+
+  @Test
   void failed_cas_that_saw_an_old_value() {
     says(
         register(
