@@ -39,6 +39,10 @@ public final class DatabaseTrial {
   private final Set<TrialOperation> usable = new HashSet<>();
 
   private final Set<String> unsupported = new HashSet<>();
+
+  /** The errors that were printed while the nodes were starting, without their numbers. */
+  private final Set<String> startErrors = new HashSet<>();
+
   private int problems;
   private String lastLine = "";
 
@@ -82,6 +86,7 @@ public final class DatabaseTrial {
 
   /** Returns why the nodes don't serve; empty if they do. */
   private String askNodes(int nodes, Patience patience) throws InterruptedException {
+    startErrors.clear();
     try (Lab lab =
             labs.opener()
                 .open(LabSettings.nodeNames(nodes), "try", directory.resolve("of-" + nodes), 0);
@@ -131,6 +136,11 @@ public final class DatabaseTrial {
       return true;
     }
     Database.Exchange exchange = operation.exchange(client, reply);
+    if (usable.isEmpty()
+        && ServingCheck.isFailure(reply)
+        && !startErrors.add(String.valueOf(exchange.answer()).replaceAll("\\d+", "#"))) {
+      return false; // A retry may use another key, so its line differs although its error does not.
+    }
     String missing = operation.missing(reply);
     print(
         exchange.request()

@@ -15,16 +15,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The store is a map, and needs no nodes. */
 final class DatabaseTrialTest {
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private final AtomicInteger rejections = new AtomicInteger();
 
   /**
    * @param found what a read returns for the value in the map
    */
-  private record MapStore(Map<String, String> values, String found) implements TestedStore {
+  private record MapStore(Map<String, String> values, String found, AtomicInteger rejections)
+      implements TestedStore {
     @Override
     public String start() {
       return "";
@@ -40,6 +43,9 @@ final class DatabaseTrialTest {
 
         @Override
         public void write(String key, String value) {
+          if (rejections.getAndDecrement() > 0) {
+            throw new IllegalStateException("no leader in term " + rejections);
+          }
           values.put(key, value);
         }
       };
@@ -50,7 +56,7 @@ final class DatabaseTrialTest {
     TestedProgram program =
         TestedProgram.of(
             "map",
-            ClientFactory.ofJava(new MapStore(new HashMap<>(), found)),
+            ClientFactory.ofJava(new MapStore(new HashMap<>(), found, rejections)),
             60_000,
             FaultTiming.ofActive(1, 1));
     LabFactory labs =
@@ -74,5 +80,12 @@ final class DatabaseTrialTest {
         .contains("\nread  ->  2  WRONG, expected: the 1 that was written\n")
         .contains("\nworkloads    none\n")
         .endsWith("\nlogs         logs\n");
+  }
+
+  @Test
+  void anErrorWhileTheNodesStartIsPrintedOnce() throws Exception {
+    rejections.set(2);
+    assertThat(run("1")).isTrue();
+    assertThat(printed.toString(StandardCharsets.UTF_8)).containsOnlyOnce("no leader");
   }
 }
