@@ -2,14 +2,19 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
+import ariadne.chaos.evidence.HistoryEvidence.MissingWrites;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
+import ariadne.checker.CheckBudget;
+import ariadne.checker.CheckOptions;
+import ariadne.checker.Checker;
 import ariadne.checker.KeyFailure;
 import ariadne.checker.checks.FeedCheck;
+import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
@@ -33,6 +38,8 @@ record HistoryChecks(
     TestAnalyzer.Analysis whole,
     Optional<TestAnalyzer.Analysis> withoutLosable,
     List<Counterexample> others) {
+
+  private static final long LOSS_PROOF_SECONDS = 5;
 
   static HistoryChecks of(
       TestAnalyzer.Analysis whole,
@@ -106,10 +113,7 @@ record HistoryChecks(
       return others.stream()
           .filter(it -> invalid(it).equals(basis.check()))
           .findFirst()
-          .or(
-              () ->
-                  anomaly(
-                      basis.check().equals(check(whole)) ? whole : withoutLosable.orElseThrow()));
+          .or(() -> anomaly(analysisOf(basis)));
     }
     return finding.type() == FindingType.BROKEN_INVARIANT
             && finding.basis() instanceof QuoteBasis quote
@@ -119,6 +123,38 @@ record HistoryChecks(
             .filter(HistoryChecks::isOfChains)
             .or(() -> Optional.of(Counterexample.ofNodes(quote.text())))
         : Optional.empty();
+  }
+
+  private TestAnalyzer.Analysis analysisOf(HistoryBasis basis) {
+    return basis.check().equals(check(whole)) ? whole : withoutLosable.orElseThrow();
+  }
+
+  /**
+   * A counterexample that contains one of the finding's lost writes. The first anomaly of the
+   * history may be unrelated to them, so this checks again with the final reads as the only reads.
+   */
+  Optional<Counterexample> proofOfLoss(
+      TestFinding finding, MissingWrites lost, SequentialModel model, long finalReadsNanos) {
+    if (finding.type() != FindingType.LOST_WRITES || !finding.failsTest()) {
+      return Optional.empty();
+    }
+    TestAnalyzer.Analysis analysis = analysisOf((HistoryBasis) finding.basis());
+    List<KeyFailure> failures = new ArrayList<>();
+    if (StaleReads.areExcusedIn(model)) {
+      History reduced =
+          History.of(StaleReads.excused(analysis.history().ops(), model, finalReadsNanos));
+      CheckBudget budget = CheckBudget.ofSeconds(LOSS_PROOF_SECONDS);
+      failures.addAll(Checker.check(reduced, model, budget, CheckOptions.standard()).failures());
+    }
+    failures.addAll(analysis.report().failures());
+    for (KeyFailure failure : failures) {
+      if (failure.verdict() instanceof Verdict.Invalid invalid
+          && doubt(invalid.counterexample()).isEmpty()
+          && LostWrites.shownBy(invalid.counterexample(), lost).isPresent()) {
+        return Optional.of(invalid.counterexample());
+      }
+    }
+    return Optional.empty();
   }
 
   private static HistoryCheck check(TestAnalyzer.Analysis analysis) {

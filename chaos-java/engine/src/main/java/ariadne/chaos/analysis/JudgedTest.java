@@ -73,9 +73,17 @@ public record JudgedTest(
                 exercise.possibleServedShare().stream().boxed().findFirst(),
                 exercise.silences().stream().findFirst().map(Silence::words).orElse("")),
             recorded.host());
-    List<TestFinding> findings = Judge.findings(evidence, plan.contract());
+    List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
+    Optional<TestFinding> first = findings.stream().findFirst();
+    long finalReadsNanos = recorded.finalReads().startNanos();
+    Optional<Counterexample> loss =
+        first.flatMap(
+            it ->
+                checks.proofOfLoss(
+                    it, evidence.history().lost(), workload.model(), finalReadsNanos));
+    loss.ifPresent(proof -> findings.set(0, findings.getFirst().explainedBy(proof.sentence())));
     Optional<Counterexample> counterexample =
-        findings.stream().findFirst().flatMap(checks::counterexampleOf);
+        loss.or(() -> first.flatMap(checks::counterexampleOf));
     return new JudgedTest(
         plan, recorded, workload, checks.whole(), evidence, findings, counterexample, directory);
   }

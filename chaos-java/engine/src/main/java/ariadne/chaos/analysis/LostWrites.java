@@ -3,6 +3,8 @@ package ariadne.chaos.analysis;
 import ariadne.chaos.evidence.HistoryEvidence.MissingWrites;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.model.Call;
+import ariadne.checker.verdict.Counterexample;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -162,7 +165,16 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
         .toList();
   }
 
-  static Object written(Op invocation) {
+  /** A lost write that the wrong response of a counterexample should have reflected. */
+  public static Optional<Call> shownBy(Counterexample found, MissingWrites lost) {
+    return found.operations().stream()
+        .filter(call -> found.culprit() != null && call.end() < found.culprit().end())
+        .filter(call -> lost.acknowledgedNanos().contains(call.returnedNanos()))
+        .findFirst();
+  }
+
+  /** The value or element that an update writes. */
+  public static Object written(Op invocation) {
     return invocation.f().equals("cas")
         ? ((List<?>) invocation.value()).get(1)
         : invocation.value();

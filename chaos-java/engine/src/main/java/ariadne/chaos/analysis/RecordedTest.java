@@ -11,6 +11,7 @@ import ariadne.chaos.report.TestRecord;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import ariadne.faults.FailoverCounts;
+import ariadne.faults.Grudge;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +25,7 @@ import java.util.Map;
  * @param events how often the nodes logged each event that the target declares
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
+ * @param cutLinks the links that each partition cut, unless it leaked
  * @param failure the first one of the lab after clients began; null if there was none
  */
 public record RecordedTest(
@@ -37,6 +39,7 @@ public record RecordedTest(
     List<NodeChain> chains,
     CarriedMessages messages,
     List<InjectedFault> faults,
+    Map<InjectedFault, Grudge> cutLinks,
     List<NodeRun> runs,
     RecoveryEvidence recovery,
     FinalReadPhase finalReads,

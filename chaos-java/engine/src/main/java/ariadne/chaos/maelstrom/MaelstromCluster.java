@@ -37,17 +37,13 @@ final class MaelstromCluster implements ClusterUnderTest {
   private final CommittedOffsets committed;
   private final AtomicLong clients = new AtomicLong();
   private final Map<String, Long> processes = new ConcurrentHashMap<>();
-  private final int concurrency;
   private long startNanos;
 
   /**
-   * @param concurrency number of clients
    * @param eventListener gets each mistake of the programs
    */
-  MaelstromCluster(
-      MaelstromLab lab, long answerMillis, int concurrency, Consumer<String> eventListener) {
+  MaelstromCluster(MaelstromLab lab, long answerMillis, Consumer<String> eventListener) {
     this.lab = lab;
-    this.concurrency = concurrency;
     this.committed = new CommittedOffsets(lab::problem);
     this.answerMillis = answerMillis;
     this.eventListener = eventListener;
@@ -146,7 +142,7 @@ final class MaelstromCluster implements ClusterUnderTest {
 
   @Override
   public CarriedMessages messages() {
-    return new MessageExcerpt(lab.network().journal(), startNanos, processes, concurrency)::around;
+    return new MessageExcerpt(lab.network().journal(), startNanos, processes)::around;
   }
 
   @Override

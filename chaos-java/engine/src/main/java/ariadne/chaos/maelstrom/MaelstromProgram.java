@@ -54,7 +54,6 @@ public record MaelstromProgram(MaelstromTarget target) {
 
   /** As {@link ClusterUnderTest.Connector}. */
   public ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener) {
-    return new MaelstromCluster(
-        (MaelstromLab) lab, plan.program().answerMillis(), plan.concurrency(), eventListener);
+    return new MaelstromCluster((MaelstromLab) lab, plan.program().answerMillis(), eventListener);
   }
 }

@@ -23,10 +23,8 @@ import java.util.stream.Collectors;
  *
  * @param startNanos when the clock of the test began
  * @param processes of the clients that the history knows, by their names in messages
- * @param clients number of clients: process i is client i modulo that
  */
-record MessageExcerpt(
-    MessageJournal journal, long startNanos, Map<String, Long> processes, int clients) {
+record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long> processes) {
   static final int MOST_MESSAGES = 40;
 
   /** Of one operation. A client may ask often until it has all of a log. */
@@ -136,7 +134,7 @@ record MessageExcerpt(
   /** As the verdict calls it. */
   private String name(String name) {
     Long process = processes.get(name);
-    return process == null ? name : "client " + process % clients;
+    return process == null ? name : "process " + process;
   }
 
   private static DrawnMessage repeated(DrawnMessage first, DrawnMessage next) {

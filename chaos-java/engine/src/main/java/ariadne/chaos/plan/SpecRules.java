@@ -27,6 +27,8 @@ public final class SpecRules {
   public static final String NEEDS_ISOLATION =
       "--pace failover needs --nemesis with partition, pause, kill or power";
 
+  public static final int MAX_ROUNDS = 20_000;
+
   /** These stop no node, so they can run on their own timers beside the failover pace. */
   private static final Set<FaultKind> BESIDE_FAILOVERS =
       EnumSet.of(
@@ -63,7 +65,7 @@ public final class SpecRules {
       requireNodes(test.nodes(), kinds, isMaelstrom);
     }
     int rounds = test.rounds();
-    require(rounds >= 1 && rounds <= 20_000, "--rounds " + rounds + ": 1 to 20000");
+    require(rounds >= 1 && rounds <= MAX_ROUNDS, "--rounds " + rounds + ": 1 to " + MAX_ROUNDS);
     require(
         rounds == 1 || !(kinds.contains(FaultKind.CORRUPTION) || isMaelstrom),
         "--rounds can't be combined with corruption or --maelstrom, which leave state behind for"

@@ -4,7 +4,6 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.Op;
-import ariadne.checker.verdict.CallFormatter;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
  */
 record ClientErrors(OperationCounts.Count operations, List<CountedError> errors) {
   private static final int MAX_SHOWN = 2;
+  private static final int MAX_CHARS = 1_000;
 
   record CountedError(String example, long count) {}
 
@@ -45,13 +45,17 @@ record ClientErrors(OperationCounts.Count operations, List<CountedError> errors)
     return 2 * errors.stream().mapToLong(CountedError::count).sum() > operations.total();
   }
 
-  String sentence() {
-    StringBuilder text = new StringBuilder(ReportFormatter.count(operations.ok()) + " succeeded");
-    for (CountedError error : errors.subList(0, Math.min(MAX_SHOWN, errors.size()))) {
-      String example = CallFormatter.shortened(FindingText.plain(error.example));
-      text.append(
-          "; " + ReportFormatter.count(error.count) + " got an error like \"" + example + "\"");
-    }
-    return text + ".";
+  /** The most frequent errors with their counts. */
+  List<String> lines() {
+    return errors.stream()
+        .limit(MAX_SHOWN)
+        .map(it -> ReportFormatter.count(it.count) + " like \"" + quoted(it.example) + "\"")
+        .toList();
+  }
+
+  /** The whole text of an error, unless it would fill the screen. */
+  static String quoted(String error) {
+    String text = FindingText.plain(error);
+    return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "...";
   }
 }

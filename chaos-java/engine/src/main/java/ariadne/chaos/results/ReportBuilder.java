@@ -100,7 +100,7 @@ final class ReportBuilder {
     List<CounterexampleDrawing.DrawnOperation> operations = drawn.operations();
     return Optional.of(
         new CounterexampleDrawing(
-            summary.sentence(),
+            summary.body(),
             key == null ? "" : Edn.print(key),
             operations,
             drawn.arrows(),
@@ -134,7 +134,7 @@ final class ReportBuilder {
             .map(
                 check ->
                     new TestFacts.CheckFact(
-                        check.name(), outcome(check), check.elapsedNanos() / 1e9))
+                        check.name(), outcome(check), check.elapsedNanos() / 1e9, check.summary()))
             .toList();
     var all = result.analysis().report().stats().all();
     return new TestFacts(

@@ -19,6 +19,7 @@ import ariadne.checker.edn.Keyword;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The result of a test as EDN values, for {@code results.edn} and {@code rounds.edn}. */
 final class ResultsMap {
@@ -122,7 +123,8 @@ final class ResultsMap {
     map.put(Keyword.of("standing"), EdnRecords.keyword(finding.standing()));
     map.put(Keyword.of("affects-verdict?"), finding.affectsVerdict());
     map.put(Keyword.of("tags"), FindingTags.of(finding));
-    map.put(Keyword.of("nodes"), finding.nodes());
+    Optional<FailureLead> lead = summary.lead(finding).filter(it -> finding.type().isOfHistory());
+    map.put(Keyword.of("nodes"), lead.map(FailureLead::nodes).orElse(finding.nodes()));
     if (finding.nanos() < Long.MAX_VALUE) {
       map.put(Keyword.of("time-nanos"), finding.nanos());
     }

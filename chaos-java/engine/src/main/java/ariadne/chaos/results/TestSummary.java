@@ -9,11 +9,11 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.report.FaultCauses;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.ReportVerdict.VerdictBrief;
+import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.terminal.TestOutput;
@@ -23,8 +23,10 @@ import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.CheckResult;
 import ariadne.checker.Checker;
+import ariadne.checker.KeyFailure;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.ResultText;
+import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
@@ -41,7 +43,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,19 +56,21 @@ public final class TestSummary {
   private static final int MAX_FINDINGS = 5;
   private static final int MAX_LOG_LINES = 6;
   private static final int MAX_UNFORCED = 6;
+  private static final int MAX_UNFORCED_OF_PASS = 2;
   private static final int MAX_LOST_MESSAGES = 3;
-  private static final Pattern PROCESS = Pattern.compile("\\b([Pp])rocess (\\d+)");
 
   private final TestSpec plan;
   private final JudgedTest result;
   private final Workload workload;
   private final SequentialModel model;
+  private final Optional<FailureLead> lead;
 
   public TestSummary(JudgedTest result) {
     this.plan = result.plan();
     this.result = result;
     this.workload = result.workload();
     this.model = workload.model();
+    this.lead = FailureLead.of(result);
   }
 
   public String headline() {
@@ -92,27 +95,33 @@ public final class TestSummary {
     boolean isPartial = result.validity() == Validity.VALID && errors().areMajority();
     VerdictKind kind =
         isPartial ? VerdictKind.PARTIAL : VerdictKind.valueOf(result.validity().name());
-    return new ReportVerdict(kind, headline(), sentence());
+    return new ReportVerdict(
+        kind,
+        headline(),
+        body(),
+        List.of(),
+        new VerdictBrief(leadLines(), limits(), nextCommand()));
   }
 
+  /** The lead of the verdict, if it is about this finding. */
+  Optional<FailureLead> lead(TestFinding finding) {
+    return lead.filter(it -> finding.equals(result.findings().getFirst()));
+  }
+
+  private List<String> leadLines() {
+    return lead.map(FailureLead::lines).orElse(List.of());
+  }
+
+  /** The verdict after its headline, as one paragraph. */
   String sentence() {
+    return (String.join(" ", leadLines()) + " " + body()).strip();
+  }
+
+  /** The scope of a pass, the proof of a failure, or the reason for an unknown verdict. */
+  String body() {
     return switch (result.validity()) {
-      case VALID ->
-          String.format(
-                  Locale.ROOT,
-                  "%,d %s, against %s %s. %s %s",
-                  stats().total(),
-                  operationsInWords(),
-                  plan.nodes() == 1 ? "one node" : number(plan.nodes()) + " nodes",
-                  faultsInWords(),
-                  errors().sentence(),
-                  explanation())
-              + recoveries().map(text -> " The test saw " + text + ".").orElse("")
-              + result.test().exercise().warning()
-              + servedRemark();
-      case INVALID ->
-          (separateNodes() + sentence(result.decisive().orElseThrow()) + " " + faultsAtTheTime())
-              .strip();
+      case VALID -> (tested() + " " + workload.proven()).strip() + warning() + servedRemark();
+      case INVALID -> separateNodes() + sentence(result.decisive().orElseThrow());
       case UNKNOWN ->
           result
               .decisive()
@@ -121,10 +130,71 @@ public final class TestSummary {
     };
   }
 
-  /** What a finding says, with the clients named as elsewhere in the summary. */
   String sentence(TestFinding finding) {
-    String sentence = result.text().sentence(finding);
-    return finding.type().isOfHistory() ? clients(sentence) : sentence;
+    return result.text().sentence(finding);
+  }
+
+  private String tested() {
+    int faults = faultCounts().values().stream().mapToInt(Integer::intValue).sum();
+    String noun = workload.operations(result.analysis().report().keyCount());
+    return "%s %s succeeded on %s, %s."
+        .formatted(
+            ReportFormatter.count(stats().ok()),
+            stats().ok() == 1 ? noun.replaceFirst("s\\b", "") : noun,
+            plan.nodes() == 1 ? "one node" : number(plan.nodes()) + " nodes",
+            faults > 0
+                ? "under " + ReportFormatter.counted(faults, "fault")
+                : plan.hosts().expectsRestarts()
+                    ? "without injected faults; outside restarts were allowed"
+                    : "without faults");
+  }
+
+  private String warning() {
+    String warning = result.test().exercise().warning();
+    return warning.isEmpty() && errors().areMajority()
+        ? " But most operations ended in an error."
+        : warning;
+  }
+
+  /** Errors are normal under faults, so they are listed only if they weaken the verdict. */
+  private List<CoverageNote> limits() {
+    List<CoverageNote> notes = new ArrayList<>();
+    if (result.decisive().isPresent()) {
+      return notes;
+    }
+    boolean passed = result.validity() == Validity.VALID;
+    judgedAvailability().ifPresent(text -> notes.add(new CoverageNote("--served", text)));
+    if (!passed || !warning().isEmpty() || faultCounts().isEmpty()) {
+      errors().lines().forEach(line -> notes.add(new CoverageNote("errors", line)));
+    }
+    if (plan.isOwnDatabase() && result.analysis().report().claimedOrderIsWrong()) {
+      notes.add(
+          new CoverageNote("warning", "the order in the chain does not explain every response"));
+    }
+    if (passed) {
+      notes.add(new CoverageNote("not tested", gaps().untested()));
+    }
+    return notes;
+  }
+
+  private Optional<String> judgedAvailability() {
+    return plan.contract()
+        .minAvailablePercent()
+        .flatMap(
+            required ->
+                result
+                    .evidence()
+                    .availability()
+                    .percentWithQuorum()
+                    .map(
+                        percent ->
+                            "available %s %% of the time with a quorum; %s %% required"
+                                .formatted(percent.toPlainString(), required.toPlainString())));
+  }
+
+  private TestGaps gaps() {
+    return new TestGaps(
+        plan, faultCounts().keySet().stream().map(FaultKind::of).collect(Collectors.toSet()));
   }
 
   /** Why the verdict is unknown, as a clause. */
@@ -146,7 +216,9 @@ public final class TestSummary {
         : "All responses were correct, but "
             + TOO_LITTLE
             + " for a verdict."
-            + (errors().areMajority() ? " " + errors().sentence() : "")
+            + (errors().areMajority()
+                ? " Most operations ended in an error, " + errors().lines().getFirst() + "."
+                : "")
             + slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty());
   }
 
@@ -208,14 +280,6 @@ public final class TestSummary {
         : "";
   }
 
-  private String faultsAtTheTime() {
-    return result
-        .counterexample()
-        .map(found -> new CounterexampleOperations(found, result.analysis().history(), model))
-        .map(drawn -> FaultCauses.sentence(drawn.operations(), result.test().faults()))
-        .orElse("");
-  }
-
   /** What the lab took for granted because nodes did it before any fault, a sentence each. */
   List<String> assumptions() {
     Map<String, List<String>> nodesByOperation = new LinkedHashMap<>();
@@ -226,8 +290,7 @@ public final class TestSummary {
           nodesByOperation
               .computeIfAbsent(answer.operation(), name -> new ArrayList<>())
               .add(node.node());
-          examples.putIfAbsent(
-              answer.operation(), CallFormatter.shortened(FindingText.plain(answer.text())));
+          examples.putIfAbsent(answer.operation(), ClientErrors.quoted(answer.text()));
         }
       }
     }
@@ -264,20 +327,19 @@ public final class TestSummary {
         .limit(MAX_ANSWERS)
         .map(
             call ->
-                clients(
-                        "%s%s by process %s: "
-                            .formatted(
-                                call.invocation().f(),
-                                call.invocation().value() == null
-                                    ? ""
-                                    : " " + CallFormatter.value(call.invocation().value()),
-                                call.invocation().process()))
+                "%s%s by process %s: "
+                        .formatted(
+                            call.invocation().f(),
+                            call.invocation().value() == null
+                                ? ""
+                                : " " + CallFormatter.value(call.invocation().value()),
+                            call.invocation().process())
                     + FindingText.plain(call.completion().rawAnswer().orElseThrow()))
         .toList();
   }
 
   private ClientErrors errors() {
-    return ClientErrors.of(result.analysis().history().ops(), stats());
+    return ClientErrors.of(result.recorded().ops(), stats());
   }
 
   private SlowRestart slowestRestart() {
@@ -285,66 +347,10 @@ public final class TestSummary {
         result.analysis().history().ops(), result.test().faults(), result.test().workedNanos());
   }
 
-  private String operationsInWords() {
-    String words = workload.operations(result.analysis().report().keyCount());
-    return stats().total() == 1 ? words.replaceFirst("s$", "") : words;
-  }
-
-  /**
-   * Replaces the process numbers of the checker by client numbers. An indeterminate operation gives
-   * a client a new process number, and readers should see one name for it.
-   */
-  private String clients(String text) {
-    return PROCESS
-        .matcher(text)
-        .replaceAll(
-            process ->
-                (process.group(1).equals("P") ? "Client " : "client ")
-                    + Long.parseLong(process.group(2)) % plan.concurrency());
-  }
-
   private static String number(int nodes) {
     List<String> words =
         List.of("zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
     return nodes < words.size() ? words.get(nodes) : Integer.toString(nodes);
-  }
-
-  private String faultsInWords() {
-    Map<String, Integer> counts = faultCounts();
-    if (counts.isEmpty()) {
-      return plan.hosts().expectsRestarts()
-          ? "without injected faults; outside restarts were allowed"
-          : "without faults";
-    }
-    boolean skewed = counts.remove("clock") != null;
-    List<String> faults =
-        counts.keySet().stream().map(kind -> FaultKind.of(kind).traits().done()).toList();
-    if (faults.isEmpty()) {
-      return "with skewed clocks";
-    }
-    String last = faults.getLast();
-    return (plan.nodes() == 1 ? "that was " : "that were ")
-        + (faults.size() == 1
-            ? last
-            : String.join(", ", faults.subList(0, faults.size() - 1)) + " and " + last)
-        + (skewed ? ", with skewed clocks" : "");
-  }
-
-  private String explanation() {
-    if (!workload.proven().isEmpty()) {
-      return workload.proven();
-    }
-    List<String> passed =
-        checks().stream()
-            .filter(check -> check.outcome() == CheckResult.CheckOutcome.PASSED)
-            .map(CheckResult::name)
-            .filter(name -> !name.equals(Checker.INTEGRITY))
-            .toList();
-    if (!passed.contains(Checker.WITNESS)) {
-      return "An order was found that explains every response.";
-    }
-    return "The order in the chain explains every response."
-        + (passed.size() > 1 ? " A second check, without the chain, agrees." : "");
   }
 
   /** The checks that ran. The one that decided comes first. */
@@ -372,16 +378,20 @@ public final class TestSummary {
 
   private String operations() {
     OperationCounts.Count all = stats();
-    String counts =
-        String.format(
-            Locale.ROOT, "%,d ok, %,d failed, %,d indeterminate", all.ok(), all.fail(), all.info());
-    return all.info() == 0 || result.recorded().chains().isEmpty()
-        ? counts
-        : String.format(
-            Locale.ROOT,
-            "%s (%,d found in the chain)",
-            counts,
-            result.analysis().indeterminateInChain());
+    long mismatches =
+        result.analysis().history().ops().stream()
+            .filter(op -> op.type() == OpType.FAIL && op.f().equals("cas") && op.error() == null)
+            .count();
+    return String.format(
+        Locale.ROOT,
+        "%,d ok, %s%,d failed, %,d indeterminate",
+        all.ok(),
+        mismatches == 0
+            ? ""
+            : ReportFormatter.count(mismatches)
+                + (mismatches == 1 ? " cas mismatch, " : " cas mismatches, "),
+        all.fail() - mismatches,
+        all.info());
   }
 
   private String faults() {
@@ -419,8 +429,21 @@ public final class TestSummary {
 
   /** Prints the verdict and the summary. */
   public void print(TestOutput output) {
-    output.print(verdict());
+    ReportVerdict verdict = verdict();
+    output.print(verdict);
     output.out().println();
+    printEvidence(output);
+    printStatistics(output);
+    printRemarks(output);
+    verdict.brief().limits().forEach(note -> output.print(note.label(), note.sentence()));
+    result.decisive().flatMap(it -> optionalFaults()).ifPresent(text -> output.print("hint", text));
+    if (!verdict.brief().next().isEmpty()) {
+      output.printWhole("next", verdict.brief().next());
+    }
+    output.printWhole("report", result.directory().resolve("index.html").toString());
+  }
+
+  private void printStatistics(TestOutput output) {
     if (result.test().workedNanos() < plan.timeLimitSeconds() * 1_000_000_000L) {
       output.print(
           "ended early",
@@ -430,7 +453,6 @@ public final class TestSummary {
               result.test().workedNanos() / 1e9,
               plan.timeLimitSeconds()));
     }
-    output.print("available", result.test().exercise().served());
     output.print("operations", operations());
     String faults = faults();
     if (!faults.isEmpty()) {
@@ -442,11 +464,10 @@ public final class TestSummary {
       output.print("exercised", result.test().exercise().events());
     }
     output.print(
-        "unavailable",
-        String.format(
-            Locale.ROOT,
-            "%.1f s (longest time without a successful operation)",
-            result.test().unavailable().lengthNanos() / 1e9));
+        "available",
+        result.test().exercise().served()
+            + "; longest outage "
+            + ReportFormatter.time(result.test().unavailable().lengthNanos(), 1));
     if (!result.test().exercise().silences().isEmpty()) {
       output.print(
           "outages",
@@ -454,31 +475,40 @@ public final class TestSummary {
               .map(Silence::detail)
               .collect(Collectors.joining("; ")));
     }
-    for (CheckResult check : checks()) {
-      output.print(
-          check.name(),
-          String.format(
-              Locale.ROOT, "%s (%.2f s)", clients(check.summary()), check.elapsedNanos() / 1e9));
-    }
-    printFindings(output);
-    result.decisive().flatMap(it -> optionalFaults()).ifPresent(text -> output.print("hint", text));
-    output.printWhole("report", result.directory().resolve("index.html").toString());
-    if (result.decisive().isPresent()) {
-      output.printWhole("next", nextCommand());
-    }
   }
 
-  private void printFindings(TestOutput output) {
+  private void printEvidence(TestOutput output) {
     keyEnding().forEach(line -> output.print("key", line));
     rawAnswers().forEach(answer -> output.print("answer", answer));
-    result.analysis().report().remarks().forEach(remark -> output.print("", clients(remark)));
+    result.decisive().ifPresent(finding -> printLog(finding, output));
+    extent().ifPresent(text -> output.print("anomalies", text));
     result.analysis().anomalies().stream()
         .limit(MAX_ANOMALIES)
         .forEach(anomaly -> output.print("anomaly", anomaly));
+    printOtherFindings(output);
+  }
+
+  /** The keys or the kinds of all anomalies, if the checker found more than one. */
+  private Optional<String> extent() {
+    List<String> kinds = new ArrayList<>();
+    for (KeyFailure failure : result.analysis().report().failures()) {
+      if (failure.verdict() instanceof Verdict.Invalid invalid) {
+        kinds.add(invalid.counterexample().kind().label());
+      }
+    }
+    if (kinds.size() < 2 || result.decisive().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        model.isTransactional()
+            ? kinds.stream().distinct().collect(Collectors.joining(", "))
+            : "on " + kinds.size() + " of " + result.analysis().report().keyCount() + " keys");
+  }
+
+  private void printRemarks(TestOutput output) {
+    result.analysis().report().remarks().forEach(remark -> output.print("checker", remark));
     unforced().forEach(file -> output.print("unsynced", file));
     assumptions().forEach(assumption -> output.print("assumed", assumption));
-    printOtherFindings(output);
-    result.decisive().ifPresent(finding -> printLog(finding, output));
     new EventCoverage(result.recorded().events())
         .sentence()
         .ifPresent(text -> output.print("events", text));
@@ -511,10 +541,12 @@ public final class TestSummary {
 
   /** Files that nodes need and don't sync. */
   List<String> unforced() {
-    List<String> files = result.unsynced().remarks(result.validity() == Validity.VALID);
-    List<String> lines = new ArrayList<>(files.subList(0, Math.min(files.size(), MAX_UNFORCED)));
-    if (files.size() > MAX_UNFORCED) {
-      lines.add(files.size() - MAX_UNFORCED + " more are in " + TestFiles.UNFORCED);
+    boolean passed = result.validity() == Validity.VALID;
+    int shown = passed ? MAX_UNFORCED_OF_PASS : MAX_UNFORCED;
+    List<String> files = result.unsynced().remarks(passed);
+    List<String> lines = new ArrayList<>(files.subList(0, Math.min(files.size(), shown)));
+    if (files.size() > shown) {
+      lines.add(files.size() - shown + " more are in " + TestFiles.UNFORCED);
     }
     return lines;
   }
@@ -537,8 +569,11 @@ public final class TestSummary {
         .toList();
   }
 
-  /** Finds the faults that matter; without faults, or where they can't be left out, once more. */
+  /** A stronger run after a pass. After a failure, a shrink if possible, else the same test. */
   private String nextCommand() {
+    if (result.decisive().isEmpty()) {
+      return result.validity() == Validity.VALID ? gaps().nextCommand() : "";
+    }
     return faultCounts().isEmpty()
             || !plan.mutant().isEmpty()
             || (plan.hosts().isRemote() && plan.isOwnDatabase())

@@ -27,8 +27,10 @@ import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
+import ariadne.faults.Grudge;
 import ariadne.faults.LifecycleFault;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.PartitionFault;
 import ariadne.faults.PowerFault;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,6 +98,7 @@ final class NemesisRecorder implements NemesisListener {
   private final List<NemesisEvent> occurred = new ArrayList<>();
 
   private final List<InjectedFault> injected = new ArrayList<>();
+  private final Map<InjectedFault, Grudge> cutLinks = new HashMap<>();
 
   /**
    * @param planned the faults to cause
@@ -235,6 +238,10 @@ final class NemesisRecorder implements NemesisListener {
   /** The faults that have ended and had an effect, as evidence. */
   synchronized List<InjectedFault> injected() {
     return List.copyOf(injected);
+  }
+
+  synchronized Map<InjectedFault, Grudge> cutLinks() {
+    return Map.copyOf(cutLinks);
   }
 
   /** A sentence for each line of the schedule whose event never came. */
@@ -416,6 +423,9 @@ final class NemesisRecorder implements NemesisListener {
             fault, event.mechanism(), start, OptionalLong.of(end), idleBecause, event.cause()));
     if (meter != null && isEvidence) {
       injected.add(meter.evidence(start, end));
+      if (fault instanceof PartitionFault partition && idleBecause.isEmpty()) {
+        cutLinks.put(injected.getLast(), partition.grudge());
+      }
     }
     if (fault.kind().traits().restartsNodes()) {
       lookAtCutsOf(fault.nodes());
@@ -512,6 +522,7 @@ final class NemesisRecorder implements NemesisListener {
         event.startNanos(),
         event.endNanos().orElseThrow(),
         event.notReal(),
-        new FaultLook(traits.letter(), traits.colour().label()));
+        new FaultLook(traits.letter(), traits.colour().label()),
+        "");
   }
 }

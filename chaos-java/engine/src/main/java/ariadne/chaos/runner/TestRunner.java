@@ -149,7 +149,9 @@ final class TestRunner {
     attempt(supervisor::startAll);
     attempt(cluster::finishReplacements);
     attempt(() -> awaitRecovery(nemesis.injected()));
-    output.status("healed; waiting until all nodes have the same data");
+    if (plan.nodes() > 1) {
+      output.status("waiting until all nodes have the same data");
+    }
     List<NodeState> finalStates = new ArrayList<>();
     List<NodeChain> chains = new ArrayList<>();
     attempt(() -> finalStates.addAll(cluster.awaitSameState()));
@@ -204,6 +206,7 @@ final class TestRunner {
         chains,
         cluster.messages(),
         nemesis.injected(),
+        nemesis.cutLinks(),
         runs,
         recovery,
         finalReads,
@@ -214,7 +217,9 @@ final class TestRunner {
 
   /** After Ctrl-C nobody waits, and if the lab failed, it may have kept the nodes down. */
   private void awaitRecovery(List<InjectedFault> faults) throws InterruptedException {
-    output.status("healed; waiting until each node has recovered");
+    if (!faults.isEmpty()) {
+      output.status("waiting until each node has recovered");
+    }
     if (interrupted || failure != null) {
       supervisor.awaitListening();
     } else {
@@ -324,7 +329,9 @@ final class TestRunner {
       workedNanos = Math.min(clock.getAsLong(), endNanos.getAsLong());
     } finally {
       healingNanos = clock.getAsLong();
-      output.status("healing");
+      if (!nemesis.activeFaults().isEmpty()) {
+        output.status("healing");
+      }
       attempt(nemesis::heal);
     }
     join(workers);

@@ -209,6 +209,10 @@ public final class TestOutput implements AutoCloseable {
           case UNKNOWN -> Colour.YELLOW;
         },
         verdict.headline() + ".");
+    verdict.brief().lead().forEach(line -> print("", line));
+    if (!verdict.brief().lead().isEmpty()) {
+      out.println();
+    }
     print("", verdict.sentence());
   }
 

@@ -1,6 +1,7 @@
 package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.HostState;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.RecoveryEvidence;
@@ -10,6 +11,7 @@ import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
@@ -23,10 +25,10 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.history.ChainPosition;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpId;
-import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.disk.UnforcedFile;
 import ariadne.faults.FailoverCounts;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,14 +47,13 @@ public final class TestFixture {
   public static final TestSpec PLAN = plan("register");
   public static final long SECOND = 1_000_000_000L;
   public static final Instant START = Instant.parse("2026-11-23T12:00:00Z");
-  public static final FaultRecord PARTITION =
-      new FaultRecord(
-          "partition", "one", "n1 | n2 n3", List.of(), "cut by hand", 2 * SECOND, 4 * SECOND);
-  public static final FaultRecord KILL =
-      new FaultRecord("kill", "one", "n2", List.of("n2"), "SIGKILL", 6 * SECOND, 8 * SECOND);
+  public static final FaultRecord PARTITION = fault("partition", "n1", 2, 4, "");
+  public static final FaultRecord KILL = fault("kill", "n2", 6, 8, "");
 
   private final List<Op> ops = new ArrayList<>();
-  private SequentialModel model = SequentialModel.CAS_REGISTER;
+  private String workload = "register";
+  private long finalReadsNanos;
+  private List<InjectedFault> injected = List.of();
   private List<NodeRun> runs = List.of();
   private List<FaultRecord> faults = List.of(PARTITION, KILL, PARTITION);
   private long workedNanos = 20 * SECOND;
@@ -68,6 +69,47 @@ public final class TestFixture {
           leads("n2", "0.2.2", 3),
           leads("n1", "0.1.1", 3),
           leads("n3", "0.3.3", 7));
+
+  /** A fault from one second to another. */
+  public static FaultRecord fault(String kind, String node, long from, long to, String notReal) {
+    List<String> stopped = FaultKind.of(kind).traits().stopsNodes() ? List.of(node) : List.of();
+    return new FaultRecord(
+        kind,
+        "one",
+        node,
+        stopped,
+        "cut by hand",
+        from * SECOND,
+        to * SECOND,
+        notReal,
+        new FaultLook("F", "earth"),
+        "");
+  }
+
+  /** A run without operations, whose final reads begin at second 20. */
+  public static TestFixture of(String workload) {
+    TestFixture run = new TestFixture();
+    run.workload = workload;
+    run.finalReadsNanos = 20 * SECOND;
+    return run;
+  }
+
+  /** Adds a successful operation. The value is EDN: the result of a read, or else the argument. */
+  public TestFixture ok(long second, String node, String f, long key, String value) {
+    Object argument = List.of("read", "dequeue", "lock").contains(f) ? null : Edn.parse(value);
+    Op op = Op.invoke(NODES.indexOf(node), f, key, argument, second * SECOND);
+    return with(op, op.ok(Edn.parse(value), op.timeNanos() + 1).withNode(node));
+  }
+
+  public TestFixture with(Op... entries) {
+    ops.addAll(List.of(entries));
+    return this;
+  }
+
+  public TestFixture withInjected(InjectedFault... evidence) {
+    injected = List.of(evidence);
+    return this;
+  }
 
   public TestFixture withFailovers(FailoverCounts counts, int skipped) {
     failovers = counts;
@@ -190,10 +232,15 @@ public final class TestFixture {
   /** Two transactions found an empty list and appended to it. Then it had both elements. */
   public static TestFixture missedUpdate() {
     TestFixture run = new TestFixture();
-    run.model = SequentialModel.LIST_APPEND;
+    run.workload = "append";
     Op first = transaction(0, "[[:r 7 nil] [:append 7 1]]", 1);
     Op second = transaction(1, "[[:r 7 nil] [:append 7 2]]", 2);
-    run.ops.addAll(List.of(first, second, first.ok(3 * SECOND), second.ok(4 * SECOND)));
+    run.ops.addAll(
+        List.of(
+            first,
+            second,
+            first.ok(3 * SECOND).withNode("n1"),
+            second.ok(4 * SECOND).withNode("n3")));
     Op read = transaction(1, "[[:r 7 nil]]", 5);
     run.ops.addAll(List.of(read, read.ok(Edn.parse("[[:r 7 [1 2]]]"), 6 * SECOND)));
     return run;
@@ -309,14 +356,14 @@ public final class TestFixture {
             Map.of(),
             chains,
             (operations, values) -> MessageDrawing.NONE,
-            List.of(),
+            injected,
+            Map.of(),
             runs,
             RecoveryEvidence.NONE,
-            new FinalReadPhase(0, 0),
+            new FinalReadPhase(finalReadsNanos, 0),
             unsynced,
             new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),
             failure);
-    String workload = model == SequentialModel.LIST_APPEND ? "append" : "register";
     try {
       return JudgedTest.of(plan, recorded, Workloads.named(workload, 2), directory);
     } catch (IOException e) {

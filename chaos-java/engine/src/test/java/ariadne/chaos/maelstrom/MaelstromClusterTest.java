@@ -40,7 +40,7 @@ final class MaelstromClusterTest {
                 lab.network().send(message.answer(answer(message.body())));
                 return "";
               });
-      MaelstromCluster cluster = new MaelstromCluster(lab, 1_000, 1, problem -> {});
+      MaelstromCluster cluster = new MaelstromCluster(lab, 1_000, problem -> {});
       List<TrialOperation> served = new ArrayList<>();
       Workloads.named(workload.workload(), 1).adaptTo(served::add);
       try (Database client = cluster.open(0)) {

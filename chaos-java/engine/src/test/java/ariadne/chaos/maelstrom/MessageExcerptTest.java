@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Which messages explain that client 0 lacks the 44 that client 2 had sent to n3. */
+/** Which messages explain that process 0 lacks the 44 that process 12 had sent to n3. */
 class MessageExcerptTest {
   private final MessageJournal journal = new MessageJournal();
   private final long startNanos = System.nanoTime();
@@ -24,7 +24,7 @@ class MessageExcerptTest {
   private MessageDrawing around(Set<String> values) {
     long end = System.nanoTime() - startNanos;
     long later = end + 1_000_000_000;
-    return new MessageExcerpt(journal, startNanos, Map.of("c7", 12L, "c9", 0L, "c8", 1L), 5)
+    return new MessageExcerpt(journal, startNanos, Map.of("c7", 12L, "c9", 0L, "c8", 1L))
         .around(
             List.of(
                 new DrawnOperation(12, "n3", "broadcast 44", OperationOutcome.OK, 0, end, false),
@@ -45,8 +45,8 @@ class MessageExcerptTest {
     assertThat(around(Set.of("44")).messages())
         .extracting(DrawnMessage::from, DrawnMessage::to, DrawnMessage::text, DrawnMessage::times)
         .containsExactly(
-            tuple("client 2", "n3", "broadcast message: 44", 1),
-            tuple("n3", "client 2", "broadcast_ok", 1),
+            tuple("process 12", "n3", "broadcast message: 44", 1),
+            tuple("n3", "process 12", "broadcast_ok", 1),
             tuple("n2", "n1", "gossip all: [43, 44]", 3));
   }
 

@@ -23,9 +23,7 @@ final class ClientErrorsTest {
             .map(error -> call.info(error, 1))
             .toList();
     ClientErrors errors = ClientErrors.of(ops, new OperationCounts.Count(5, 0, 6));
-    assertThat(errors.sentence())
-        .isEqualTo(
-            "5 succeeded; 3 got an error like \"MOVED 22 n3\"; 2 got an error like \"timeout\".");
+    assertThat(errors.lines()).containsExactly("3 like \"MOVED 22 n3\"", "2 like \"timeout\"");
     assertThat(errors.areMajority()).isTrue();
     assertThat(ClientErrors.of(ops, new OperationCounts.Count(1, 5, 6)).areMajority())
         .as("a compare-and-set that finds another value has no error")

@@ -43,6 +43,8 @@ final class ServedDemandTest {
             " Served too little. The database was available only 89.9 % of the time with a quorum")
         .contains("--served requires 90 %. No write succeeded for 55 s, although");
     assertThat(run.result(store, plan(served("89.9"))).validity()).isEqualTo(Validity.VALID);
+    assertThat(printed(run, served("80")))
+        .contains("89.9 % of the time with a quorum; 80 % required");
   }
 
   /** An error is worse, and a lab that broke accuses nobody. */

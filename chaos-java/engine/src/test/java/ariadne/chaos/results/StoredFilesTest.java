@@ -71,7 +71,7 @@ final class StoredFilesTest {
         .containsEntry(Keyword.of("faults-that-met-a-write"), 1L);
     assertThat(directory.resolve("index.html"))
         .content()
-        .contains("availability was too low", "<b>5 %</b>", "a quorum existed 90&nbsp;%");
+        .contains("availability was too low", "<b>5 %</b>");
   }
 
   @Test
@@ -80,13 +80,12 @@ final class StoredFilesTest {
     Map<?, ?> results = (Map<?, ?>) Edn.parse(Files.readString(directory.resolve("results.edn")));
     assertThat(results.keySet().iterator().next()).isEqualTo(Keyword.of("valid?"));
     assertThat(results.get(Keyword.of("valid?"))).isEqualTo(false);
-    // The file names processes, as the history does. The page names clients.
     assertThat((String) part(results, "counterexample").get(Keyword.of("sentence")))
         .contains("by process 1 returned 1; but process 0 had replaced it");
     assertThat(directory.resolve("index.html"))
         .content()
-        .contains("<h1>Not linearizable: key 7</h1>")
-        .containsOnlyOnce("by client 1 returned 1; but client 0 had replaced it");
+        .contains("<h1>Not linearizable: key 7</h1><p class=\"lead\">Lost write: n1 ")
+        .containsOnlyOnce("by process 1 returned 1; but process 0 had replaced it");
   }
 
   @Test
@@ -112,7 +111,7 @@ final class StoredFilesTest {
     JudgedTest result = TestFixture.missedUpdate().result(store);
     TestSummary summary = new TestSummary(result);
     assertThat(summary.headline()).isEqualTo("Not strictly serializable: lost update");
-    assertThat(summary.sentence()).contains("client 0", "client 1", "(lost update).");
+    assertThat(summary.sentence()).contains("process 0", "process 1", "(lost update).");
     CounterexampleOperations drawn =
         new CounterexampleOperations(
             result.counterexample().orElseThrow(),
@@ -210,10 +209,13 @@ final class StoredFilesTest {
         .contains(
             "<h1>Linearizable</h1>",
             "cut by hand",
-            "new leader n2 after 1.0 s",
+            "<dt>not tested</dt>",
+            "<dt>witness</dt>",
             "timed out",
             "no leader",
-            "the lab &quot;paper&quot;");
+            "the lab &quot;paper&quot;")
+        .as("an election that overlaps a fault is not its effect")
+        .doesNotContain("new leader n");
     assertThat(page.replaceAll("</?span>", "")).contains("./ariadne test --workload register");
   }
 

@@ -7,6 +7,7 @@ import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.checker.history.Op;
 import ariadne.disk.UnforcedFile;
 import ariadne.disk.UnforcedFile.LaterUse;
 import ariadne.faults.FailoverCounts;
@@ -27,33 +28,41 @@ final class TestSummaryTest {
     TestSummary summary = summary(TestFixture.valid());
     assertThat(summary.headline()).isEqualTo("Linearizable");
     assertThat(summary.sentence())
-        .isEqualTo(
-            "5 operations, against three nodes that were partitioned and killed. 3 succeeded; 1"
-                + " got an error like \"no leader\"; 1 got an error like \"timed out\". The order"
-                + " in the chain explains every response. A second check, without the chain,"
-                + " agrees.");
+        .isEqualTo("3 operations succeeded on three nodes, under 3 faults.");
   }
 
   @Test
-  void anUndecidedSecondCheckIsNotSaidToAgree() {
-    assertThat(summary(TestFixture.repeatedValue()).sentence())
-        .endsWith(" The order in the chain explains every response.");
+  void errorsAppearWholeAndOnlyIfTheyLimitThePass() {
+    String error = "NO_LEADER: n1 refused: no leader confirmed a read index within the time limit";
+    Op read = Op.invoke(1, "read", 7L, null, 9 * TestFixture.SECOND);
+    TestFixture run = TestFixture.valid().with(read, read.fail(error, read.timeNanos() + 1));
+    assertThat(printed(run)).doesNotContain("NO_LEADER");
+    assertThat(printed(run.thatServed(0.3, false))).containsIgnoringWhitespaces(error);
+    assertThat(printed(TestFixture.valid().withFaults()))
+        .contains("errors       1 like \"no leader\"");
+  }
+
+  @Test
+  void aCasMismatchIsNoFailure() {
+    Op cas = Op.invoke(1, "cas", 7L, List.of(1L, 9L), 9 * TestFixture.SECOND);
+    assertThat(printed(TestFixture.valid().with(cas, cas.failedCas(3L, cas.timeNanos() + 1))))
+        .contains("3 ok, 1 cas mismatch, 1 failed, 1 indeterminate");
   }
 
   @Test
   void recoveriesAndSkippedFaultsAreCounted() {
     TestFixture run = TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200), 4);
-    assertThat(summary(run).sentence())
-        .endsWith("saw 7 recoveries in 9 isolations of a minority (slowest: 1.2 s).");
+    assertThat(printed(run))
+        .contains("7 recoveries in 9 isolations of a minority (slowest: 1.2 s)");
     assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
   }
 
   @Test
   void aFailureAtTheFailoverPaceSaysHowToOmitPowerCuts() {
-    FaultRecord power = new FaultRecord("power", "one", "n1", List.of("n1"), "SIGKILL", 1, 2);
+    FaultRecord power = TestFixture.fault("power", "n1", 1, 2, "");
     assertThat(printedAtFailoverPace(TestFixture.stale().withFaults(power)))
         .containsIgnoringWhitespaces(
-            "tolerate power cuts, leave them out with --nemesis kill report");
+            "tolerate power cuts, leave them out with --nemesis kill next");
     assertThat(printedAtFailoverPace(TestFixture.stale())).doesNotContain("--nemesis");
     assertThat(printedAtFailoverPace(TestFixture.valid().withFaults(power)))
         .doesNotContain("--nemesis");
@@ -74,27 +83,15 @@ final class TestSummaryTest {
   void manyNodesAreCountedInDigits() {
     TestSpec plan = TestFixture.plan("register", 25);
     assertThat(new TestSummary(TestFixture.valid().result(DIRECTORY, plan)).sentence())
-        .startsWith("5 operations, against 25 nodes that were ");
-  }
-
-  @Test
-  void clockFaultsAreNamedLast() {
-    FaultRecord clock = new FaultRecord("clock", "bump", "n1 +5 s", List.of(), "a file", 1, 2);
-    assertThat(summary(TestFixture.valid().withFaults(clock)).sentence())
-        .startsWith("5 operations, against three nodes with skewed clocks. ");
-    assertThat(
-            summary(TestFixture.valid().withFaults(clock, TestFixture.PARTITION, TestFixture.KILL))
-                .sentence())
-        .contains(" nodes that were partitioned and killed, with skewed clocks. ");
+        .contains(" on 25 nodes, ");
   }
 
   @Test
   void aFaultThatWasNoneIsNotCounted() {
-    FaultRecord survived =
-        new FaultRecord(
-            "kill", "one", "n1", List.of("n1"), "SIGKILL", 1, 2, "n1 still answers after its kill");
+    FaultRecord survived = TestFixture.fault("kill", "n1", 1, 2, "n1 still answers after its kill");
     TestFixture run = TestFixture.valid().withFaults(survived, TestFixture.PARTITION);
-    assertThat(summary(run).sentence()).contains(" nodes that were partitioned. ");
+    assertThat(summary(run).sentence()).endsWith("under 1 fault.");
+    assertThat(printed(run)).contains("not tested   kills, ");
     assertThat(printed(run)).contains("faults       partition 1, 1 without effect\n");
   }
 
@@ -109,7 +106,7 @@ final class TestSummaryTest {
   @Test
   void aLabThatBrokeAccusesNobody() {
     TestFixture run = TestFixture.stale().crashed("n1 ended").inABrokenLab("the disks ended");
-    assertThat(summary(run).sentence()).contains("the disks ended").doesNotContain("client");
+    assertThat(summary(run).sentence()).contains("the disks ended").doesNotContain("process");
   }
 
   private static UnforcedFile state(double seconds, LaterUse use, boolean isLost) {
@@ -122,10 +119,10 @@ final class TestSummaryTest {
     String said = "n1 had not synced state (36 bytes) for 9.8 s, and read it at its next start";
     UnforcedFile lost = state(9.84, LaterUse.READ, true);
     assertThat(summary(TestFixture.stale().unforced(lost)).sentence())
-        .startsWith("1 of 2 acknowledged writes")
+        .contains("1 of 2 acknowledged writes")
         .doesNotContain("synced");
     assertThat(summary(TestFixture.stale().unforced(lost)).unforced()).containsExactly(said);
-    assertThat(summary(TestFixture.valid().unforced(lost)).sentence()).startsWith("5 operations");
+    assertThat(summary(TestFixture.valid().unforced(lost)).sentence()).startsWith("3 operations");
     assertThat(summary(TestFixture.valid().unforced(lost)).unforced())
         .containsExactly(said + "; it was lost, but not needed this time");
     UnforcedFile saved = state(9.84, LaterUse.READ, false);
@@ -145,23 +142,32 @@ final class TestSummaryTest {
   }
 
   @Test
-  void theTerminalShowsCountsFaultsAndChecks() {
+  void aPassSaysWhatWasTestedWhatWasNotAndWhatComesNext() {
     assertThat(printed(TestFixture.valid()))
-        .startsWith("\nLinearizable.\n5 operations, against three nodes")
-        .contains("operations   3 ok, 1 failed, 1 indeterminate (1 found in the chain)\n")
-        .contains("faults       partition 2, kill 1\n")
-        .contains("unavailable  1.0 s (longest time without a successful operation)\n")
-        .contains("witness ")
-        .endsWith("report       store/register/now/index.html\n")
-        .doesNotContain("anomaly", "crash ", "ended early");
+        .isEqualTo(
+            """
+
+            Linearizable.
+            3 operations succeeded on three nodes, under 3 faults.
+
+            operations   3 ok, 1 failed, 1 indeterminate
+            faults       partition 2, kill 1
+            exercised    2 leader changes seen, 1 restart, 2 of 3 faults overlapped an
+                         in-flight write
+            available    62 % of the time; longest outage 1.0 s
+            not tested   pauses, clock skew, power cuts, disk errors, rapid failovers, other
+                         workloads
+            next         ./ariadne test --pace failover
+            report       store/register/now/index.html
+            """);
   }
 
   @Test
   void everyVerdictSaysWhatWasExercised() {
     for (TestFixture run : List.of(TestFixture.valid(), TestFixture.stale())) {
       assertThat(printed(run))
-          .contains("available    62 % of the time (a quorum existed")
-          .contains("exercised    2 elections, 1 restart, 2 of 3 faults overlapped an in-flight");
+          .contains("available    62 % of the time;")
+          .contains("exercised    2 leader changes seen, 1 restart, 2 of 3 faults");
     }
   }
 
@@ -182,8 +188,7 @@ final class TestSummaryTest {
   void whoServedTooLittleAfterARestartIsToldWhatHelps() {
     TestFixture run = TestFixture.valid().thatServedTooLittle();
     long second = TestFixture.SECOND;
-    FaultRecord power =
-        new FaultRecord("power", "one", "n1", List.of("n1"), "SIGKILL", 9 * second, 11 * second);
+    FaultRecord power = TestFixture.fault("power", "n1", 9, 11, "");
     assertThat(summary(run.withFaults(TestFixture.KILL, power)).sentence())
         .endsWith(
             "After nodes restarted at 11.0 s, the database was unavailable for 9 s. If recovery"
@@ -220,11 +225,11 @@ final class TestSummaryTest {
   }
 
   @Test
-  void aClientKeepsItsNameAfterItsProcessEnded() {
+  void aProcessHasItsNumberOfTheHistory() {
     assertThat(TestFixture.PLAN.concurrency()).isEqualTo(2);
     assertThat(printed(TestFixture.staleByAnotherProcess()).replaceAll("\\s+", " "))
-        .contains("read by client 1 returned 1; but client 0 had replaced it with 2")
-        .doesNotContain("process");
+        .contains("read by process 5 returned 1; but process 0 had replaced it with 2")
+        .doesNotContain("client");
   }
 
   @Test
@@ -232,7 +237,7 @@ final class TestSummaryTest {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.GERMANY);
-      assertThat(printed(TestFixture.valid())).contains("1.0 s (longest");
+      assertThat(printed(TestFixture.valid())).contains("outage 1.0 s");
       assertThat(printed(TestFixture.valid().crashed("gap"))).contains("at 9.0 s");
     } finally {
       Locale.setDefault(before);
@@ -252,7 +257,7 @@ final class TestSummaryTest {
   void aCrashedNodeMakesTheRunInvalid() {
     TestFixture run = TestFixture.valid().crashed("\033[31mthe log has a gap\033[0m");
     assertThat(summary(run).headline()).isEqualTo("Invalid");
-    assertThat(summary(run).sentence())
+    assertThat(summary(run).body())
         .isEqualTo(
             "n2 exited with code 3 at 9.0 s, and no fault explains that. Its log says: the log has"
                 + " a gap.");

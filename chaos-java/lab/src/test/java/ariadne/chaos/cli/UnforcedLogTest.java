@@ -34,7 +34,8 @@ final class UnforcedLogTest {
     assertThat(test(LoggingNode.class, "forgets", AT_A_TIME)).isEqualTo(Main.NOT_DONE);
     assertThat(directory.resolve("store/latest/results.edn"))
         .content()
-        .containsPattern(":summary \"Not linearizable: key \\d+\\. [\\d,]+ of [\\d,]+ acknowledged")
+        .containsPattern(
+            ":summary \"Not linearizable: key \\d+\\. [^\"]*[\\d,]+ of [\\d,]+ acknowledged")
         .containsPattern("n1 had not synced log \\([\\d,]+ bytes\\) for \\d+\\.\\d s, and read it");
     assertThat(directory.resolve("store/latest/unforced.txt")).isNotEmptyFile();
     assertThat(directory.resolve("store/latest/n1/after-cut/data/log")).exists();

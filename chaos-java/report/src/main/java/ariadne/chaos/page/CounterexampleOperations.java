@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -135,20 +136,23 @@ public final class CounterexampleOperations {
                       dependency.reason()))
           .toList();
     }
-    return culprit == null
-        ? List.of()
-        : proof.stream()
-            .filter(call -> call.end() < culprit.start())
-            .max(
-                Comparator.comparing(
-                        (Call call) ->
-                            sentence.contains(" " + CallFormatter.span(call, culprit) + "before"))
-                    .thenComparingInt(Call::end))
-            .map(
-                before ->
-                    new CounterexampleDrawing.Arrow(calls.indexOf(before), calls.indexOf(culprit)))
-            .stream()
-            .toList();
+    return contradicted()
+        .map(
+            before ->
+                new CounterexampleDrawing.Arrow(calls.indexOf(before), calls.indexOf(culprit)))
+        .stream()
+        .toList();
+  }
+
+  /** The earlier operation that the wrong response contradicts. */
+  public Optional<Call> contradicted() {
+    return proof.stream()
+        .filter(call -> culprit != null && call.end() < culprit.start())
+        .max(
+            Comparator.comparing(
+                    (Call call) ->
+                        sentence.contains(" " + CallFormatter.span(call, culprit) + "before"))
+                .thenComparingInt(Call::end));
   }
 
   private String text(Call call) {

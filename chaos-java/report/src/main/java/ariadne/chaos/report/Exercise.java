@@ -16,7 +16,8 @@ import java.util.StringJoiner;
  * @param tooLittle whether so little was served that no error proves nothing
  * @param faults number of faults
  * @param faultsThatMetAWrite how many of them began while a write was under way
- * @param elections new leaders during the test, or {@link #UNKNOWN}
+ * @param elections the leader changes that polling saw, which misses brief ones; or {@link
+ *     #UNKNOWN}
  * @param restarts of nodes, as observed
  * @param possibleServedShare of the half-seconds in which a majority was there and had been given
  *     time to start, those in which no kind of operation was silent; empty if there were none
@@ -68,9 +69,9 @@ public record Exercise(
     return !equals(NOT_MEASURED);
   }
 
-  /** {@code 62 % of the time; a majority of running nodes could reach each other in 71 %}. */
+  /** {@code 62 % of the time}. */
   public String served() {
-    return percent(servedShare) + " of the time" + (faults == 0 ? "" : " (" + possible() + ")");
+    return percent(servedShare) + " of the time";
   }
 
   /**
@@ -85,20 +86,11 @@ public record Exercise(
         : " But " + silences.getFirst().words() + ".";
   }
 
-  String possible() {
-    return (possibleServedShare.isEmpty()
-            ? ""
-            : percent(possibleServedShare.getAsDouble()) + " of the time with a quorum; ")
-        + "a quorum existed "
-        + percent(majorityShare)
-        + " of the time";
-  }
-
-  /** {@code 9 elections, 12 restarts, 14 of 23 faults met a write under way}; may be empty. */
+  /** Leader changes, restarts, and the faults that overlapped a write; may be empty. */
   public String events() {
     StringJoiner events = new StringJoiner(", ");
     if (elections > 0 || faults > 0 && elections != UNKNOWN) {
-      events.add(ReportFormatter.counted(elections, "election"));
+      events.add(ReportFormatter.counted(elections, "leader change") + " seen");
     }
     if (faults > 0) {
       events.add(ReportFormatter.counted(restarts, "restart"));

@@ -1,6 +1,5 @@
 package ariadne.chaos.report;
 
-import java.util.Locale;
 
 /**
  * How the charts and the table show a kind of fault.
@@ -8,10 +7,4 @@ import java.util.Locale;
  * @param letter stands before the number of a fault: {@code P1}
  * @param colour a class of the style sheet {@code colours.css}
  */
-public record FaultLook(String letter, String colour) {
-  /** Of a kind that nobody described. */
-  static FaultLook ofUnknown(String kind) {
-    return new FaultLook(
-        kind.isEmpty() ? "?" : kind.substring(0, 1).toUpperCase(Locale.ROOT), "earth");
-  }
-}
+public record FaultLook(String letter, String colour) {}

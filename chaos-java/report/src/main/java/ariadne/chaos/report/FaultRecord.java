@@ -1,7 +1,6 @@
 package ariadne.chaos.report;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * One fault of a test.
@@ -27,86 +26,8 @@ public record FaultRecord(
     String notReal,
     FaultLook look,
     String measured) {
-  /** A leader elected this long after the fault still counts as its effect. */
-  private static final long ELECTION_NANOS = 1_000_000_000L;
-
-  /** A fault whose effect the page derives from the nodes' samples. */
-  public FaultRecord(
-      String kind,
-      String shape,
-      String target,
-      List<String> nodes,
-      String mechanism,
-      long startNanos,
-      long endNanos,
-      String notReal,
-      FaultLook look) {
-    this(kind, shape, target, nodes, mechanism, startNanos, endNanos, notReal, look, "");
-  }
-
-  /** A fault of a kind that nobody described. */
-  public FaultRecord(
-      String kind,
-      String shape,
-      String target,
-      List<String> nodes,
-      String mechanism,
-      long startNanos,
-      long endNanos,
-      String notReal) {
-    this(
-        kind,
-        shape,
-        target,
-        nodes,
-        mechanism,
-        startNanos,
-        endNanos,
-        notReal,
-        FaultLook.ofUnknown(kind));
-  }
-
-  /** One that did what it says. */
-  public FaultRecord(
-      String kind,
-      String shape,
-      String target,
-      List<String> nodes,
-      String mechanism,
-      long startNanos,
-      long endNanos) {
-    this(kind, shape, target, nodes, mechanism, startNanos, endNanos, "");
-  }
-
-  /**
-   * Why it was no fault, its measured effect, or the change of leader in the samples; else empty.
-   */
-  String effect(List<NodeState> samples) {
-    if (!notReal.isEmpty()) {
-      return notReal;
-    }
-    if (!measured.isEmpty()) {
-      return measured;
-    }
-    String highest = null;
-    for (NodeState state : samples) {
-      if (!state.leading()) {
-        continue;
-      }
-      if (state.timeNanos() <= startNanos) {
-        // An isolated leader may still claim to lead after another was elected.
-        highest =
-            highest == null || NodeState.isLower(highest, state.leads()) ? state.leads() : highest;
-      } else if (highest != null
-          && NodeState.isLower(highest, state.leads())
-          && state.timeNanos() <= endNanos + ELECTION_NANOS) {
-        return String.format(
-            Locale.ROOT,
-            "new leader %s after %.1f s",
-            state.node(),
-            (state.timeNanos() - startNanos) / 1e9);
-      }
-    }
-    return "";
+  /** The measured effect, or why there was none. An event that merely overlapped is no effect. */
+  String effect() {
+    return notReal.isEmpty() ? measured : notReal;
   }
 }

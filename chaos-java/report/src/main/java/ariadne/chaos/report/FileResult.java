@@ -48,8 +48,7 @@ public record FileResult(
       page.append("</section>");
     }
     counterexample.ifPresent(
-        drawing ->
-            page.append(VerdictHead.counterexample(drawing, verdict.sentence(), 0, List.of())));
+        drawing -> page.append(VerdictHead.counterexample(drawing, verdict.sentence(), List.of())));
     if (!checks.isEmpty()) {
       page.append("<h2>The checks</h2><div class=\"card wide\"><table><tbody>");
       for (List<String> check : checks) {

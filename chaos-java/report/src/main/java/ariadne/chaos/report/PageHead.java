@@ -47,11 +47,7 @@ final class PageHead {
     return page.counterexample()
         .map(
             drawing ->
-                VerdictHead.counterexample(
-                        drawing,
-                        page.verdict().sentence(),
-                        page.title().clients(),
-                        page.test().faults())
+                VerdictHead.counterexample(drawing, page.verdict().sentence(), page.test().faults())
                     + drawing.messages().html())
         .orElse("");
   }
@@ -60,18 +56,11 @@ final class PageHead {
     TestFacts facts = page.facts();
     StringBuilder tiles = new StringBuilder();
     tile(tiles, count(facts.ok()), "ok", "ok: took effect");
-    tile(tiles, count(facts.failed()), "fail", "failed: did not take effect");
+    tile(tiles, count(facts.failed()), "fail", failed(page));
     tile(tiles, count(facts.indeterminate()), "info", indeterminate(facts));
     Exercise exercise = page.test().exercise();
     if (exercise.isMeasured()) {
-      tile(
-          tiles,
-          Exercise.percent(exercise.servedShare()),
-          "",
-          "of the time available"
-              + (page.test().faults().isEmpty()
-                  ? ""
-                  : " (" + exercise.possible().replace(" %", "&nbsp;%") + ")"));
+      tile(tiles, Exercise.percent(exercise.servedShare()), "", "of the time available");
     }
     silence(tiles, page.test());
     List<FaultRecord> real =
@@ -87,9 +76,12 @@ final class PageHead {
       recoveries(tiles, exercise);
     }
     if (!facts.checks().isEmpty()) {
-      tile(tiles, html(facts.checks().getFirst().outcome()), "", checks(facts.checks()));
+      tile(tiles, html(facts.checks().getFirst().outcome()), "", "check of the history");
     }
-    return "<section class=\"facts\" aria-label=\"Numbers\">\n" + tiles + "</section>\n";
+    return "<section class=\"facts\" aria-label=\"Numbers\">\n"
+        + tiles
+        + "</section>\n"
+        + checkDetails(facts.checks());
   }
 
   private static void recoveries(StringBuilder tiles, Exercise exercise) {
@@ -104,7 +96,7 @@ final class PageHead {
           tiles,
           count(exercise.elections()),
           "",
-          (exercise.elections() == 1 ? "election; " : "elections; ")
+          (exercise.elections() == 1 ? "leader change seen; " : "leader changes seen; ")
               + counted(exercise.restarts(), "node restart"));
     }
   }
@@ -174,16 +166,35 @@ final class PageHead {
                 : "");
   }
 
-  private static String checks(List<TestFacts.CheckFact> checks) {
-    StringJoiner results = new StringJoiner("; ");
-    for (int i = 0; i < checks.size(); i++) {
-      TestFacts.CheckFact check = checks.get(i);
-      String name = html(check.name());
-      results.add(
-          (i == 0 ? "history check (" + name + ")" : name + " " + html(check.outcome()))
-              + " in "
-              + ReportFormatter.duration((long) (check.seconds() * 1e9)));
+  private static String failed(ReportData page) {
+    long mismatches =
+        page.operations().stream()
+            .filter(
+                it ->
+                    it.outcome() == OperationOutcome.FAIL
+                        && it.f().equals("cas")
+                        && it.error().isEmpty())
+            .count();
+    return mismatches == 0
+        ? "failed: did not take effect"
+        : "did not take effect; " + count(mismatches) + " of them are cas mismatches, not errors";
+  }
+
+  private static String checkDetails(List<TestFacts.CheckFact> checks) {
+    StringJoiner list =
+        new StringJoiner(
+            "",
+            "<details><summary>How the history was checked</summary><dl class=\"mechanisms\">",
+            "</dl></details>\n");
+    for (TestFacts.CheckFact check : checks) {
+      list.add(
+          "<dt>%s</dt><dd>%s in %s: %s</dd>"
+              .formatted(
+                  html(check.name()),
+                  html(check.outcome()),
+                  ReportFormatter.duration((long) (check.seconds() * 1e9)),
+                  html(check.summary())));
     }
-    return results.toString();
+    return list.setEmptyValue("").toString();
   }
 }

@@ -22,20 +22,22 @@ final class PageTables {
     if (bands.isEmpty()) {
       return section("Faults", "<p class=\"soft\">This test had no nemesis.</p>");
     }
+    boolean hasEffects = bands.stream().anyMatch(band -> !band.fault().effect().isEmpty());
     StringBuilder rows = new StringBuilder();
     for (FaultBand band : bands) {
-      rows.append(row(band, page.test().samples()));
+      rows.append(row(band));
     }
     return section(
         "Faults",
         """
         <div class="card wide tall"><table class="faults">
         <thead><tr><th></th><th class="n">from</th><th class="n">to</th><th>fault</th>
-        <th>target</th><th>effect</th></tr></thead>
+        <th>target</th><th>%s</th></tr></thead>
         <tbody>%s</tbody></table></div>
         <dl class="mechanisms">%s</dl>
         """
-            .formatted(rows, mechanisms(page.test().faults())));
+            .formatted(
+                hasEffects ? "measured effect" : "", rows, mechanisms(page.test().faults())));
   }
 
   /**
@@ -54,12 +56,12 @@ final class PageTables {
     byKind.forEach(
         (kind, mechanisms) ->
             list.append(
-                "<dt>%s</dt><dd>by %s</dd>%n"
-                    .formatted(html(kind), html(String.join("; or by ", mechanisms)))));
+                "<dt>%s</dt><dd>%s</dd>%n"
+                    .formatted(html(kind), html(String.join("; or ", mechanisms)))));
     return list.toString();
   }
 
-  private static String row(FaultBand band, List<NodeState> samples) {
+  private static String row(FaultBand band) {
     FaultRecord fault = band.fault();
     String end =
         fault.endNanos() < fault.startNanos()
@@ -81,7 +83,7 @@ final class PageTables {
             end,
             html(fault.kind()) + shape(fault),
             html(fault.target()),
-            html(fault.effect(samples)));
+            html(fault.effect()));
   }
 
   private static String shape(FaultRecord fault) {
@@ -142,11 +144,15 @@ final class PageTables {
     }
     StringBuilder body = new StringBuilder();
     for (String command : page.commands()) {
-      body.append("<div class=\"command\"><code>")
-          .append(spans(command))
-          .append("</code><button type=\"button\" class=\"copy\">copy</button></div>\n");
+      body.append(command(command));
     }
     return section("Run it again", body.toString());
+  }
+
+  static String command(String command) {
+    return "<div class=\"command\"><code>"
+        + spans(command)
+        + "</code><button type=\"button\" class=\"copy\">copy</button></div>\n";
   }
 
   /** Wraps each word in a span, so that no line breaks inside an option. */

@@ -1,5 +1,6 @@
 package ariadne.chaos.report;
 
+import ariadne.chaos.report.RunReport.CoverageNote;
 import java.util.List;
 import java.util.Objects;
 
@@ -9,9 +10,29 @@ import java.util.Objects;
  * @param headline a few words, for example {@code Not linearizable: key 7}
  * @param sentence one or two sentences: what was checked, what is wrong, or why it is unknown
  * @param parts the verdicts of several checkers that this one combines, in the order shown
+ * @param brief the lines that a test shows before and after the sentence
  */
 public record ReportVerdict(
-    VerdictKind kind, String headline, String sentence, List<ReportVerdict> parts) {
+    VerdictKind kind,
+    String headline,
+    String sentence,
+    List<ReportVerdict> parts,
+    VerdictBrief brief) {
+  /**
+   * The essentials of a test's verdict. Each part may be empty.
+   *
+   * @param lead what went wrong and where, a line each; the sentence is their proof
+   * @param limits what limits the meaning of a pass
+   * @param next the command to run next
+   */
+  public record VerdictBrief(List<String> lead, List<CoverageNote> limits, String next) {}
+
+  /** The verdict of several checkers. */
+  public ReportVerdict(
+      VerdictKind kind, String headline, String sentence, List<ReportVerdict> parts) {
+    this(kind, headline, sentence, parts, new VerdictBrief(List.of(), List.of(), ""));
+  }
+
   /** The verdict of a single checker. */
   public ReportVerdict(VerdictKind kind, String headline, String sentence) {
     this(kind, headline, sentence, List.of());

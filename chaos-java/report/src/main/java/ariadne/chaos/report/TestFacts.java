@@ -28,8 +28,9 @@ public record TestFacts(
    * @param name {@code witness}, {@code zones}, {@code search}
    * @param outcome {@code passed}, {@code failed} or {@code undecided}
    * @param seconds how long it took
+   * @param summary what it found
    */
-  public record CheckFact(String name, String outcome, double seconds) {
+  public record CheckFact(String name, String outcome, double seconds, String summary) {
     public CheckFact {
       Objects.requireNonNull(name);
       Objects.requireNonNull(outcome);

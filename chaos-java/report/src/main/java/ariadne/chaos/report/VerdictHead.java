@@ -4,9 +4,11 @@ import static ariadne.chaos.report.ReportFormatter.count;
 import static ariadne.chaos.report.ReportFormatter.counted;
 import static ariadne.chaos.report.ReportFormatter.html;
 
+import ariadne.chaos.report.ReportVerdict.VerdictBrief;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** A verdict and its counterexample as HTML, for the page of a test and for that of a file. */
 final class VerdictHead {
@@ -26,7 +28,7 @@ final class VerdictHead {
     Ariadne <span>%s</span></p>
     <div class="result"><svg class="icon" viewBox="0 0 48 48" role="img" aria-label="%s">
     <circle cx="24" cy="24" r="22"/><path d="%s"/></svg>
-    <div><h1>%s</h1><p>%s</p>%s</div></div>
+    <div><h1>%s</h1>%s<p>%s</p>%s</div></div>
     %s
     </header>
     """
@@ -37,9 +39,25 @@ final class VerdictHead {
             label(kind),
             icon(kind),
             html(verdict.headline()),
+            lead(verdict.brief()),
             html(verdict.sentence()),
-            parts(verdict),
+            parts(verdict) + notes(verdict.brief()),
             details);
+  }
+
+  private static String lead(VerdictBrief brief) {
+    return brief.lead().stream()
+        .map(line -> "<p class=\"lead\">" + html(line) + "</p>")
+        .collect(Collectors.joining());
+  }
+
+  private static String notes(VerdictBrief brief) {
+    StringBuilder items = new StringBuilder();
+    brief.limits().forEach(note -> items.append(note.draw()));
+    if (!brief.next().isEmpty()) {
+      items.append("<dt>next</dt><dd>" + PageTables.command(brief.next()) + "</dd>");
+    }
+    return items.isEmpty() ? "" : "<dl class=\"verdict-notes\">" + items + "</dl>";
   }
 
   private static String parts(ReportVerdict verdict) {
@@ -80,10 +98,9 @@ final class VerdictHead {
    * The section with the counterexample.
    *
    * @param said the sentence that stands above it already
-   * @param clients how many there were; 0 if that is not known
    */
   static String counterexample(
-      CounterexampleDrawing drawing, String said, int clients, List<FaultRecord> faults) {
+      CounterexampleDrawing drawing, String said, List<FaultRecord> faults) {
     if (drawing.operations().isEmpty()) {
       return "";
     }
@@ -94,7 +111,7 @@ final class VerdictHead {
             : "<p class=\"sentence\">" + html(drawing.sentence()) + "</p>";
     StringBuilder rows = new StringBuilder();
     for (CounterexampleDrawing.DrawnOperation operation : drawing.operations()) {
-      rows.append(row(operation, clients));
+      rows.append(row(operation));
     }
     String of =
         drawing.historySize() > 0 ? " of " + counted(drawing.historySize(), "operation") : "";
@@ -109,7 +126,7 @@ final class VerdictHead {
     %s
     <details><summary>The operations as a table</summary>
     <div class="card wide"><table>
-    <thead><tr><th>client</th><th>node</th><th>operation</th><th>outcome</th>
+    <thead><tr><th>process</th><th>node</th><th>operation</th><th>outcome</th>
     <th class="n">invoked</th><th class="n">returned</th><th class="n">latency</th></tr>
     </thead>
     <tbody>%s</tbody></table></div></details>
@@ -170,7 +187,7 @@ final class VerdictHead {
         .formatted(counted(lines.size(), "line"), rows);
   }
 
-  private static String row(CounterexampleDrawing.DrawnOperation operation, int clients) {
+  private static String row(CounterexampleDrawing.DrawnOperation operation) {
     String returned =
         operation.returned() ? ReportFormatter.time(operation.returnNanos(), 6) : "never";
     String latency =
@@ -180,19 +197,12 @@ final class VerdictHead {
     return ("<tr><td>%s</td><td>%s</td><td>%s</td><td>%s</td><td class=\"n\">%s</td>"
             + "<td class=\"n\">%s</td><td class=\"n\">%s</td></tr>\n")
         .formatted(
-            client(operation.process(), clients),
+            operation.process(),
             html(operation.node()),
             html(operation.text()),
             operation.outcome().word(),
             ReportFormatter.time(operation.invokeNanos(), 6),
             returned,
             latency);
-  }
-
-  /** After an indeterminate operation, a client continues with a new process number. */
-  private static String client(long process, int clients) {
-    return clients <= 0 || process < clients
-        ? String.valueOf(process)
-        : process % clients + " <span class=\"soft\">process " + process + "</span>";
   }
 }

@@ -119,7 +119,7 @@ onmessage = ({ data: { bytes, name, settings } }) => {
     }
     end();
     element("result").innerHTML = result.html;
-    Data.counterexample = Counterexample.read(result.counterexample, 0);
+    Data.counterexample = Counterexample.read(result.counterexample);
     Counterexample.draw();
     document.title = `${result.headline} · ${name} · Ariadne`;
     document.body.dataset.text = result.text.join("\n");

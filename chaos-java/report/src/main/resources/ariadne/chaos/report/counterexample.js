@@ -1,15 +1,14 @@
-// Draws the counterexample: a lane for each client, a bar for each operation, and an arrow between
+// Draws the counterexample: a lane for each process, a bar for each operation, and an arrow between
 // the operations that contradict each other.
 const Counterexample = (() => {
   const byStart = operations => [...operations].sort((a, b) => a.start - b.start);
 
-  // The data in seconds. The number of clients is 0 if it is not known.
-  function read(raw, clients) {
+  // The data in seconds.
+  function read(raw) {
     return raw && {
       ...raw,
       operations: raw.operations.map(o => ({
         ...o,
-        client: clients > 0 && o.process >= 0 ? o.process % clients : o.process,
         start: o.invoke / 1e6,
         end: o.return < 0 ? null : o.return / 1e6
       }))
@@ -64,7 +63,8 @@ const Counterexample = (() => {
   function drawLanes(drawing, found, width, open) {
     const narrow = width < 560;
     const rowHeight = narrow ? 66 : 58;
-    const scale = timeScale(found.operations, [narrow ? 4 : 92, width - (open ? 60 : 14)]);
+    const left = 84 + 8 * Math.max(...found.operations.map(o => String(o.process).length));
+    const scale = timeScale(found.operations, [narrow ? 4 : left, width - (open ? 60 : 14)]);
     const { times, x, range } = scale;
     const rows = lanes(found.operations, x, narrow);
     const y = o => rows.findIndex(row => row.includes(o)) * rowHeight + 34;
@@ -77,7 +77,7 @@ const Counterexample = (() => {
     eventLines(svg, scale, bottom, width);
     if (!narrow) {
       rows.forEach(row => Svg.add(svg, "text", { class: "client", x: 0, y: y(row[0]) + 5 },
-        "client " + row[0].client));
+        "process " + row[0].process));
     }
     arrows(svg, found, x, y, width);
     bars(svg, found, scale, y, width, narrow);
@@ -97,18 +97,18 @@ const Counterexample = (() => {
   const size = (svg, width, height) =>
     Svg.set(svg, { height, viewBox: `0 0 ${width} ${height}` });
 
-  // A lane for each client, or for each operation if texts of one client would overlap.
+  // A lane for each process, or for each operation if texts of one process would overlap.
   function lanes(all, x, narrow) {
     const operations = byStart(all);
-    const clients = [...new Set(operations.map(o => o.client))]
-      .map(client => operations.filter(o => o.client === client));
-    const crowded = clients.some(own => own.slice(1).some((b, i) =>
+    const processes = [...new Set(operations.map(o => o.process))]
+      .map(process => operations.filter(o => o.process === process));
+    const crowded = processes.some(own => own.slice(1).some((b, i) =>
       x(b.start) - x(own[i].start) < (own[i].text.length + own[i].node.length + 14) * 7.5));
-    return narrow || crowded ? operations.map(o => [o]) : clients;
+    return narrow || crowded ? operations.map(o => [o]) : processes;
   }
 
   const description = operations => byStart(operations)
-    .map(o => `client ${o.client}: ${o.text}, ${Format.outcomes[o.outcome]}`).join("; ");
+    .map(o => `process ${o.process}: ${o.text}, ${Format.outcomes[o.outcome]}`).join("; ");
 
   function eventLines(parent, { times, x }, bottom, width) {
     for (const t of times) {
@@ -140,7 +140,7 @@ const Counterexample = (() => {
       const mark = wrong ? "✕ " : ["", "failed: ", "indeterminate: "][o.outcome];
       const label = Svg.add(text, "tspan");
       if (o.node) Svg.add(text, "tspan", { class: "by" }, `, by ${o.node}`);
-      const prefix = (narrow ? `client ${o.client}: ` : "") + mark;
+      const prefix = (narrow ? `process ${o.process}: ` : "") + mark;
       const minX = narrow ? 0 : range[0];
       const room = fit(text, label, prefix, o.text, width - 4 - minX);
       Svg.set(text, { x: Math.max(minX, Math.min(x(o.start), width - room - 4)) });

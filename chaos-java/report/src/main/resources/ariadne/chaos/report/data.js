@@ -55,7 +55,7 @@ const Data = (() => {
     }),
     timelines: spans(raw.timelines)
       .map(t => ({ ...t, at: seconds(t.at), operations: operations(t.operations) })),
-    counterexample: Counterexample.read(raw.counterexample, raw.clients),
+    counterexample: Counterexample.read(raw.counterexample),
     // The index of the window at a time.
     windowAt: t => Math.max(0, Math.min(windows.length - 1, Math.floor(t / width)))
   };

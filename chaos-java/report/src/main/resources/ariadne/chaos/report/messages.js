@@ -6,7 +6,7 @@ const Messages = (() => {
   const right = 16;
   const top = 26;
 
-  const rank = name => name.startsWith("client ") ? 0 : Data.nodes.includes(name) ? 1 : 2;
+  const rank = name => name.startsWith("process ") ? 0 : Data.nodes.includes(name) ? 1 : 2;
   const columns = messages => [...new Set(messages.flatMap(m => [m.from, m.to]))].sort((a, b) =>
     rank(a) - rank(b) || a.localeCompare(b, "en", { numeric: true }));
 
@@ -63,7 +63,7 @@ const Messages = (() => {
     };
     for (const name of names) {
       Svg.add(svg, "text", { class: "name", x: x(name), y: 14, "text-anchor": "middle" },
-        gap < 80 ? name.replace("client ", "c") : name);
+        gap < 80 ? name.replace("process ", "p") : name);
       Svg.add(svg, "line", { class: "lane", x1: x(name), x2: x(name), y1: top, y2: height });
       for (const down of Data.down.filter(d => d.node === name)) {
         const [from, to] = [place(down.start), place(down.end)];

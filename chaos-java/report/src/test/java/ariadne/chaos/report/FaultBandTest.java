@@ -9,7 +9,8 @@ final class FaultBandTest {
   @Test
   void labelsHaveTheLetterOfTheKindAndANumber() {
     FaultRecord pause =
-        new FaultRecord("pause", "", "n1", List.of(), "", 30, 40, "", new FaultLook("Z", "pink"));
+        new FaultRecord(
+            "pause", "", "n1", List.of(), "", 30, 40, "", new FaultLook("Z", "pink"), "");
     List<FaultBand> bands = FaultBand.of(List.of(pause, fault("smoke", 10, 20)), 100);
     assertThat(bands).extracting(FaultBand::label).containsExactly("S1", "Z2");
     assertThat(bands).extracting(FaultBand::colour).containsExactly("earth", "pink");
@@ -35,6 +36,7 @@ final class FaultBandTest {
   }
 
   private static FaultRecord fault(String kind, long start, long end) {
-    return new FaultRecord(kind, "", "n1", List.of(), "SIGKILL", start, end);
+    return new FaultRecord(
+        kind, "", "n1", List.of(), "SIGKILL", start, end, "", SampleReports.look(kind), "");
   }
 }

@@ -114,7 +114,10 @@ final class OperationTimelineTest {
               List.of("n1"),
               "SIGKILL",
               i * 300_000_000L,
-              i * 300_000_000L + 100_000_000));
+              i * 300_000_000L + 100_000_000,
+              "",
+              SampleReports.look("kill"),
+              ""));
     }
     List<OperationTimeline> timelines =
         OperationTimeline.of(run, FaultBand.of(many, run.endNanos()), run.endNanos());

@@ -181,7 +181,7 @@ final class ReportPageBrowserTest {
       messages.add(
           new DrawnMessage(
               "n" + i,
-              i == 3 ? "n3" : "client 7",
+              i == 3 ? "n3" : "process 7",
               text,
               20_000_000_000L + i * 1_000_000,
               20_010_000_000L + i * 1_000_000,

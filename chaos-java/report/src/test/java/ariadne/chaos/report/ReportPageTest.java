@@ -87,14 +87,13 @@ final class ReportPageTest {
                 60_000_000_000L,
                 HOSTILE,
                 List.of(HOSTILE),
-                List.of(
-                    new FaultRecord(HOSTILE, HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE, 1, 2)),
+                List.of(hostileFault()),
                 List.of(new ElectedLeader(HOSTILE, 0)),
                 List.of(hostileState),
                 List.of(hostileState),
                 new TimeSpan(0, 1),
                 new Exercise(1, 1, false, 1, 1, 1, 0)),
-            new ReportVerdict(VerdictKind.INVALID, HOSTILE, HOSTILE),
+            hostileVerdict(),
             Optional.of(
                 new CounterexampleDrawing(
                     HOSTILE,
@@ -109,7 +108,8 @@ final class ReportPageTest {
                     new MessageDrawing(
                         List.of(new DrawnMessage(HOSTILE, HOSTILE, HOSTILE, 1, 2, HOSTILE, 1)),
                         HOSTILE))),
-            new TestFacts(1, 0, 0, 0, List.of(new TestFacts.CheckFact(HOSTILE, HOSTILE, 1))),
+            new TestFacts(
+                1, 0, 0, 0, List.of(new TestFacts.CheckFact(HOSTILE, HOSTILE, 1, HOSTILE))),
             List.of(hostile),
             false,
             List.of(HOSTILE),
@@ -121,7 +121,7 @@ final class ReportPageTest {
                     new NodeFacts.ProcessRow(
                         HOSTILE, 0, Optional.of(1L), Optional.of(2L), HOSTILE)),
                 List.of(
-                    new NodeFacts.Downtime(HOSTILE, 1, 2, HOSTILE, FaultLook.ofUnknown(HOSTILE)))));
+                    new NodeFacts.Downtime(HOSTILE, 1, 2, HOSTILE, SampleReports.look(HOSTILE)))));
     String page = ReportPage.of(run);
     assertThat(page).doesNotContain("<script>alert");
     assertThat(scripts(page)).isEqualTo(scripts(ReportPage.of(sample)));
@@ -230,5 +230,29 @@ final class ReportPageTest {
     CardEvidence evidence = new CardEvidence(HOSTILE, List.of(HOSTILE), List.of(), List.of());
     List<FileLink> links = List.of(new FileLink(HOSTILE, HOSTILE));
     return new FindingCard(HOSTILE, HOSTILE, HOSTILE + ".", HOSTILE, evidence, HOSTILE, links);
+  }
+
+  private static FaultRecord hostileFault() {
+    return new FaultRecord(
+        HOSTILE,
+        HOSTILE,
+        HOSTILE,
+        List.of(HOSTILE),
+        HOSTILE,
+        1,
+        2,
+        "",
+        SampleReports.look(HOSTILE),
+        HOSTILE);
+  }
+
+  private static ReportVerdict hostileVerdict() {
+    return new ReportVerdict(
+        VerdictKind.INVALID,
+        HOSTILE,
+        HOSTILE,
+        List.of(),
+        new ReportVerdict.VerdictBrief(
+            List.of(HOSTILE), List.of(new RunReport.CoverageNote(HOSTILE, HOSTILE)), HOSTILE));
   }
 }

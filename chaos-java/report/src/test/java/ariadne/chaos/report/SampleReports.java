@@ -146,10 +146,7 @@ final class SampleReports {
           new ReportVerdict(
               kind,
               "Linearizable",
-              ReportFormatter.count(size)
-                  + " operations on 40 keys, against five nodes that were partitioned, killed and"
-                  + " paused, with skewed clocks. The order in the chain explains every response. A"
-                  + " second check, without the chain, agrees.");
+              ReportFormatter.count(size) + " operations on 40 keys succeeded on five nodes.");
       case INVALID ->
           new ReportVerdict(
               kind,
@@ -169,13 +166,13 @@ final class SampleReports {
     return switch (kind) {
       case VALID, PARTIAL ->
           List.of(
-              new TestFacts.CheckFact("witness", "passed", 0.21),
-              new TestFacts.CheckFact("zones", "passed", 0.34));
+              new TestFacts.CheckFact("witness", "passed", 0.21, "40 keys"),
+              new TestFacts.CheckFact("zones", "passed", 0.34, "40 keys"));
       case INVALID ->
           List.of(
-              new TestFacts.CheckFact("zones", "failed", 0.34),
-              new TestFacts.CheckFact("witness", "failed", 0.2));
-      case UNKNOWN -> List.of(new TestFacts.CheckFact("search", "undecided", 61.2));
+              new TestFacts.CheckFact("zones", "failed", 0.34, "40 keys"),
+              new TestFacts.CheckFact("witness", "failed", 0.2, "40 keys"));
+      case UNKNOWN -> List.of(new TestFacts.CheckFact("search", "undecided", 61.2, "40 keys"));
     };
   }
 
@@ -270,7 +267,8 @@ final class SampleReports {
       double from,
       double to,
       String... down) {
-    return new FaultRecord(kind, shape, target, List.of(down), mechanism, at(from), at(to));
+    return new FaultRecord(
+        kind, shape, target, List.of(down), mechanism, at(from), at(to), "", look(kind), "");
   }
 
   private static long at(double seconds) {
@@ -424,5 +422,9 @@ final class SampleReports {
             node ->
                 new NodeFacts.Downtime(
                     node, fault.startNanos(), fault.endNanos(), fault.kind(), fault.look()));
+  }
+
+  static FaultLook look(String kind) {
+    return new FaultLook(kind.substring(0, 1).toUpperCase(Locale.ROOT), "earth");
   }
 }

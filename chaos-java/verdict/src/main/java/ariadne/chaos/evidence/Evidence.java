@@ -1,5 +1,7 @@
 package ariadne.chaos.evidence;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +35,17 @@ public record Evidence(
    * @param longestSilence a description of it; empty if none was long
    */
   public record Availability(
-      boolean tooLow, Optional<Double> shareWithQuorum, String longestSilence) {}
+      boolean tooLow, Optional<Double> shareWithQuorum, String longestSilence) {
+    /** The figure that {@code --served} judges, rounded down to one decimal. */
+    public Optional<BigDecimal> percentWithQuorum() {
+      return shareWithQuorum.map(
+          share ->
+              BigDecimal.valueOf(share)
+                  .movePointRight(2)
+                  .setScale(1, RoundingMode.FLOOR)
+                  .stripTrailingZeros());
+    }
+  }
 
   /** The processes of one node, in the order of their starts. */
   public List<NodeRun> runsOf(String node) {

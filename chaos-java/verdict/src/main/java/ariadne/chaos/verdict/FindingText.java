@@ -16,6 +16,7 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
+import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -56,10 +57,41 @@ public record FindingText(Evidence evidence, Contract contract) {
     };
   }
 
+  /** The field's term for a finding. Unlike the {@link #title}, it identifies no stored cause. */
+  public String name(TestFinding finding) {
+    return switch (finding.type()) {
+      case INVALID_HISTORY ->
+          FindingGroup.anomaly(title(finding)).map(FindingText::name).orElse(title(finding));
+      case LOST_WRITES -> "lost write";
+      case FATAL_SIGNAL, UNEXPLAINED_EXIT, EXIT_UNDER_FAULT -> "crash";
+      case FAILS_TO_START, NO_RECOVERY, NEEDS_RESTART -> "failed recovery";
+      default -> finding.type().label().replace('-', ' ');
+    };
+  }
+
+  /** The field's term for an anomaly. One read without an element does not prove its loss. */
+  public static String name(AnomalyKind kind) {
+    return switch (kind) {
+      case LOST_ELEMENT -> "missing element";
+      case LOST_WRITE -> "lost write";
+      case DUPLICATE, DUPLICATE_ELEMENT -> "duplicate";
+      case WRONG_REFUSAL -> "false cas mismatch";
+      case INTERNAL -> "internal inconsistency";
+      case G0, G0_PROCESS, G0_REALTIME -> "write cycle";
+      case G1A -> "aborted read";
+      case G1B -> "intermediate read";
+      case G1C, G1C_PROCESS, G1C_REALTIME -> "circular information flow";
+      case G_SINGLE -> "read skew";
+      case G_SINGLE_PROCESS, G_SINGLE_REALTIME -> "stale read";
+      case G_NONADJACENT, G2, G2_PROCESS, G2_REALTIME -> "anti-dependency cycle";
+      default -> kind.label();
+    };
+  }
+
   private String observation(TestFinding finding) {
     return switch (finding.basis()) {
       case HistoryBasis history ->
-          losses(history)
+          losses(finding, history)
               + history.check().explanation()
               + history.check().doubt().map(it -> " This assumes that " + it + ".").orElse("");
       case ExitBasis exit -> exit(finding, exit.run());
@@ -72,7 +104,7 @@ public record FindingText(Evidence evidence, Contract contract) {
     };
   }
 
-  private String losses(HistoryBasis basis) {
+  private String losses(TestFinding finding, HistoryBasis basis) {
     MissingWrites lost = evidence.history().lost();
     int count = lost.acknowledgedNanos().size();
     long reappeared = evidence.history().reappeared();
@@ -93,7 +125,8 @@ public record FindingText(Evidence evidence, Contract contract) {
                             + " though its settings promise to keep them")
             .orElse("");
     boolean showsOtherAnomaly =
-        basis.lostBeyondContract().equals(Optional.of(0L))
+        finding.type() != FindingType.LOST_WRITES
+            && basis.lostBeyondContract().equals(Optional.of(0L))
             && !basis.check().equals(evidence.history().whole());
     return count == 0 || showsOtherAnomaly
         ? late

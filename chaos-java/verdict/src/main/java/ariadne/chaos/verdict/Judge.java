@@ -14,8 +14,6 @@ import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.faults.FaultKind;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -148,13 +146,7 @@ public final class Judge {
     }
     return evidence
         .availability()
-        .shareWithQuorum()
-        .map(
-            share ->
-                BigDecimal.valueOf(share)
-                    .movePointRight(2)
-                    .setScale(1, RoundingMode.FLOOR)
-                    .stripTrailingZeros())
+        .percentWithQuorum()
         .filter(
             percent ->
                 contract

@@ -63,6 +63,18 @@ public record TestFinding(
         type, type.standing(), nodes, nanos, basis, Optional.empty(), Optional.empty());
   }
 
+  /** The same finding about a history, with another proof. */
+  public TestFinding explainedBy(String explanation) {
+    HistoryBasis old = (HistoryBasis) basis;
+    HistoryCheck check = old.check();
+    HistoryBasis explained =
+        new HistoryBasis(
+            new HistoryCheck(
+                check.validity(), check.anomaly(), explanation, check.failedNanos(), check.doubt()),
+            old.lostBeyondContract());
+    return new TestFinding(type, standing, nodes, nanos, explained, fault, declaration);
+  }
+
   TestFinding after(Optional<InjectedFault> preceding) {
     return new TestFinding(type, standing, nodes, nanos, basis, preceding, declaration);
   }

@@ -1,0 +1,201 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.LostWrites;
+import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.page.CounterexampleOperations;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.FindingType;
+import ariadne.chaos.verdict.TestFinding;
+import ariadne.chaos.verdict.TestFinding.ExitBasis;
+import ariadne.chaos.verdict.TestFinding.HistoryBasis;
+import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.checker.model.Action;
+import ariadne.checker.model.Call;
+import ariadne.checker.verdict.CallFormatter;
+import ariadne.checker.verdict.Counterexample;
+import ariadne.checker.verdict.Counterexample.AnomalyKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The opening of an invalid verdict: what happened, on which nodes, and under which faults.
+ *
+ * @param anomaly see {@link FindingText#name(TestFinding)}
+ * @param nodes that gave the wrong response, acknowledged the lost write, or failed
+ * @param observation a sentence that begins with those nodes
+ * @param faultLines sentences about the faults on those nodes
+ */
+public record FailureLead(
+    String anomaly, List<String> nodes, String observation, List<String> faultLines) {
+  /** Empty unless the test failed, and its evidence has a node and a time. */
+  public static Optional<FailureLead> of(JudgedTest test) {
+    return test.decisive()
+        .filter(TestFinding::failsTest)
+        .flatMap(
+            finding ->
+                switch (finding.basis()) {
+                  case HistoryBasis history ->
+                      test.counterexample().flatMap(found -> ofHistory(test, finding, found));
+                  case ExitBasis exit when exit.run().end() == NodeRun.RunEnd.EXITED ->
+                      Optional.of(ofExit(test, finding, exit.run()));
+                  case ProbeBasis probe -> Optional.of(ofRecovery(test, finding));
+                  default -> Optional.empty();
+                });
+  }
+
+  /** The lines that follow the headline. */
+  public List<String> lines() {
+    return Stream.concat(
+            Stream.of(FindingText.capitalized(anomaly) + ": " + observation), faultLines.stream())
+        .toList();
+  }
+
+  /** The faults as one paragraph. */
+  public String faults() {
+    return String.join(" ", faultLines);
+  }
+
+  private static FailureLead ofExit(JudgedTest test, TestFinding finding, NodeRun run) {
+    long end = run.endNanos();
+    long since = Math.min(run.startNanos(), finding.fault().map(it -> it.startNanos()).orElse(end));
+    List<String> nodes = List.of(run.node());
+    return new FailureLead(
+        test.text().name(finding),
+        nodes,
+        "%s exited with %s at %s."
+            .formatted(run.node(), FindingText.ending(run), ReportFormatter.time(end, 1)),
+        faultText(test).around(nodes, new TimeSpan(end, end), new TimeSpan(since, end)));
+  }
+
+  private static FailureLead ofRecovery(JudgedTest test, TestFinding finding) {
+    return new FailureLead(
+        test.text().name(finding),
+        finding.nodes(),
+        ReportFormatter.listed(finding.nodes())
+            + (finding.type() == FindingType.FAILS_TO_START
+                ? " exited at every start."
+                : " stayed unavailable."),
+        List.of(faultText(test).last(finding.nodes().getFirst(), finding.fault())));
+  }
+
+  private static Optional<FailureLead> ofHistory(
+      JudgedTest test, TestFinding finding, Counterexample found) {
+    Optional<Call> lost =
+        LostWrites.shownBy(found, test.evidence().history().lost())
+            .filter(write -> finding.type() == FindingType.LOST_WRITES);
+    List<Call> subjects =
+        lost.or(() -> Optional.ofNullable(found.culprit()))
+            .map(List::of)
+            .orElse(found.operations());
+    List<String> nodes =
+        subjects.stream().flatMap(call -> node(call).stream()).distinct().sorted().toList();
+    if (nodes.isEmpty()) {
+      return Optional.empty();
+    }
+    String predicate =
+        lost.map(FailureLead::loss)
+            .or(
+                () ->
+                    new CounterexampleOperations(
+                            found, test.analysis().history(), test.workload().model())
+                        .contradicted()
+                        .flatMap(earlier -> contradiction(found, earlier)))
+            .orElseGet(() -> responses(found.kind(), subjects));
+    TimeSpan window = span(Stream.concat(subjects.stream(), found.operations().stream()).toList());
+    TimeSpan at = span(subjects);
+    return Optional.of(
+        new FailureLead(
+            lost.isPresent() ? test.text().name(finding) : FindingText.name(found.kind()),
+            nodes,
+            FindingText.plain(ReportFormatter.listed(nodes) + " " + predicate + "."),
+            faultText(test)
+                .around(
+                    nodes,
+                    at,
+                    lost.isPresent() ? new TimeSpan(at.startNanos(), window.endNanos()) : window)));
+  }
+
+  private static String loss(Call write) {
+    return "acknowledged %s at %s, but no final read shows it"
+        .formatted(written(write), ReportFormatter.time(write.returnedNanos(), 1));
+  }
+
+  /** The wrong response beside an earlier one, if their values alone show the anomaly. */
+  private static Optional<String> contradiction(Counterexample found, Call earlier) {
+    Call wrong = found.culprit();
+    String after =
+        ", %safter %s had "
+            .formatted(
+                CallFormatter.span(earlier, wrong),
+                node(earlier).equals(node(wrong)) ? "it" : node(earlier).orElse("a node"));
+    Object value = wrong.completion().value();
+    if (found.kind() == AnomalyKind.STALE_READ && !(wrong.action() instanceof Action.Described)) {
+      return Optional.of(
+          (wrong.action().isReadOnly() ? "returned " : "matched ")
+              + CallFormatter.value(wrong.valueBefore())
+              + after
+              + (earlier.action().isReadOnly() ? "returned " : "acknowledged ")
+              + CallFormatter.value(earlier.valueAfter()));
+    }
+    if (found.kind() == AnomalyKind.DUPLICATE
+        && !(value instanceof Collection)
+        && Objects.equals(value, earlier.completion().value())) {
+      return Optional.of("returned " + CallFormatter.value(value) + after + "returned the same");
+    }
+    if (wrong.action() instanceof Action.ReadSet read
+        && earlier.action() instanceof Action.Add add
+        && !read.elements().contains(add.element())) {
+      return Optional.of("lacked " + written(earlier) + after + "acknowledged it");
+    }
+    return Optional.empty();
+  }
+
+  private static String responses(AnomalyKind kind, List<Call> calls) {
+    Call first = calls.getFirst();
+    String when = " at " + ReportFormatter.time(span(calls).endNanos(), 1);
+    boolean isTransaction = first.invocation().f().equals("txn");
+    if (calls.size() > 1) {
+      return "ran "
+          + calls.size()
+          + " incompatible "
+          + (isTransaction ? "transactions" : "operations")
+          + when;
+    }
+    if (kind == AnomalyKind.LOST_WRITE) {
+      return "acknowledged " + written(first) + when + ", but it is in no chain";
+    }
+    return first.action() instanceof Action.Read || first.action() instanceof Action.FailedCas
+        ? "returned " + CallFormatter.value(first.valueBefore()) + when
+        : "answered the "
+            + (isTransaction ? "transaction" : first.invocation().f())
+            + when
+            + " wrongly";
+  }
+
+  private static String written(Call write) {
+    return CallFormatter.value(LostWrites.written(write.invocation()));
+  }
+
+  private static Optional<String> node(Call call) {
+    return Optional.ofNullable(call.completion()).map(it -> it.node());
+  }
+
+  private static TimeSpan span(List<Call> calls) {
+    return new TimeSpan(
+        calls.stream().mapToLong(Call::invokedNanos).min().orElseThrow(),
+        calls.stream()
+            .mapToLong(call -> Math.max(call.invokedNanos(), call.returnedNanos()))
+            .max()
+            .orElseThrow());
+  }
+
+  private static NodeFaultText faultText(JudgedTest test) {
+    return new NodeFaultText(test.recorded().faults(), test.recorded().cutLinks());
+  }
+}

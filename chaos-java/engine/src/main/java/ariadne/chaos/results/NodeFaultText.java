@@ -1,0 +1,162 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
+import ariadne.faults.Grudge;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Describes the faults on a node around an operation. It states their timing, and claims no cause.
+ *
+ * @param cutLinks of the partitions whose links are known
+ */
+record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutLinks) {
+  private static final int MAX_SENTENCES = 2;
+
+  /**
+   * Short sentences, the most relevant first. Of several nodes, each gets one at most.
+   *
+   * @param at the operation; all kinds of faults that overlap it are named
+   * @param window the whole counterexample; of its other faults, restarts and near ones come first
+   */
+  List<String> around(List<String> nodes, TimeSpan at, TimeSpan window) {
+    if (faults.isEmpty()) {
+      return List.of("The test had no faults.");
+    }
+    List<String> sentences =
+        nodes.stream()
+            .flatMap(
+                node -> sentences(node, at, window).limit(nodes.size() == 1 ? MAX_SENTENCES : 1))
+            .toList();
+    return sentences.isEmpty()
+        ? List.of("No fault was active on " + ReportFormatter.listed(nodes) + " at that time.")
+        : sentences;
+  }
+
+  /** A sentence about the fault that a node did not recover from, or else its last one. */
+  String last(String node, Optional<InjectedFault> preceding) {
+    return preceding
+        .filter(fault -> hits(fault, node))
+        .or(
+            () ->
+                faults.stream()
+                    .filter(fault -> hits(fault, node))
+                    .max(Comparator.comparingLong(InjectedFault::startNanos)))
+        .map(
+            fault ->
+                "%s %s at %s."
+                    .formatted(
+                        node,
+                        predicate(node, List.of(fault)),
+                        ReportFormatter.time(fault.startNanos(), 1)))
+        .orElse("No fault hit " + node + ".");
+  }
+
+  private Stream<String> sentences(String node, TimeSpan at, TimeSpan window) {
+    Map<FaultKind, List<InjectedFault>> byKind = new LinkedHashMap<>();
+    faults.stream()
+        .filter(fault -> hits(fault, node) && distance(fault, window) == 0)
+        .sorted(Comparator.comparingLong(fault -> distance(fault, at)))
+        .forEach(
+            fault -> byKind.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault));
+    List<String> active = new ArrayList<>();
+    boolean endedEarly = false;
+    List<InjectedFault> nearby = new ArrayList<>();
+    for (List<InjectedFault> ofKind : byKind.values()) {
+      List<InjectedFault> overlapping = firstOverlapping(ofKind, at);
+      if (overlapping.isEmpty()) {
+        nearby.add(ofKind.getFirst());
+      } else {
+        active.add(predicate(node, overlapping));
+        endedEarly |= overlapping.stream().anyMatch(fault -> fault.endNanos() < at.endNanos());
+      }
+    }
+    List<String> clauses = new ArrayList<>();
+    if (!active.isEmpty()) {
+      clauses.add(
+          ReportFormatter.listed(active) + (endedEarly ? " during the request" : " at that time"));
+    }
+    nearby.stream()
+        .sorted(Comparator.comparing(fault -> !fault.kind().traits().restartsNodes()))
+        .forEach(fault -> clauses.add(predicate(node, List.of(fault)) + timing(fault, at)));
+    return clauses.stream().map(clause -> node + " " + clause + ".");
+  }
+
+  /** Only simultaneous faults: successive partitions must not add up to an isolation. */
+  private static List<InjectedFault> firstOverlapping(List<InjectedFault> faults, TimeSpan at) {
+    List<InjectedFault> all = faults.stream().filter(fault -> distance(fault, at) == 0).toList();
+    long firstEnd = all.stream().mapToLong(InjectedFault::endNanos).min().orElse(0);
+    return all.stream().filter(fault -> fault.startNanos() <= firstEnd).toList();
+  }
+
+  /** The fault {@code lead} names only the winner, and cuts off any other node. */
+  private boolean hits(InjectedFault fault, String node) {
+    return cutLinks.containsKey(fault)
+        ? cutLinks.get(fault).cuts().stream()
+            .anyMatch(cut -> cut.from().equals(node) || cut.to().equals(node))
+        : fault.hits(node) || fault.kind() == FaultKind.LEAD;
+  }
+
+  private static long distance(InjectedFault fault, TimeSpan span) {
+    return Math.max(
+        0, Math.max(fault.startNanos() - span.endNanos(), span.startNanos() - fault.endNanos()));
+  }
+
+  private static String timing(InjectedFault fault, TimeSpan at) {
+    if (fault.startNanos() > at.endNanos()) {
+      return " " + ReportFormatter.duration(distance(fault, at)) + " later";
+    }
+    return fault.kind().traits().restartsNodes()
+        ? " " + ReportFormatter.duration(at.startNanos() - fault.startNanos()) + " earlier"
+        : " until " + ReportFormatter.duration(distance(fault, at)) + " earlier";
+  }
+
+  private String predicate(String node, List<InjectedFault> ofOneKind) {
+    FaultKind kind = ofOneKind.getFirst().kind();
+    return switch (kind) {
+      case PARTITION -> partition(node, ofOneKind);
+      case POWER -> "lost power";
+      case CLOCK -> "had clock skew";
+      case DISK -> "had a disk fault";
+      case CORRUPTION -> "had its data corrupted";
+      case MEMBERSHIP -> "was replaced";
+      case LEAD -> "was in forced elections";
+      default -> "was " + kind.traits().done();
+    };
+  }
+
+  private String partition(String node, List<InjectedFault> partitions) {
+    if (!cutLinks.keySet().containsAll(partitions)) {
+      return "was in a partition that leaked";
+    }
+    Set<String> unheard = new TreeSet<>();
+    Set<String> unreached = new TreeSet<>();
+    for (InjectedFault partition : partitions) {
+      for (DirectedLink cut : cutLinks.get(partition).cuts()) {
+        if (cut.to().equals(node)) {
+          unheard.add(cut.from());
+        } else if (cut.from().equals(node)) {
+          unreached.add(cut.to());
+        }
+      }
+    }
+    if (unheard.equals(unreached)) {
+      return "was cut off from " + ReportFormatter.listed(unheard);
+    }
+    String hear = "hear " + ReportFormatter.listed(unheard);
+    String send = "send to " + ReportFormatter.listed(unreached);
+    return "could not "
+        + (unreached.isEmpty() ? hear : unheard.isEmpty() ? send : hear + " or " + send);
+  }
+}

@@ -1,0 +1,127 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.plan.FailoverDefaults;
+import ariadne.chaos.plan.SpecRules;
+import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.workload.Workloads;
+import ariadne.command.BadInput;
+import ariadne.command.Launcher;
+import ariadne.command.ShellQuotes;
+import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The gaps of a test that passed, and a stronger run on the same target.
+ *
+ * @param injected the kinds of faults that had an effect
+ */
+public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
+  /** The faults that any database should be tested with. */
+  private static final List<Map.Entry<FaultKind, String>> BASIC_FAULTS =
+      List.of(
+          Map.entry(FaultKind.PARTITION, "partitions"),
+          Map.entry(FaultKind.KILL, "kills"),
+          Map.entry(FaultKind.PAUSE, "pauses"),
+          Map.entry(FaultKind.CLOCK, "clock skew"),
+          Map.entry(FaultKind.POWER, "power cuts"),
+          Map.entry(FaultKind.DISK, "disk errors"));
+
+  private static final int MORE_ROUNDS = 10;
+
+  /** The most important conditions that the test did not create. */
+  String untested() {
+    List<String> gaps = new ArrayList<>();
+    for (Map.Entry<FaultKind, String> fault : BASIC_FAULTS) {
+      FaultKind kind = fault.getKey();
+      if (!injected.contains(kind) && (plan.nodes() > 1 || !kind.traits().needsOthers())) {
+        gaps.add(fault.getValue());
+      }
+    }
+    if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
+      gaps.add("rapid failovers");
+    }
+    gaps.add("other workloads");
+    return (plan.rounds() > 1 ? "in the last round: " : "") + String.join(", ", gaps);
+  }
+
+  String nextCommand() {
+    return Launcher.named("./ariadne " + next().getFirst())
+        + ShellQuotes.words(next().subList(1, next().size()));
+  }
+
+  /**
+   * The subcommand and arguments of the stronger run: the failover pace, and after it a hunt. A
+   * database that the lab did not start can only get more rounds.
+   */
+  public List<String> next() {
+    if (plan.target() instanceof ExternalTarget) {
+      List<String> words = new ArrayList<>(List.of("test"));
+      int rounds = Math.min(SpecRules.MAX_ROUNDS, MORE_ROUNDS * plan.rounds());
+      words.addAll(plan.next().with(it -> it.rounds = rounds).arguments());
+      return words;
+    }
+    if (!canPaceFailovers()) {
+      return onSameTarget("hunt", TestSpec.DEFAULT_NODES);
+    }
+    List<String> words = onSameTarget("test", FailoverDefaults.NODES);
+    words.addAll(TestSpec.option("--pace", FaultPace.FAILOVER.label()));
+    return words;
+  }
+
+  /** Only a partition that had an effect shows that the lab can isolate this target's nodes. */
+  private boolean canPaceFailovers() {
+    if (plan.pace() == FaultPace.FAILOVER || !injected.contains(FaultKind.PARTITION)) {
+      return false;
+    }
+    String named = plan.target().folder().property("nemesis", FaultKind.PARTITION.label());
+    try {
+      List<String> faults = FailoverDefaults.faults(plan.contract(), List.of(named.split(",")));
+      return SpecRules.checked(
+              plan.with(
+                  it -> {
+                    it.pace = FaultPace.FAILOVER;
+                    it.schedule = "";
+                    it.nemeses = faults;
+                  }))
+          .pacesFailovers();
+    } catch (BadInput | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** Keeps the options that describe the database, and leaves faults and load to the command. */
+  private List<String> onSameTarget(String command, int defaultNodes) {
+    List<String> words = new ArrayList<>(List.of(command));
+    if (!plan.program().folder().isEmpty()) {
+      words.addAll(TestSpec.option("--target", plan.program().folder()));
+    }
+    words.addAll(plan.targetOptions());
+    boolean isDefaultOfPace =
+        plan.workload().equals(Workloads.withSetting("register", Workloads.SKEWED));
+    words.addAll(
+        unlessDefault("workload", isDefaultOfPace ? "register" : plan.workload(), "register"));
+    if (plan.hosts().isRemote()) {
+      words.addAll(TestSpec.option("--nodes", plan.nodes()));
+    } else if (!plan.isOwnDatabase()) {
+      words.addAll(unlessDefault("nodes", plan.nodes(), defaultNodes));
+    }
+    words.addAll(
+        unlessDefault("start-seconds", plan.startSeconds(), TestSpec.DEFAULT_START_SECONDS));
+    if (plan.sparesMajority()) {
+      words.add("--spare-majority");
+    }
+    words.addAll(unlessDefault("store", plan.store(), TestSpec.DEFAULT_STORE));
+    return words;
+  }
+
+  private List<String> unlessDefault(String name, Object value, Object fallback) {
+    return value.toString().equals(plan.target().folder().property(name, fallback.toString()))
+        ? List.of()
+        : TestSpec.option("--" + name, value);
+  }
+}

@@ -1,0 +1,122 @@
+package ariadne.chaos.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.TestFixture;
+import ariadne.faults.FaultKind;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class FailureLeadTest {
+  private static JudgedTest judged(TestFixture run) {
+    return run.withInjected(
+            NodeFaultTextTest.fault(FaultKind.CLOCK, "n3", 2, 4),
+            NodeFaultTextTest.fault(FaultKind.KILL, "n2", 6, 7))
+        .result(Path.of("store"));
+  }
+
+  private static List<String> lines(TestFixture run) {
+    return FailureLead.of(judged(run)).orElseThrow().lines();
+  }
+
+  private static TestFixture stale() {
+    return TestFixture.of("register")
+        .ok(1, "n1", "write", 1, "1")
+        .ok(2, "n1", "write", 1, "2")
+        .ok(3, "n3", "read", 1, "1");
+  }
+
+  @Test
+  void aStaleReadNamesTheNodeThatAnswered() {
+    assertThat(lines(stale().ok(21, "n3", "read", 1, "2")))
+        .containsExactly(
+            "Stale read: n3 returned 1, 999 ms after n1 had acknowledged 2.",
+            "n3 had clock skew at that time.");
+  }
+
+  @Test
+  void aWriteThatOneFinalReadShowsIsNotLost() {
+    assertThat(lines(stale().ok(21, "n3", "read", 1, "1").ok(22, "n1", "read", 1, "2")).getFirst())
+        .startsWith("Stale read: ");
+  }
+
+  @Test
+  void aLossIsProvedByALostWriteAndNotByAnEarlierStaleRead() {
+    for (long key : List.of(1L, 2L)) {
+      TestFixture run =
+          stale()
+              .ok(4, "n1", "write", key, "3")
+              .ok(5, "n2", "write", key, "4")
+              .ok(21, "n1", "read", key, "3");
+      assertThat(lines(run))
+          .containsExactly(
+              "Lost write: n2 acknowledged 4 at 5.0 s, but no final read shows it.",
+              "n2 was killed 1 s later.");
+      TestSummary summary = new TestSummary(judged(run));
+      assertThat(summary.headline()).isEqualTo("Not linearizable: key " + key);
+      assertThat(summary.body())
+          .contains("are gone. Key " + key + ": read by process 0 returned 3");
+      assertThat(judged(run).findings().getFirst().nanos())
+          .as("the contract is applied to the first anomaly")
+          .isLessThan(4 * TestFixture.SECOND);
+    }
+  }
+
+  @Test
+  void anElementIsLostOnlyIfTheFinalReadsLackIt() {
+    TestFixture run =
+        TestFixture.of("set").ok(1, "n1", "add", 1, "5").ok(3, "n1", "read", 1, "#{}");
+    assertThat(lines(run))
+        .startsWith("Missing element: n1 lacked 5, 1999 ms after it had acknowledged it.");
+    assertThat(lines(run.ok(21, "n1", "read", 1, "#{}")).getFirst())
+        .startsWith("Lost write: n1 acknowledged 5 ");
+  }
+
+  @Test
+  void aQueueNamesTheNodesOfADuplicateAndOfALoss() {
+    TestFixture twice =
+        TestFixture.of("queue")
+            .ok(1, "n1", "enqueue", 1, "5")
+            .ok(2, "n1", "dequeue", 1, "5")
+            .ok(8, "n2", "dequeue", 1, "5");
+    assertThat(lines(twice))
+        .containsExactly(
+            "Duplicate: n2 returned 5, 5999 ms after n1 had returned the same.",
+            "n2 was killed 2 s earlier.");
+    TestFixture lost =
+        TestFixture.of("queue").ok(1, "n1", "enqueue", 1, "5").ok(21, "n2", "dequeue", 1, "nil");
+    assertThat(lines(lost).getFirst()).startsWith("Lost write: n1 acknowledged 5 ");
+  }
+
+  @Test
+  void aCycleNamesAllItsNodes() {
+    assertThat(lines(TestFixture.missedUpdate()))
+        .containsExactly(
+            "Lost update: n1 and n3 ran 2 incompatible transactions at 4.0 s.",
+            "n3 had clock skew at that time.");
+  }
+
+  @Test
+  void banksAndLocksNameTheNodeToo() {
+    assertThat(
+            lines(
+                TestFixture.of("bank")
+                    .ok(1, "n1", "read", 1, "{0 5}")
+                    .ok(2, "n2", "read", 1, "{0 6}")))
+        .startsWith("Wrong balance: n2 answered the read at 2.0 s wrongly.");
+    assertThat(
+            lines(TestFixture.of("lock").ok(1, "n1", "lock", 1, "8").ok(2, "n2", "lock", 1, "7")))
+        .startsWith("Old fencing number: n2 answered the lock at 2.0 s wrongly.");
+  }
+
+  @Test
+  void onlyAProvedCrashHasALead() {
+    TestFixture run = TestFixture.valid().crashed("gap");
+    assertThat(FailureLead.of(run.result(Path.of("store"))).orElseThrow().lines())
+        .containsExactly("Crash: n2 exited with code 3 at 9.0 s.", "The test had no faults.");
+    run.withInjected(NodeFaultTextTest.fault(FaultKind.PAUSE, "n2", 7, 8));
+    assertThat(FailureLead.of(run.result(Path.of("store")))).isEmpty();
+  }
+}
