@@ -320,7 +320,8 @@ public final class Checker {
     CheckBudget rest =
         new CheckBudget(Math.min(budget.timeNanos(), STEP_SEARCH_NANOS), budget.memoryBytes());
     List<Verdict> verdicts = new ParallelSearch(rest, options, since).run(keys);
-    long open = verdicts.stream().filter(Verdict.Unknown.class::isInstance).count();
+    int open = (int) verdicts.stream().filter(Verdict.Unknown.class::isInstance).count();
+    int wrong = (int) verdicts.stream().filter(Verdict.Invalid.class::isInstance).count();
     for (int i = 0; i < verdicts.size(); i++) {
       if (verdicts.get(i) instanceof Verdict.Invalid invalid) {
         failures.add(new KeyFailure(keys.get(i).key(), SEARCH, invalid));
@@ -336,8 +337,8 @@ public final class Checker {
     }
     addResult(
         SEARCH,
-        outcome(failures.size(), (int) open),
-        summary(keys.size(), failures.size(), (int) open, "there were too many orders"),
+        outcome(wrong, open),
+        summary(keys.size(), wrong, open, "there were too many orders"),
         since);
   }
 

@@ -1,10 +1,12 @@
 package ariadne.checker;
 
 import ariadne.checker.checks.LookAlikes;
+import ariadne.checker.checks.StartValue;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.History;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Call;
+import ariadne.checker.model.Calls;
 import ariadne.checker.model.Model;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
@@ -16,6 +18,7 @@ import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -76,8 +79,8 @@ public record ResultText(
         && !invalid.counterexample().sentence().contains("so its type is :info")) {
       unclearFailure(history, invalid.counterexample().key()).ifPresent(notes::add);
     }
-    if (guessed && verdict instanceof Verdict.Invalid invalid) {
-      fromBefore(invalid.counterexample(), model).ifPresent(notes::add);
+    if (verdict instanceof Verdict.Invalid invalid) {
+      fromBefore(invalid.counterexample(), history, model, guessed).ifPresent(notes::add);
     }
     if (verdict instanceof Verdict.Unknown unknown && unknown.reason().contains("memory")) {
       notes.add(MORE_MEMORY);
@@ -141,10 +144,20 @@ public record ResultText(
   }
 
   /** What nobody wrote may have been there before, or it was rounded on its way into the file. */
-  private static Optional<String> fromBefore(Counterexample found, Model model) {
+  private static Optional<String> fromBefore(
+      Counterexample found, History history, Model model, boolean guessed) {
+    boolean isRegister = model == SequentialModel.REGISTER || model == SequentialModel.CAS_REGISTER;
     boolean hasNoSource =
-        found.kind() == AnomalyKind.VALUE_FROM_NOWHERE || found.kind() == AnomalyKind.WRONG_COUNT;
-    if (!hasNoSource || found.sentence().contains(" failed")) {
+        found.kind() == AnomalyKind.VALUE_FROM_NOWHERE
+            || found.kind() == AnomalyKind.WRONG_COUNT
+            || found.kind() == AnomalyKind.READ_BEFORE_WRITE && !isRegister;
+    boolean isExcerpt =
+        isRegister
+            && history.startValue().isEmpty()
+            && Calls.byKey(history, (SequentialModel) model).stream()
+                .anyMatch(
+                    it -> Objects.equals(it.key(), found.key()) && StartValue.showsOlderValue(it));
+    if (!isExcerpt && (!guessed || !hasNoSource || found.sentence().contains(" failed"))) {
       return Optional.empty();
     }
     Call culprit = found.culprit();
@@ -156,7 +169,6 @@ public record ResultText(
           "JavaScript and some readers of JSON round numbers over 9007199254740991. Note them as"
               + " texts.");
     }
-    boolean isRegister = model == SequentialModel.REGISTER || model == SequentialModel.CAS_REGISTER;
     return Optional.of(
         "If the database held that before this history begins, note who put it there"
             + (isRegister ? ", or add --initial VALUE." : "."));

@@ -6,6 +6,7 @@ import ariadne.checker.history.History;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.model.SequentialModel;
 import java.io.StringReader;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,5 +40,39 @@ class ResultTextTest {
     String history = CALL.formatted(update, value, answer) + CALL.formatted(read, "nil", seen);
     assertThat(judge(history, true).notes()).anyMatch(line -> line.contains(note));
     assertThat(judge(history, false).notes()).noneMatch(line -> line.contains(note));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "r8 w8, true",
+    "r8 w3 w8 w3 w8 r8, true",
+    "r8 w3, true",
+    "w3 r8 w8, false",
+    "w8 w3 r8, false",
+    "r0 w3 w4 r3, false"
+  })
+  void suggestsAnInitialValueWhereOneFits(String steps, boolean fits) {
+    StringBuilder history = new StringBuilder();
+    for (String step : steps.split(" ", -1)) {
+      String value = step.substring(1);
+      history.append(CALL.formatted(step.startsWith("r") ? ":read" : ":write", value, value));
+    }
+    for (boolean guessed : new boolean[] {true, false}) {
+      ResultText text = judge(history.toString(), guessed);
+      assertThat(text.sentence()).isNotEmpty();
+      assertThat(text.notes().toString().contains("--initial")).isEqualTo(fits);
+    }
+  }
+
+  @Test
+  void eachCheckCountsOnlyItsOwnFailures() {
+    StringBuilder history = new StringBuilder();
+    for (int key = 1; key <= 3; key++) {
+      history.append(CALL.formatted(":increment :key " + key, 3, 3));
+      history.append(CALL.formatted(":count :key " + key, "nil", 3 * key));
+    }
+    assertThat(judge(history.toString(), false).checks())
+        .map(line -> line.outcome() + ": " + line.summary())
+        .containsExactly("failed: 2 of 3 keys are wrong", "passed: 1 of 1 key linearizable");
   }
 }

@@ -23,6 +23,8 @@ public final class StartValue {
   /** What databases and tests begin with, if not with nil. */
   private static final List<Object> USUAL = List.of(0L, "");
 
+  private static final int MAX_CANDIDATES = 20;
+
   private StartValue() {}
 
   /** Adds the write of the value that the registers begin with. */
@@ -81,6 +83,16 @@ public final class StartValue {
                         .flatMap(key -> key.failedUpdates().stream())
                         .noneMatch(failed -> failed.writes(value)))
             .toList();
+  }
+
+  /** Whether an unusual value among the first that were seen must be older than the history. */
+  public static boolean showsOlderValue(KeyHistory key) {
+    return key.calls().stream()
+        .filter(StartValue::shows)
+        .map(Call::valueBefore)
+        .distinct()
+        .limit(MAX_CANDIDATES)
+        .anyMatch(value -> value != null && !USUAL.contains(value) && beganWith(key, value));
   }
 
   /** Whether an operation tells what the register held before it. */
