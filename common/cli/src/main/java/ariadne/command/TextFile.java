@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +24,9 @@ public final class TextFile {
   public static final int MAX_BYTES = 32 << 20;
 
   private static final Pattern TRAILING_COMMENT = Pattern.compile("(^|\\s+)#.*");
+
+  /** Group 1 is an escape that properties files define, or a line continuation. */
+  private static final Pattern ESCAPE = Pattern.compile("(\\\\(?:[\\\\tnrfu=:#!\"'\\s]|\\z))|\\\\");
 
   private TextFile() {}
 
@@ -95,15 +100,45 @@ public final class TextFile {
    */
   public static Properties properties(
       Path file, String what, BiPredicate<String, String> wholeValues) {
+    return properties(file, what, wholeValues, Set.of(), name -> {});
+  }
+
+  /**
+   * Reads a properties file that may have regular expressions.
+   *
+   * @param patterns the keys in whose values an undefined escape keeps its backslash
+   * @param repeated gets each key that a later line overrides
+   */
+  public static Properties properties(
+      Path file,
+      String what,
+      BiPredicate<String, String> wholeValues,
+      Set<String> patterns,
+      Consumer<String> repeated) {
     Properties properties = new Properties();
+    Properties escaped =
+        new Properties() {
+          @Override
+          public synchronized Object put(Object name, Object value) {
+            if (containsKey(name)) {
+              repeated.accept(name.toString());
+            }
+            return super.put(name, value);
+          }
+        };
     try {
-      properties.load(new StringReader(read(file, what)));
+      String text = read(file, what);
+      properties.load(new StringReader(text));
+      escaped.load(
+          new StringReader(
+              ESCAPE.matcher(text).replaceAll(it -> it.group(1) == null ? "$0$0" : "$0")));
     } catch (IOException | IllegalArgumentException e) {
       throw unreadable(file, what, e.getMessage());
     }
     properties.replaceAll(
         (name, value) -> {
-          String text = value.toString();
+          String text =
+              (patterns.contains(name) ? escaped.getOrDefault(name, value) : value).toString();
           Matcher comment = TRAILING_COMMENT.matcher(text);
           if (!comment.find()) {
             return text;

@@ -12,9 +12,12 @@ import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,5 +76,39 @@ final class TextFileTest {
     Path file = write("a=1 # one\nb=c#d\n#e=f\nerror=x # y\nempty= # nothing\n", UTF_8);
     assertThat(TextFile.properties(file, "file", (name, value) -> name.equals("error")))
         .isEqualTo(Map.of("a", "1", "b", "c#d", "error", "x # y", "empty", ""));
+  }
+
+  @Test
+  void onlyPatternsKeepUndefinedEscapes() throws IOException {
+    // As written, as a pattern, and as any other value.
+    String[][] pieces = {
+      {"d", "d", "d"},
+      {"\\d", "\\d", "d"},
+      {"\\b", "\\b", "b"},
+      {"\\.", "\\.", "."},
+      {"\\$", "\\$", "$"},
+      {"\\\\", "\\", "\\"},
+      {"\\n", "\n", "\n"},
+      {"\\t", "\t", "\t"},
+      {"\\:", ":", ":"},
+      {"\\=", "=", "="},
+      {"\\!", "!", "!"},
+      {"\\ ", " ", " "},
+      {"\\u00e9", "é", "é"},
+      {"\\\r\n  x", "x", "x"}
+    };
+    Random random = new Random(7);
+    for (int i = 0; i < 300; i++) {
+      String[] forms = {"", "", ""};
+      for (int piece : random.ints(6, 0, pieces.length).toArray()) {
+        Arrays.setAll(forms, form -> forms[form] + pieces[piece][form]);
+      }
+      Path file = write("p:old\n#q=\\\nq=" + forms[0] + "\n p = " + forms[0], UTF_8);
+      List<String> repeated = new ArrayList<>();
+      assertThat(
+              TextFile.properties(file, "file", (name, value) -> true, Set.of("p"), repeated::add))
+          .isEqualTo(Map.of("p", forms[1], "q", forms[2]));
+      assertThat(repeated).containsExactly("p");
+    }
   }
 }

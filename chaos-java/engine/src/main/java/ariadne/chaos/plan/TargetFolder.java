@@ -25,6 +25,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,17 +55,9 @@ public record TargetFolder(Path path, Map<String, String> properties) {
 
   /** Those of them that may hold a #. */
   private static final Set<String> ANY_TEXT =
-      Set.of(
-          "arguments",
-          "client",
-          "read",
-          "write",
-          "cas",
-          "delete",
-          "header",
-          "success",
-          "failure",
-          "crash");
+      Set.of("arguments client read write cas delete header success failure crash".split(" "));
+
+  private static final Set<String> PATTERNS = Set.of("success", "failure", "crash");
 
   private static final String EVENT = "event[.][a-z][a-z0-9-]*";
   private static final List<String> DECLARABLE = List.of("leave", "join", "recover");
@@ -74,11 +67,20 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final Pattern OWN_PORT = Pattern.compile("\\$\\{?LAB_IP\\b}?:(\\d{1,5})\\b");
 
   public static TargetFolder read(Path folder) {
+    return read(folder, name -> {});
+  }
+
+  /** Reads a folder, and tells the listener each key that a later line overrides. */
+  public static TargetFolder read(Path folder, Consumer<String> repeated) {
     Path file = folder.resolve("target.properties");
     Properties read =
         Files.exists(file)
             ? TextFile.properties(
-                file, "file", (name, value) -> ANY_TEXT.contains(name) || name.matches(EVENT))
+                file,
+                "file",
+                (name, value) -> ANY_TEXT.contains(name) || name.matches(EVENT),
+                PATTERNS,
+                repeated)
             : new Properties();
     Map<String, String> properties = new HashMap<>();
     for (String name : read.stringPropertyNames()) {

@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +50,9 @@ import picocli.CommandLine.Spec;
 public final class TargetOptions {
   private static final Pattern FILE_NAME = Pattern.compile("(?:\\S*/)?([\\w.-]+)");
   private static final Pattern SECONDS = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");
+
+  /** A command may resolve its target several times. */
+  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -222,7 +227,8 @@ public final class TargetOptions {
     if (target != null && isClass(target)) {
       javaStore = JavaDatabase.store(target.toString());
     } else if (target != null) {
-      folder = TargetFolder.read(KnownTargets.folder(target).toAbsolutePath().normalize());
+      Path path = KnownTargets.folder(target).toAbsolutePath().normalize();
+      folder = TargetFolder.read(path, this::warnAboutRepeatedKey);
     }
     image.setDefaults(
         folder.path(), folder.property("image", ""), folder.property("arguments", ""));
@@ -240,6 +246,16 @@ public final class TargetOptions {
     return isRunningAlready()
         ? new ExternalTarget(program, contract)
         : new ShellTarget(program, contract, folder, variables(), cache);
+  }
+
+  private void warnAboutRepeatedKey(String key) {
+    String what = target.resolve("target.properties") + ": the key " + key;
+    if (!NetworkNamespaces.isInside() && WARNED.add(what)) {
+      System.err.printf(
+          "ariadne: warning: %s is repeated, and only its last line counts;"
+              + " join patterns by |, and headers or variables by \\n%n",
+          what);
+    }
   }
 
   private void addUpgrade() {
