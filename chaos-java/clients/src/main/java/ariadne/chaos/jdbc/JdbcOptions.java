@@ -51,7 +51,7 @@ public final class JdbcOptions implements ClientKind {
 
   @Override
   public boolean isNamedBy(String client) {
-    return client.startsWith(SCHEME) || JdbcUrl.WITHOUT_JDBC.matcher(client).matches();
+    return client.matches("(?s)\\w+(\\+\\w+)?:.*");
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 record JdbcUrl(String text, String user, String password) {
   /** As libpq, SQLAlchemy and DATABASE_URL have it: {@code postgresql+psycopg://host/db}. */
-  static final Pattern WITHOUT_JDBC = Pattern.compile("(?s)(\\w+)(?:\\+\\w+)?://(.*)");
+  private static final Pattern WITHOUT_JDBC = Pattern.compile("(?s)(\\w+)(?:\\+\\w+)?://(.*)");
 
   private static final Pattern USER_INFO =
       Pattern.compile(
@@ -30,6 +30,9 @@ record JdbcUrl(String text, String user, String password) {
   static JdbcUrl of(String given) {
     Matcher plain = WITHOUT_JDBC.matcher(given);
     String url = plain.matches() ? withJdbc(plain.group(1), plain.group(2)) : given;
+    BadInput.require(
+        url.startsWith(JdbcOptions.SCHEME),
+        "--client: a database URL begins with jdbc:, as in jdbc:h2:mem:a or jdbc:mysql://HOST/DB");
     Matcher parts = USER_INFO.matcher(url);
     // MySQL's driver reads them itself, and for each of several hosts.
     return parts.matches() && !given.startsWith("jdbc:mysql:")

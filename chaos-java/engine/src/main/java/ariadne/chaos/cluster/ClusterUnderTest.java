@@ -1,6 +1,7 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -38,7 +38,7 @@ public interface ClusterUnderTest extends AutoCloseable {
 
   /** Whether the database has an operation. Waits until it serves that. */
   default boolean has(TrialOperation operation) {
-    return Set.of("read", "write", "cas", "delete").contains(operation.function());
+    return OwnTarget.OPERATIONS.contains(operation.function());
   }
 
   /** The last step before the first round: it may start clients, and wait for a leader. */

@@ -102,7 +102,7 @@ public final class ServingCluster {
               + plan.workload().replaceFirst(":.*", "")
               + " needs operations that this database does not have: "
               + String.join(", ", missing)
-              + (plan.isOwnDatabase() ? "" : "; ./ariadne try lists the supported operations"));
+              + "; ./ariadne try lists the supported operations");
     }
     return found;
   }

@@ -4,6 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.AimedDraw;
 import ariadne.faults.FailoverDraw;
@@ -77,7 +78,17 @@ public final class SpecRules {
     require(rate > 0 && rate <= 100_000, "--rate " + rate + ": above 0, at most 100000");
     int clients = test.concurrency();
     require(clients >= 1 && clients <= 1000, "--concurrency " + clients + ": 1 to 1000");
+    require(
+        !test.isOwnDatabase() || test.workloads().stream().anyMatch(SpecRules::isNative),
+        "--workload "
+            + test.workload()
+            + ": Ariadne's native client supports only register and set; --target ariadne"
+            + " supports more, through etcd's API");
     return test;
+  }
+
+  private static boolean isNative(String workload) {
+    return Workloads.named(workload, 1).adaptTo(it -> OwnTarget.OPERATIONS.contains(it.function()));
   }
 
   private static void requireFailover(TestSpec test) {

@@ -50,6 +50,9 @@ public sealed interface Target {
     public static final Contract CONTRACT =
         Contract.NEVER_STOPS.with(Contract.ContractKey.MAY_LOSE, "0");
 
+    /** The operations of the native client. */
+    public static final List<String> OPERATIONS = List.of("read", "write", "cas", "delete");
+
     @Override
     public TestedProgram program() {
       return TestedProgram.DEFAULT;

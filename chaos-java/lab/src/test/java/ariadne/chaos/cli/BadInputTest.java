@@ -83,6 +83,10 @@ final class BadInputTest {
           try redis more                     | one argument too many: more (./ariadne try --help
           test a                             | one argument too many: a (./ariadne test --help
           hunt --rounds 3                    | --rounds is only for ./ariadne test
+          test --workload append             | only register and set; --target ariadne
+          hunt --workload lease,feed         | only register and set; --target ariadne
+          test --client h2:mem:a             | a database URL begins with jdbc:
+          test --start x --client sqlite:a   | a database URL begins with jdbc:
           hunt --client jdbc:h2:mem:x        | a hunt injects faults
           crash-test --run x                 | --run and --check need each other
           crash-test --setup x --start y     | --setup belongs to --run

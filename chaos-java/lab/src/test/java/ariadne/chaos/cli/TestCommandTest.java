@@ -147,7 +147,7 @@ final class TestCommandTest {
             "--served 99",
             "--may-exit disk",
             "--nemesis kill:one,clock",
-            "--workload append --level repeatable-read",
+            "--workload set,append --level repeatable-read",
             "--store=-s");
     Random random = new Random(1);
     for (int round = 0; round < 40; round++) {
