@@ -25,6 +25,15 @@ record HttpApi(
     Pattern success,
     Pattern failure,
     String versionAt) {
+  /** The user's Host header; empty if there is none. */
+  String host() {
+    return headers.stream()
+        .filter(it -> it.getKey().equalsIgnoreCase("Host"))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse("");
+  }
+
   boolean isError(HttpAnswer answer) {
     return failure != null && failure.matcher(answer.body()).find();
   }

@@ -306,8 +306,9 @@ final class HttpCalibration {
       mismatches.add(mismatch);
     }
     for (; swapsOfValues < SAMPLES; swapsOfValues++) {
-      HttpAnswer swap = requireSuccess(node.cas(key, value, version(node, key), newValue()));
-      value = swap.request().value();
+      HttpAnswer swap = node.cas(key, value, version(node, key), newValue());
+      requireFirstMatch(swap);
+      value = requireSuccess(swap).request().value();
       if (!holds(node, key, value)) {
         throw puzzle(
             swap,
@@ -318,6 +319,20 @@ final class HttpCalibration {
       swaps.add(swap);
     }
     return casAnswers(remarks);
+  }
+
+  /** If the right condition never holds, the test would have no compare-and-set. */
+  private void requireFirstMatch(HttpAnswer swap) throws NoHttpAnswer {
+    if (swapsOfValues == 0
+        && HttpStatus.of(swap.status(), false) == ReplyStatus.MISMATCH_VALUE_LOST) {
+      throw puzzle(
+          swap,
+          "a compare-and-set with the right old value was answered "
+              + swap.shown()
+              + (swap.request().version().startsWith("W/")
+                  ? "; a weak ETag never satisfies If-Match, so --version-at needs a strong one"
+                  : "; check --cas and --version-at"));
+    }
   }
 
   /** Writes a new value, reads it back, and returns it. */

@@ -6,7 +6,6 @@ import ariadne.chaos.clients.ClientKind.ClientContext;
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
 import ariadne.command.BadInput;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -20,8 +19,8 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code --client http}. */
 public final class HttpOptions implements ClientKind {
-  /** They describe the body, and a test can't be repeated without them. */
-  private static final Set<String> NO_SECRET = Set.of("content-type", "accept");
+  /** A test can't be repeated without these headers. */
+  private static final Set<String> NO_SECRET = Set.of("content-type", "accept", "host");
 
   @Option(
       names = "--read",
@@ -192,12 +191,13 @@ public final class HttpOptions implements ClientKind {
     BadInput.require(parts.length == 2, "--header takes 'NAME: VALUE', with the colon");
     Map.Entry<String, String> header =
         Map.entry(parts[0].strip(), Secrets.reveal(parts[1].strip()));
-    try {
-      HttpRequest.newBuilder().header(header.getKey(), header.getValue());
-    } catch (IllegalArgumentException e) { // Its message has the value.
-      throw new BadInput(
-          "--header " + header.getKey() + ": HTTP does not let a client send this name or value");
-    }
+    String name = header.getKey();
+    BadInput.require(
+        name.matches("[\\w!#$%&'*+.^`|~-]+") && header.getValue().matches("[\\t -~\\x80-\\xff]*"),
+        "--header " + name + ": HTTP does not allow a character in this name or value");
+    BadInput.require(
+        !name.matches("(?i)connection|content-length|expect|upgrade"),
+        "--header " + name + ": the lab controls this header; leave it out");
     return header;
   }
 

@@ -7,16 +7,26 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** The idle connections of all HTTP clients of a test. A node gets at most one per client. */
 final class HttpPool {
   private static final int CONNECT_MILLIS = 500;
+
+  /** SNI allows no address, port or trailing dot. */
+  private static final Pattern DNS_NAME =
+      Pattern.compile(
+          "(?i)(?=.*[a-z])(%1$s(\\.%1$s)*)\\.?(:\\d*)?".formatted("(?!-)[a-z\\d-]{1,63}(?<!-)"));
 
   private final Map<String, Deque<HttpLink>> idle = new ConcurrentHashMap<>();
   private final TlsFiles files;
@@ -48,8 +58,8 @@ final class HttpPool {
     return idle.computeIfAbsent(node.getRawAuthority(), address -> new ConcurrentLinkedDeque<>());
   }
 
-  /** Opens a connection. The variables are for the paths of the TLS files. */
-  HttpLink open(URI node, Map<String, String> variables, long deadlineNanos)
+  /** Opens a connection. The Host header is for SNI, and the variables for the TLS files. */
+  HttpLink open(URI node, String host, Map<String, String> variables, long deadlineNanos)
       throws NoHttpAnswer, IOException {
     SSLContext context = tls(variables);
     SocketChannel channel = SocketChannel.open();
@@ -64,6 +74,12 @@ final class HttpPool {
       SSLSocket secure =
           (SSLSocket)
               context.getSocketFactory().createSocket(socket, node.getHost(), node.getPort(), true);
+      Matcher name = DNS_NAME.matcher(host);
+      if (name.matches()) {
+        SSLParameters parameters = secure.getSSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(name.group(1))));
+        secure.setSSLParameters(parameters);
+      }
       secure.startHandshake();
       return new HttpLink(channel, secure);
     } catch (IOException e) {

@@ -112,7 +112,8 @@ final class HttpTransport {
             + ":"
             + (to.getPort() >= 0 ? to.getPort() : pool.scheme().equals("http") ? 80 : 443);
     String address =
-        to.getRawAuthority() != null && to.getRawAuthority().equals(from.getRawAuthority())
+        from.getRawAuthority().equals(to.getRawAuthority())
+                || api.host().equalsIgnoreCase(to.getRawAuthority())
             ? from.getRawAuthority()
             : site.nodeAddresses().get(target);
     if (address == null || !pool.scheme().equalsIgnoreCase(to.getScheme())) {
@@ -152,7 +153,8 @@ final class HttpTransport {
       throws NoHttpAnswer, InterruptedException {
     for (HttpLink idle = pool.take(uri); ; idle = null) {
       try {
-        HttpLink link = idle != null ? idle : pool.open(uri, site.environment(), deadlineNanos);
+        HttpLink link =
+            idle != null ? idle : pool.open(uri, api.host(), site.environment(), deadlineNanos);
         WireResponse response = link.exchange(request, (MAX_ANSWER_MB << 20) + 1, deadlineNanos);
         if (response.body().length > MAX_ANSWER_MB << 20) {
           String reason = "an answer is longer than the limit of " + MAX_ANSWER_MB + " MB";

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Serves each connection in a thread of its own. */
 final class LoopbackServer implements AutoCloseable {
   interface ConnectionHandler {
-    void serve(Socket client, LoopbackServer server) throws IOException;
+    void serve(Socket client, LoopbackServer server) throws Exception;
   }
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -49,6 +49,8 @@ final class LoopbackServer implements AutoCloseable {
       handler.serve(client, this);
     } catch (IOException e) {
       // The client has gone, or the test has ended.
+    } catch (Exception e) {
+      throw new AssertionError(e);
     }
   }
 

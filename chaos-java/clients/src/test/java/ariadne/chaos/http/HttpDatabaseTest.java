@@ -253,7 +253,9 @@ final class HttpDatabaseTest {
         "--read=GET kv",
         "--read=GET /a|b",
         "--header=x",
-        "--header=Host: h0st",
+        "--header=Content-Length: h0st",
+        "--header=a b: h0st",
+        "--header=Host: h0st\r\nX: y",
         "--value-at=v",
         "--success=(",
         "--failure=(",
@@ -383,5 +385,29 @@ final class HttpDatabaseTest {
     var values = new RequestTemplate.RequestValues("r1", "", "5");
     assertThat(template.path(values) + template.body(values)).isEqualTo("/cjE%3D{\"v\":\"NQ==\"}");
     assertThat(template.contentType()).contains("application/json");
+  }
+
+  @Test
+  void theHostHeaderNamesTheNode() throws InterruptedException {
+    Database client = calibrated("--header=host: localhost:1");
+    assertThat(store.hosts).containsExactly("localhost:1");
+    store.always = "307 ";
+    store.location = "http://localhost:1";
+    assertThat(client.get("k").reason()).isEqualTo("more than 5 redirects");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"W/, a weak ETag", "gzip-, check --cas"})
+  void aVersionThatNeverMatchesIsRefused(String prefix, String advice) throws InterruptedException {
+    String[] options = {"--version-at=ETag", "--cas=PUT /{key} {value}"};
+    store.etagPrefix = prefix;
+    Database client = store.client(List.of(), options);
+    client.cas("k", null, "1");
+    client.cas("k", null, "1");
+    assertThatThrownBy(() -> client.cas("k", null, "1"))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining(advice);
+    store.comparesWeakly = true;
+    assertThat(calibrated(options).cas("first", "1", "2").status()).isEqualTo(ReplyStatus.OK);
   }
 }

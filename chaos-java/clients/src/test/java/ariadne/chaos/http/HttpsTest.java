@@ -9,11 +9,13 @@ import com.sun.net.httpserver.HttpsServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
@@ -64,6 +66,29 @@ final class HttpsTest {
       assertThat(store.request).isNull();
       assertThat(store.client(List.of(), ca, certificate).put("r1", "5").status())
           .isEqualTo(ReplyStatus.OK);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kv.test, kv.test",
+    "localhost:8443, localhost",
+    "kv.test., kv.test",
+    "127.0.0.1:1,",
+    "a_b,"
+  })
+  void theHostHeaderSelectsTheSite(String host, String name, @TempDir Path directory)
+      throws Exception {
+    Path pem = directory.resolve("pem");
+    try (MockStore store = MockStore.withTls(pem)) {
+      assertThat(
+              store
+                  .client(List.of(), "--tls-ca=" + pem, "--header=Host: " + host)
+                  .get("k")
+                  .status())
+          .isEqualTo(ReplyStatus.OK);
+      assertThat(store.serverNames)
+          .isEqualTo(name == null ? List.of() : List.of(new SNIHostName(name)));
     }
   }
 }

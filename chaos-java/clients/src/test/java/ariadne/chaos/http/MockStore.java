@@ -1,11 +1,16 @@
 package ariadne.chaos.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.workload.Database;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,13 +25,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIServerName;
 import picocli.CommandLine;
 
 /** A correct store on loopback whose answers a test chooses. An answer is a status and a body. */
 public final class MockStore implements AutoCloseable {
-  final Map<String, String> values = new ConcurrentHashMap<>();
+  public final Map<String, String> values = new ConcurrentHashMap<>();
   final List<String> remarks = new CopyOnWriteArrayList<>();
 
   /** KEY, VALUE, BASE64, OLD, OLD64, COUNT and RANDOM are replaced. */
@@ -54,7 +62,19 @@ public final class MockStore implements AutoCloseable {
   /** Whether a delete resets the version of a key. */
   volatile boolean reusesVersions;
 
-  public final Map<String, Integer> versions = new ConcurrentHashMap<>();
+  volatile String etagPrefix = "";
+  volatile boolean comparesWeakly;
+
+  /** The Host headers of the last request. */
+  volatile List<String> hosts;
+
+  /** The names that the last request's connection sent by SNI. */
+  volatile List<SNIServerName> serverNames;
+
+  /** How many updates have arrived. */
+  public final AtomicInteger updates = new AtomicInteger();
+
+  private final Map<String, Integer> versions = new ConcurrentHashMap<>();
 
   private final HttpServer server;
   private int requests;
@@ -69,6 +89,18 @@ public final class MockStore implements AutoCloseable {
     server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::serve);
     server.start();
+  }
+
+  /** Serves HTTPS with a new key and certificate, which it writes to the file. Needs openssl. */
+  public static MockStore withTls(Path pem) throws IOException, InterruptedException {
+    String command = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=store -keyout -";
+    assertThat(
+            new ProcessBuilder(command.split(" ")).redirectOutput(pem.toFile()).start().waitFor())
+        .isZero();
+    HttpsServer server = HttpsServer.create();
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(new TlsFiles("pem", "pem", "pem", any -> pem).load(Map.of())));
+    return new MockStore(server);
   }
 
   public String address() {
@@ -128,6 +160,10 @@ public final class MockStore implements AutoCloseable {
           && ++requests % dropsEvery == 0) {
         return;
       }
+      hosts = exchange.getRequestHeaders().get("Host");
+      if (exchange instanceof HttpsExchange secure) {
+        serverNames = ((ExtendedSSLSession) secure.getSSLSession()).getRequestedServerNames();
+      }
       String key = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       request =
@@ -167,7 +203,7 @@ public final class MockStore implements AutoCloseable {
   private String execute(HttpExchange exchange, String key, String value) {
     String query = exchange.getRequestURI().getQuery();
     String version = values.containsKey(key) ? "" + versions.get(key) : "0";
-    exchange.getResponseHeaders().set("ETag", version);
+    exchange.getResponseHeaders().set("ETag", etagPrefix + version);
     Map<String, String> conditions = new HashMap<>();
     exchange.getRequestHeaders().forEach((name, all) -> conditions.put(name, all.getFirst()));
     if (query != null) {
@@ -181,13 +217,15 @@ public final class MockStore implements AutoCloseable {
             "version",
             version,
             "If-match",
-            version,
+            (comparesWeakly ? etagPrefix : "") + version,
             "If-none-match",
             values.containsKey(key) ? "" : "*");
+    if (!conditions.containsKey("set") && exchange.getRequestMethod().equals("GET")) {
+      return values.containsKey(key) ? found.replace("VERSION", version) : absent;
+    }
+    updates.incrementAndGet();
     if (conditions.containsKey("set")) {
       value = conditions.get("set");
-    } else if (exchange.getRequestMethod().equals("GET")) {
-      return values.containsKey(key) ? found.replace("VERSION", version) : absent;
     } else if (exchange.getRequestMethod().equals("DELETE")) {
       versions.computeIfPresent(key, (same, old) -> reusesVersions ? null : old);
       return values.remove(key) == null ? absent : "204 ";
