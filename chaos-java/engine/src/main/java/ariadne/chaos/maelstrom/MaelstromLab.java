@@ -178,6 +178,11 @@ final class MaelstromLab implements Lab, FaultWitness {
       if (!node.isRunning()) {
         throw new LabException(node.whyDown());
       }
+      node.missingNewline(System.nanoTime())
+          .ifPresent(
+              sentence -> {
+                throw new LabException(sentence);
+              });
       if (refusals.containsKey(name)) {
         throw new LabException(refusals.get(name) + ", see " + node.log());
       }
@@ -188,7 +193,7 @@ final class MaelstromLab implements Lab, FaultWitness {
                 + (node.isReady() ? "topology" : "init")
                 + " within "
                 + timeoutMillis / 1000
-                + " s, see "
+                + " s; it must flush stdout after each message, see "
                 + node.log());
       }
       LabException.sleepOrThrow(POLL_MILLIS, name);
@@ -263,7 +268,9 @@ final class MaelstromLab implements Lab, FaultWitness {
 
   /** A sentence for each node that runs and answers nobody. */
   List<String> silentNodes() {
-    return nodes.values().stream().flatMap(node -> node.silence().stream()).toList();
+    return nodes.values().stream()
+        .flatMap(node -> node.missingNewline(System.nanoTime()).or(node::silence).stream())
+        .toList();
   }
 
   @Override

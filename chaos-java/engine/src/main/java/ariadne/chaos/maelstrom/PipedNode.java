@@ -5,8 +5,8 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.RunLog;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +55,11 @@ final class PipedNode {
     private boolean wasKilled;
     private boolean isTooSlow;
     private volatile boolean hasSpoken;
+
+    /** The start of the output since the last newline, and when that began. */
+    private volatile String openLine = "";
+
+    private volatile long openNanos;
 
     /** When a client asked it first; 0 if none did. */
     private long askedNanos;
@@ -144,6 +149,13 @@ final class PipedNode {
     Thread.ofPlatform().daemon().name(name + " in").start(() -> write(started));
     Thread.ofPlatform().daemon().name(name + " out").start(() -> read(started));
     return true;
+  }
+
+  /** A sentence if the node began a message some seconds ago, and has not ended its line. */
+  synchronized Optional<String> missingNewline(long nowNanos) {
+    return Optional.of(run == null ? "" : run.openLine)
+        .filter(line -> line.contains("{") && nowNanos - run.openNanos > 2 * SILENCE_NANOS)
+        .map(line -> name + " must end each message with a newline, but printed: " + line);
   }
 
   /** A sentence if it runs, was asked some seconds ago, and has said nothing since. */
@@ -240,20 +252,34 @@ final class PipedNode {
   }
 
   private void read(PipedProcess from) {
-    try (BufferedReader lines = from.process.inputReader(StandardCharsets.UTF_8)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (!line.isBlank()) {
-          boolean wasReady = from.isReady;
-          print(line);
-          from.hasSpoken |= wasReady;
+    StringBuilder line = new StringBuilder();
+    char[] chars = new char[8192];
+    try (Reader output = from.process.inputReader(StandardCharsets.UTF_8)) {
+      for (int count; (count = output.read(chars)) >= 0; ) {
+        from.openNanos = line.isEmpty() ? System.nanoTime() : from.openNanos;
+        from.openLine = "";
+        int start = 0;
+        for (int end = 0; end < count; end++) {
+          if (chars[end] == '\n' || chars[end] == '\r') {
+            print(from, line.append(chars, start, end - start).toString());
+            line.setLength(0);
+            start = end + 1;
+            from.openNanos = System.nanoTime();
+          }
         }
+        from.openLine = shortened(line.append(chars, start, count - start));
       }
+      print(from, line.toString());
     } catch (IOException e) {
       // It was killed.
     }
   }
 
-  private void print(String line) {
+  private void print(PipedProcess from, String line) {
+    if (line.isBlank()) {
+      return;
+    }
+    from.hasSpoken |= from.isReady;
     try {
       MaelstromMessage message =
           MaelstromMessage.read(
@@ -273,7 +299,9 @@ final class PipedNode {
             + shortened(line));
   }
 
-  private static String shortened(String line) {
-    return line.length() <= SHOWN_CHARS ? line : line.substring(0, SHOWN_CHARS) + "...";
+  private static String shortened(CharSequence line) {
+    return line.length() <= SHOWN_CHARS
+        ? line.toString()
+        : line.subSequence(0, SHOWN_CHARS) + "...";
   }
 }

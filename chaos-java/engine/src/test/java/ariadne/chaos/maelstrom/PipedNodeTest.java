@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class PipedNodeTest {
@@ -32,6 +35,29 @@ final class PipedNodeTest {
       assertThat(network.journal().entries().getLast().lost())
           .isEqualTo("too many messages wait for n1");
       assertThat(problems).first().asString().startsWith("n1 reads too slowly: ");
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void quotesAMessageThatGetsNoNewline() {
+    List<String> problems = new CopyOnWriteArrayList<>();
+    try (ProcessScope scope = new ProcessScope(true, "");
+        MessageNetwork network = new MessageNetwork(Latency.NONE, new Random(1), problems::add)) {
+      List<String> command =
+          List.of("sh", "-c", "printf 'a%9000s\\r\\n\\nb\\n{}' .; exec sleep 60");
+      PipedNode node =
+          new PipedNode("n1", command, directory, scope.family("n1"), network, problems::add);
+      long start = System.nanoTime();
+      long later = start + TimeUnit.HOURS.toNanos(1);
+      node.start();
+      while (node.missingNewline(later).isEmpty() && node.isRunning()) {
+        Thread.yield();
+      }
+      assertThat(node.missingNewline(later).orElseThrow()).endsWith("newline, but printed: {}");
+      assertThat(node.missingNewline(start + TimeUnit.SECONDS.toNanos(1))).isEmpty();
+      assertThat(problems).hasSize(2).last().asString().endsWith(": b");
+      node.kill();
     }
   }
 }
