@@ -16,6 +16,7 @@ import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.chaos.workload.Workload;
+import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.io.IOException;
@@ -71,7 +72,10 @@ public record JudgedTest(
             new Availability(
                 exercise.tooLittle(),
                 exercise.possibleServedShare().stream().boxed().findFirst(),
-                exercise.silences().stream().findFirst().map(Silence::words).orElse("")),
+                exercise.silences().stream().findFirst().map(Silence::words).orElse(""),
+                Optional.of(
+                    new Evidence.RequestTally(
+                        count(recorded, OpType.OK), count(recorded, OpType.INVOKE)))),
             recorded.host());
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
@@ -131,5 +135,9 @@ public record JudgedTest(
                     .messages()
                     .explaining(new Verdict.Invalid(found), analysis.history(), workload.model()))
         .orElse(MessageDrawing.NONE);
+  }
+
+  private static long count(RecordedTest recorded, OpType type) {
+    return recorded.ops().stream().filter(op -> op.byClient() && op.type() == type).count();
   }
 }

@@ -46,21 +46,19 @@ final class ContractOptions {
    * @throws BadInput for a bad value
    */
   Contract over(Contract declared, String served) {
+    Contract contract = with(declared, ContractKey.QUORUM, quorum);
+    contract = with(contract, ContractKey.MAY_EXIT, mayExit);
+    contract = with(contract, ContractKey.NEEDS_RESTART, needsRestart);
+    contract = with(contract, ContractKey.MAY_LAG, mayLag);
+    return with(contract, ContractKey.SERVED, served);
+  }
+
+  static Contract with(Contract contract, ContractKey key, String value) {
+    BadInput.require(!"".equals(value), "--" + key.label() + " needs a value");
     try {
-      Contract contract = with(declared, ContractKey.QUORUM, quorum);
-      contract = with(contract, ContractKey.MAY_EXIT, mayExit);
-      contract = with(contract, ContractKey.NEEDS_RESTART, needsRestart);
-      contract = with(contract, ContractKey.MAY_LAG, mayLag);
-      return with(contract, ContractKey.SERVED, served);
+      return value == null ? contract : contract.with(key, value);
     } catch (IllegalArgumentException e) {
       throw new BadInput("--" + e.getMessage());
     }
-  }
-
-  private static Contract with(Contract contract, ContractKey key, String value) {
-    if (value != null && value.isEmpty()) {
-      throw new IllegalArgumentException(key.label() + " needs a value");
-    }
-    return value == null ? contract : contract.with(key, value);
   }
 }

@@ -4,9 +4,7 @@ import ariadne.chaos.maelstrom.MaelstromProgram;
 import ariadne.chaos.maelstrom.MaelstromWorkload;
 import ariadne.chaos.maelstrom.StableLatencies;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.checker.history.History;
 import ariadne.checker.history.HistoryReader;
-import ariadne.checker.history.OpType;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
@@ -15,11 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -218,14 +214,12 @@ public final class MaelstromCommand implements Subcommand {
               + ": there is only maelstrom test; store/latest/index.html shows its"
               + " result");
     }
-    double leastShare = leastShare();
     withoutEffect()
         .forEach((option, reason) -> System.out.println(option + " has no effect here: " + reason));
     printWeakerLevels();
     int exitCode = Main.DONE;
     for (int i = 0; i < tests && exitCode == Main.DONE; i++) {
-      AtomicReference<Path> directory = new AtomicReference<>();
-      exitCode = judgeNumbers(LabLauncher.run(test(), directory::set), leastShare, directory.get());
+      exitCode = LabLauncher.run(test(), this::printLatencies);
     }
     printNext(exitCode);
     return exitCode;
@@ -272,6 +266,7 @@ public final class MaelstromCommand implements Subcommand {
     test.rate = rate;
     test.concurrency = clients(nodes);
     test.served = served;
+    test.availability = availability;
     test.schedule = schedule;
     return (schedule != null || cutsNothing() ? test : test.nemesis(nemesis)).resolve();
   }
@@ -366,46 +361,12 @@ public final class MaelstromCommand implements Subcommand {
         .anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
   }
 
-  private double leastShare() {
-    if (availability == null) {
-      return 0;
-    } else if (availability.equals("total")) {
-      return 1;
-    } else if (!availability.matches("0?[.]\\d{1,9}|0|1([.]0{1,9})?")) {
-      throw new BadInput("--availability " + availability + ": a fraction such as 0.99, or total");
-    }
-    return Double.parseDouble(availability);
-  }
-
-  /** Looks at what Maelstrom counts besides the verdict: how soon messages were everywhere. */
-  private int judgeNumbers(int exitCode, double leastShare, Path directory) {
+  /** Prints how soon messages were everywhere, as Maelstrom does. */
+  private void printLatencies(Path directory) {
     boolean spreads = workload.equals("broadcast") || workload.equals("g-set");
-    if (!spreads && (leastShare == 0 || exitCode != Main.DONE)) {
-      return exitCode;
-    }
-    History history = HistoryReader.read(directory);
-    String latencies = spreads ? StableLatencies.of(history) : "";
+    String latencies = spreads ? StableLatencies.of(HistoryReader.read(directory)) : "";
     if (!latencies.isEmpty()) {
       System.out.println("stable       " + latencies + " ms until all reads had a message");
     }
-    return exitCode == Main.DONE && leastShare > 0
-        ? checkAvailability(history, leastShare)
-        : exitCode;
-  }
-
-  private int checkAvailability(History history, double leastShare) {
-    long requests = history.ops().stream().filter(op -> op.type() == OpType.INVOKE).count();
-    long answered = history.ops().stream().filter(op -> op.type() == OpType.OK).count();
-    if (answered >= leastShare * requests) {
-      return Main.DONE;
-    }
-    System.out.printf(
-        Locale.ROOT,
-        "Not available: %,d of %,d requests succeeded, %.2f %%; --availability asks for %s.%n",
-        answered,
-        requests,
-        100.0 * answered / requests,
-        availability);
-    return Main.NOT_DONE;
   }
 }

@@ -15,6 +15,7 @@ import ariadne.chaos.ssh.Inventory;
 import ariadne.chaos.targets.MaelstromOptions;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
@@ -218,6 +219,12 @@ public final class TestOptions {
   String served;
 
   @Option(
+      names = "--availability",
+      paramLabel = "SHARE",
+      description = "Fraction of requests that must succeed, such as 0.99; total means all.")
+  String availability;
+
+  @Option(
       names = "--pace",
       paramLabel = "PACE",
       description =
@@ -335,7 +342,10 @@ public final class TestOptions {
     require(schedule == null || !isGiven("--nemesis"), "--schedule FILE replaces --nemesis");
     TestSpec.TestHosts hosts = new TestSpec.TestHosts(lab, inventory, expectRestarts);
     level.parse(SequentialModel.LIST_APPEND); // A client may depend on it.
-    UnaryOperator<Contract> overrides = declared -> declarations.over(declared, served);
+    UnaryOperator<Contract> overrides =
+        declared ->
+            ContractOptions.with(
+                declarations.over(declared, served), ContractKey.AVAILABILITY, availability);
     Target tested =
         maelstrom.isGiven()
             ? target.resolve(maelstrom, overrides)

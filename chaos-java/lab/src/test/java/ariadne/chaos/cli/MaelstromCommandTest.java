@@ -33,6 +33,15 @@ final class MaelstromCommandTest {
         .contains("--latency 100", "--topology tree4");
   }
 
+  @Test
+  void theRequiredAvailabilityIsPartOfTheTest() {
+    assertThat(translated("test --bin ./node --availability total"))
+        .contains("--availability total");
+    assertThatThrownBy(() -> translated("test --bin ./node --availability 99"))
+        .isInstanceOf(BadInput.class)
+        .hasMessage("--availability 99: a fraction such as 0.99, or total");
+  }
+
   /** Programs look for n0, or for n1. */
   @Test
   void withoutANumberTheNodesBeginWithOne() {

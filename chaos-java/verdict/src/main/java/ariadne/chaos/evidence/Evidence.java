@@ -33,9 +33,17 @@ public record Evidence(
    * @param tooLow whether so few operations succeeded that correct answers prove nothing
    * @param shareWithQuorum of the time with an undisturbed majority; empty if there was none
    * @param longestSilence a description of it; empty if none was long
+   * @param requests empty in the files of earlier releases
    */
   public record Availability(
-      boolean tooLow, Optional<Double> shareWithQuorum, String longestSilence) {
+      boolean tooLow,
+      Optional<Double> shareWithQuorum,
+      String longestSilence,
+      Optional<RequestTally> requests) {
+    public Availability(boolean tooLow, Optional<Double> shareWithQuorum, String longestSilence) {
+      this(tooLow, shareWithQuorum, longestSilence, Optional.empty());
+    }
+
     /** The figure that {@code --served} judges, rounded down to one decimal. */
     public Optional<BigDecimal> percentWithQuorum() {
       return shareWithQuorum.map(
@@ -46,6 +54,9 @@ public record Evidence(
                   .stripTrailingZeros());
     }
   }
+
+  /** How many of the clients' requests succeeded. */
+  public record RequestTally(long ok, long total) {}
 
   /** The processes of one node, in the order of their starts. */
   public List<NodeRun> runsOf(String node) {

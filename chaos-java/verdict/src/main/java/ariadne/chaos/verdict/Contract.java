@@ -38,7 +38,9 @@ public record Contract(
     QUORUM,
     SERVED,
     SURVIVES_CORRUPTION,
-    CRASH;
+    CRASH,
+    /** Only an option sets this key. */
+    AVAILABILITY;
 
     /** Its name in {@code target.properties}. */
     public String label() {
@@ -66,6 +68,8 @@ public record Contract(
     require(value, ContractKey.QUORUM, "majority|all|[1-9]", "majority, all, or a number of nodes");
     require(value, ContractKey.MAY_LAG, "\\d{1,3}", "0 to 999 seconds");
     require(value, ContractKey.SURVIVES_CORRUPTION, "yes|unknown", "yes or unknown");
+    String share = "total|0?[.]\\d{1,9}|0|1([.]0{1,9})?";
+    require(value, ContractKey.AVAILABILITY, share, "a fraction such as 0.99, or total");
     return new Contract(
         Collections.unmodifiableSortedMap(keys),
         LossAllowance.parse(value.apply(ContractKey.MAY_LOSE)),
@@ -113,6 +117,12 @@ public record Contract(
   /** How long a recovered node may still return stale reads; 0 if reads must never be stale. */
   public int mayLagSeconds() {
     return Integer.parseInt(keys.getOrDefault(ContractKey.MAY_LAG.label(), "0"));
+  }
+
+  /** The fraction of requests that must succeed. */
+  double minSuccessShare() {
+    return Double.parseDouble(
+        keys.getOrDefault(ContractKey.AVAILABILITY.label(), "0").replace("total", "1"));
   }
 
   /** Whether the cluster must tolerate corrupt files on a minority, as it must by default. */

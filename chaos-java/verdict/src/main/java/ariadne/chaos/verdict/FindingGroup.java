@@ -8,6 +8,7 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
+import ariadne.chaos.verdict.TestFinding.TallyBasis;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -57,6 +58,7 @@ public final class FindingGroup {
                   .orElse("");
           case QuoteBasis quote -> quote.text();
           case ShareBasis share -> "";
+          case TallyBasis tally -> "";
         };
     return (said.isEmpty() ? finding.type().label() : generalized(said))
         + (finding.standing() == Standing.ALLOWED ? ALLOWED : "");
@@ -102,7 +104,8 @@ public final class FindingGroup {
       case DUPLICATE, DUPLICATE_ELEMENT -> "duplicates";
       case VALUE_FROM_NOWHERE, READ_BEFORE_WRITE, G1A -> "uncommitted values";
       case OLD_FENCING_NUMBER, TWO_HOLDERS, ENDLESS_LEASE -> "locks";
-      case MISSED_DELETE, EARLY_EVENT, EARLY_PROGRESS, FALSE_COMPACTION, REVISION_REGRESSION -> kind.label();
+      case MISSED_DELETE, EARLY_EVENT, EARLY_PROGRESS, FALSE_COMPACTION, REVISION_REGRESSION ->
+          kind.label();
       default -> "isolation";
     };
   }

@@ -16,6 +16,7 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
+import ariadne.chaos.verdict.TestFinding.TallyBasis;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.math.BigDecimal;
 import java.util.List;
@@ -45,7 +46,10 @@ public record FindingText(Evidence evidence, Contract contract) {
       case UNEXPLAINED_EXIT -> "a node exits, and no fault explains it";
       case LOGGED_CRASH -> "a node logs a crash";
       case OUTSIDE_RESTART -> "a node is restarted from outside the lab";
-      case LOW_AVAILABILITY -> "availability is below --served";
+      case LOW_AVAILABILITY ->
+          finding.basis() instanceof TallyBasis
+              ? "too few requests succeed"
+              : "availability is below --served";
       case OUTSIDE_KILL -> "a node is killed from outside the lab";
       case SLOW_RECOVERY -> "a node misses its deadline" + after;
       case NEEDS_RESTART -> "a node needs a restart" + under;
@@ -101,6 +105,13 @@ public record FindingText(Evidence evidence, Contract contract) {
               ? quote.text()
               : finding.nodes().getFirst() + " logged: " + closed(quote.text());
       case ShareBasis share -> availability(share.percent());
+      case TallyBasis(var it) ->
+          format(
+              "Not available: %,d of %,d requests succeeded, %.2f %%; --availability asks for %s.",
+              it.ok(),
+              it.total(),
+              100.0 * it.ok() / it.total(),
+              contract.declared(ContractKey.AVAILABILITY).value());
     };
   }
 

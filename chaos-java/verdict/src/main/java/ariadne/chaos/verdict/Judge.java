@@ -13,6 +13,7 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
+import ariadne.chaos.verdict.TestFinding.TallyBasis;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,6 +63,14 @@ public final class Judge {
         .forEach(
             crash -> all.add(quote(FindingType.LOGGED_CRASH, List.of(crash.node()), crash.line())));
     availability(evidence, contract).ifPresent(all::add);
+    evidence
+        .availability()
+        .requests()
+        .filter(it -> (double) it.ok() / it.total() < contract.minSuccessShare())
+        .filter(it -> validity(evidence, all) == Validity.VALID) // It overrides no other verdict.
+        .map(TallyBasis::new)
+        .map(it -> TestFinding.of(FindingType.LOW_AVAILABILITY, List.of(), Long.MAX_VALUE, it))
+        .ifPresent(all::add);
     return all.stream()
         .map(finding -> underClockSkew(finding, evidence, contract))
         .map(finding -> afterCorruption(finding, evidence, contract))

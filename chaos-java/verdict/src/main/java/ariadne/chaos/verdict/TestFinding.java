@@ -1,5 +1,6 @@
 package ariadne.chaos.verdict;
 
+import ariadne.chaos.evidence.Evidence.RequestTally;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
@@ -56,6 +57,9 @@ public record TestFinding(
 
   /** The percentage of the time with a quorum in which the database was available. */
   public record ShareBasis(BigDecimal percent) implements FindingBasis {}
+
+  /** Too few successful requests. */
+  public record TallyBasis(RequestTally requests) implements FindingBasis {}
 
   /** A finding with the usual standing of its type. */
   static TestFinding of(FindingType type, List<String> nodes, long nanos, FindingBasis basis) {
