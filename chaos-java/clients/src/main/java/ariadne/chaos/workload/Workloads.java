@@ -61,12 +61,12 @@ public final class Workloads {
 
   private Workloads() {}
 
-  /** The workloads of a hunt for {@code any}, strongest first. */
-  public static List<String> ofHunt() {
-    return Stream.concat(
-            STRONGEST.stream(), OF_ANY.stream().filter(name -> !name.equals("register")))
-        .distinct()
-        .toList();
+  /** The workloads of a hunt for {@code any}: the target's own, then the strongest first. */
+  public static List<String> ofHunt(List<String> own) {
+    Stream<String> usual =
+        Stream.concat(STRONGEST.stream(), OF_ANY.stream())
+            .filter(name -> !name.equals("register") && !own.contains(name + ":twice"));
+    return Stream.concat(own.stream(), usual).distinct().toList();
   }
 
   private static Stream<Workload> all(int clients, Runnable pause) {

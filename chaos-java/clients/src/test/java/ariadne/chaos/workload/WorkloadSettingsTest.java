@@ -115,4 +115,12 @@ final class WorkloadSettingsTest {
   void aSettingIsAddedOnceAndOnlyWhereItApplies(String text, String expected) {
     assertThat(Workloads.withSetting(text, Workloads.SKEWED)).isEqualTo(expected);
   }
+
+  @Test
+  void aHuntDemandsNoMoreOfAQueueThanItsTargetDeclares() {
+    assertThat(Workloads.ofHunt(List.of("feed"))).startsWith("feed").contains("queue");
+    assertThat(Workloads.ofHunt(List.of("queue:twice")))
+        .contains("queue:twice", "set")
+        .doesNotContain("queue");
+  }
 }

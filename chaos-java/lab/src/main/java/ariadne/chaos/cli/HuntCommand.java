@@ -38,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -288,10 +287,7 @@ public final class HuntCommand implements Subcommand {
   /** Strongest first. */
   private static List<String> workloads(TestSpec plan) {
     return plan.workload().equals(Workloads.ANY)
-        ? Stream.concat(
-                plan.target().folder().list("hunt-workloads").stream(), Workloads.ofHunt().stream())
-            .distinct()
-            .toList()
+        ? Workloads.ofHunt(plan.target().folder().list("hunt-workloads"))
         : Workloads.several(plan.workload());
   }
 
