@@ -2,13 +2,12 @@ package ariadne.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.NodeConfig;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -72,10 +71,8 @@ final class NodePromisesTest {
     node.destroyForcibly();
   }
 
-  private static String freeAddress() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + socket.getLocalPort();
-    }
+  private static String freeAddress() {
+    return "127.0.0.1:" + FreePorts.next();
   }
 
   /** The lines that nodes and clients need, and more. */

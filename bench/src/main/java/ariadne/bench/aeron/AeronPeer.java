@@ -1,10 +1,10 @@
 package ariadne.bench.aeron;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
+import ariadne.command.FreePorts;
 import io.aeron.Aeron;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ public final class AeronPeer implements Peer {
 
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
-    List<Integer> ports = BenchPorts.free(AeronNode.PORTS * setup.nodes());
+    List<Integer> ports = FreePorts.free(AeronNode.PORTS * setup.nodes());
     // Its buffers between threads belong in memory. They are not part of the durable data.
     Path drivers =
         Files.createTempDirectory(

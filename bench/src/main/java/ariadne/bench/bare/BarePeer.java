@@ -1,11 +1,11 @@
 package ariadne.bench.bare;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerClient;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
+import ariadne.command.FreePorts;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class BarePeer implements Peer {
 
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
-    List<Integer> ports = BenchPorts.free(setup.nodes());
+    List<Integer> ports = FreePorts.free(setup.nodes());
     PeerProcesses processes = setup.newProcesses();
     for (int i = 0; i < setup.nodes(); i++) {
       List<String> command =

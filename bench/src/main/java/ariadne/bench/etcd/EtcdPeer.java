@@ -1,11 +1,11 @@
 package ariadne.bench.etcd;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
 import ariadne.chaos.network.LinkProxy;
+import ariadne.command.FreePorts;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public final class EtcdPeer implements Peer {
 
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
-    List<Integer> ports = BenchPorts.free(2 * setup.nodes());
+    List<Integer> ports = FreePorts.free(2 * setup.nodes());
     LinkProxy links = setup.slowLinks() ? new LinkProxy() : null;
     List<String> advertised = new ArrayList<>();
     StringJoiner members = new StringJoiner(",");

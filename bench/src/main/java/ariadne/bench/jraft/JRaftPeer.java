@@ -1,9 +1,9 @@
 package ariadne.bench.jraft;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
+import ariadne.command.FreePorts;
 import com.alipay.sofa.jraft.Node;
 import java.util.List;
 
@@ -27,7 +27,7 @@ public final class JRaftPeer implements Peer {
 
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
-    List<Integer> ports = BenchPorts.free(setup.nodes());
+    List<Integer> ports = FreePorts.free(setup.nodes());
     return new JRaftCluster(setup.startAll(JRaftNode.class, ports), ports);
   }
 }

@@ -1,10 +1,10 @@
 package ariadne.bench.ours;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
+import ariadne.command.FreePorts;
 import ariadne.process.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class AriadnePeer implements Peer {
 
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
-    List<Integer> ports = BenchPorts.free(2 * setup.nodes());
+    List<Integer> ports = FreePorts.free(2 * setup.nodes());
     PeerProcesses processes = setup.newProcesses();
     for (int i = 0; i < setup.nodes(); i++) {
       Path config = setup.dir().resolve("n" + (i + 1) + ".properties");

@@ -1,9 +1,9 @@
 package ariadne.bench.ratis;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
+import ariadne.command.FreePorts;
 import java.util.List;
 import org.apache.ratis.server.RaftServer;
 
@@ -27,7 +27,7 @@ public final class RatisPeer implements Peer {
 
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
-    List<Integer> ports = BenchPorts.free(setup.nodes());
+    List<Integer> ports = FreePorts.free(setup.nodes());
     return new RatisCluster(setup.startAll(RatisNode.class, ports), ports);
   }
 }

@@ -1,10 +1,10 @@
 package ariadne.bench.zookeeper;
 
-import ariadne.bench.peer.BenchPorts;
 import ariadne.bench.peer.ClusterSetup;
 import ariadne.bench.peer.Peer;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
+import ariadne.command.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class ZooKeeperPeer implements Peer {
   @Override
   public PeerCluster start(ClusterSetup setup) throws Exception {
     int nodes = setup.nodes();
-    List<Integer> ports = BenchPorts.free(3 * nodes);
+    List<Integer> ports = FreePorts.free(3 * nodes);
     PeerProcesses processes = setup.newProcesses();
     for (int i = 0; i < nodes; i++) {
       Path data = setup.nodeDirectory(i).toAbsolutePath();

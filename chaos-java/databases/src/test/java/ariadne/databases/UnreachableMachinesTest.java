@@ -2,17 +2,15 @@ package ariadne.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.KeyPair;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +25,7 @@ final class UnreachableMachinesTest {
     key.writePrivateKey(directory.resolve("key").toString());
     Files.createFile(directory.resolve("hosts"));
     StringBuilder inventory = new StringBuilder("[nodes]\n");
-    List<Integer> ports = closedPorts(3);
+    List<Integer> ports = FreePorts.free(3);
     for (int i = 1; i <= 3; i++) {
       inventory.append("n" + i + " ansible_port=" + ports.get(i - 1) + "\n");
     }
@@ -68,19 +66,5 @@ final class UnreachableMachinesTest {
                 + ") cannot be reached: Connection refused; n2 (")
         .contains("; n3 (");
     assertThat(err.lines()).hasSize(1);
-  }
-
-  private static List<Integer> closedPorts(int count) throws Exception {
-    List<ServerSocket> sockets = new ArrayList<>();
-    List<Integer> ports = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      sockets.add(socket);
-      ports.add(socket.getLocalPort());
-    }
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return ports;
   }
 }

@@ -5,6 +5,7 @@ import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.kv.Bytes;
 import ariadne.settings.NodeConfig;
@@ -12,14 +13,11 @@ import ariadne.transport.Endpoint;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 
 /** The nodes of one cluster on loopback, as processes with the heap size of {@code up}. */
 public final class NodeProcesses implements AutoCloseable {
@@ -38,7 +36,7 @@ public final class NodeProcesses implements AutoCloseable {
   /** Starts {@code count} nodes. With {@code absent}, one more member exists but never runs. */
   public NodeProcesses(Path dir, int count, boolean absent) throws Exception {
     this.dir = dir;
-    List<Integer> ports = freePorts(2 * count + 2);
+    List<Integer> ports = FreePorts.free(2 * count + 2);
     for (int i = 0; i < count; i++) {
       endpoints.add(new Endpoint("n" + (i + 1), "127.0.0.1", ports.get(i)));
       consolePorts.add(ports.get(count + i));
@@ -96,22 +94,6 @@ public final class NodeProcesses implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(dir.resolve("n" + (node + 1) + ".log").toFile())
             .start());
-  }
-
-  private static List<Integer> freePorts(int count) {
-    Random random = new Random();
-    List<Integer> ports = new ArrayList<>();
-    while (ports.size() < count) {
-      int port = random.nextInt(12_000, 32_000);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        if (!ports.contains(socket.getLocalPort())) {
-          ports.add(port);
-        }
-      } catch (IOException e) {
-        // The port is in use. Try another one.
-      }
-    }
-    return ports;
   }
 
   /** Checks that a read and a write succeed, and that all nodes are up. */

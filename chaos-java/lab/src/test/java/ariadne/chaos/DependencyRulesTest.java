@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
+import ariadne.command.FreePorts;
 import ariadne.command.Launcher;
 import ariadne.command.ProcessTrees;
 import ariadne.command.ShellQuotes;
@@ -43,6 +44,7 @@ final class DependencyRulesTest {
       Set.of(
           BadInput.class.getName(),
           FileTrees.class.getName(),
+          FreePorts.class.getName(),
           Launcher.class.getName(),
           ProcessTrees.class.getName(),
           ShellQuotes.class.getName(),

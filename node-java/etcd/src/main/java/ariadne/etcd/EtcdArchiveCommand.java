@@ -1,11 +1,10 @@
 package ariadne.etcd;
 
 import ariadne.cli.ClassArchiveCommand;
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,16 +29,9 @@ public final class EtcdArchiveCommand implements Subcommand {
   @Override
   public Integer call() throws Exception {
     Path dir = Files.createTempDirectory("ariadne-class-archive");
-    String clients;
-    String secure;
-    String peers;
-    try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket three = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      clients = "http://127.0.0.1:" + one.getLocalPort();
-      secure = "https://127.0.0.1:" + two.getLocalPort();
-      peers = "http://127.0.0.1:" + three.getLocalPort();
-    }
+    String clients = "http://127.0.0.1:" + FreePorts.next();
+    String secure = "https://127.0.0.1:" + FreePorts.next();
+    String peers = "http://127.0.0.1:" + FreePorts.next();
     Thread node =
         Thread.ofPlatform()
             .daemon()

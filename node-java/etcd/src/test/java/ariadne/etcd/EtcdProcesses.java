@@ -1,9 +1,8 @@
 package ariadne.etcd;
 
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +27,8 @@ final class EtcdProcesses implements AutoCloseable {
     this.dir = dir;
     List<String> members = new ArrayList<>();
     for (int id = 1; id <= nodes; id++) {
-      clientPorts.add(freePort());
-      peerPorts.add(freePort());
+      clientPorts.add(FreePorts.next());
+      peerPorts.add(FreePorts.next());
       members.add("n%d=http://127.0.0.1:%d".formatted(id, peerPorts.getLast()));
     }
     for (int id = 1; id <= nodes; id++) {
@@ -37,12 +36,6 @@ final class EtcdProcesses implements AutoCloseable {
     }
     for (int id = 1; id <= nodes; id++) {
       awaitReady(id);
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

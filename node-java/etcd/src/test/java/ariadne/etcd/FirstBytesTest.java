@@ -3,6 +3,7 @@ package ariadne.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.command.FreePorts;
 import com.google.gson.JsonParser;
 import com.linecorp.armeria.client.ClientFactory;
 import com.linecorp.armeria.client.WebClient;
@@ -28,8 +29,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
@@ -74,11 +73,8 @@ class FirstBytesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      clear = one.getLocalPort();
-      secure = two.getLocalPort();
-    }
+    clear = FreePorts.next();
+    secure = FreePorts.next();
     port = listen("http://127.0.0.1:" + clear + ",https://127.0.0.1:" + secure);
   }
 
@@ -97,10 +93,7 @@ class FirstBytesTest {
   /** etcd's clients would take any other status for the end of a watch. */
   @Test
   void aNodeThatStopsIsUnavailableForItsStreams() throws Exception {
-    int free;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      free = socket.getLocalPort();
-    }
+    int free = FreePorts.next();
     ClientPort stopped = listen("http://127.0.0.1:" + free);
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", free).usePlaintext().build();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.command.FreePorts;
 import ariadne.etcd.api.KVGrpc;
 import ariadne.transport.CommonName;
 import io.grpc.ManagedChannel;
@@ -45,7 +46,7 @@ class NamedClientsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    metrics = "127.0.0.1:" + ServedNode.freePort();
+    metrics = "127.0.0.1:" + FreePorts.next();
     node =
         new ServedNode(
             dir,

@@ -3,6 +3,7 @@ package ariadne.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.etcd.api.EtcdApi.PutRequest;
 import ariadne.etcd.api.KVGrpc;
@@ -41,7 +42,7 @@ class RequiredCertificatesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    clearUrl = "http://127.0.0.1:" + ServedNode.freePort();
+    clearUrl = "http://127.0.0.1:" + FreePorts.next();
     node = startNode(dir, clearUrl, "--client-cert-auth");
     int peerPort = node.peerPorts.getFirst();
     Matcher moved =
@@ -59,7 +60,7 @@ class RequiredCertificatesTest {
     return new EtcdProcesses(
         home,
         1,
-        "--listen-client-urls=" + httpUrl + ",https://127.0.0.1:" + ServedNode.freePort(),
+        "--listen-client-urls=" + httpUrl + ",https://127.0.0.1:" + FreePorts.next(),
         option,
         "--cert-file=" + NamedClientsTest.file("alice.pem"),
         "--key-file=" + NamedClientsTest.file("alice-key.pem"),
@@ -132,7 +133,7 @@ class RequiredCertificatesTest {
 
   @Test
   void anOptionOpensTheClientUrlWithoutTlsButNotThePeerPort(@TempDir Path home) throws Exception {
-    String url = "http://127.0.0.1:" + ServedNode.freePort();
+    String url = "http://127.0.0.1:" + FreePorts.next();
     try (EtcdProcesses open = startNode(home, url, "--allow-http-clients")) {
       assertThat(put(url)).isPositive();
       assertThat(open.log(1)).content().containsPattern("WARN .*without a certificate");

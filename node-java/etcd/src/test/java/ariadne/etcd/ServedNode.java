@@ -2,6 +2,7 @@ package ariadne.etcd;
 
 import ariadne.chain.ChainStore;
 import ariadne.chain.Sha256Hasher;
+import ariadne.command.FreePorts;
 import ariadne.etcd.api.EtcdApi.PutRequest;
 import ariadne.etcd.api.KVGrpc;
 import ariadne.server.Histogram;
@@ -15,8 +16,6 @@ import ariadne.transport.FrameQueue;
 import com.google.protobuf.ByteString;
 import com.linecorp.armeria.client.grpc.GrpcClients;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,10 +49,10 @@ final class ServedNode implements AutoCloseable {
    * @param given flags of the command, before those for its directory and its addresses
    */
   ServedNode(Path dir, String... given) throws Exception {
-    address = "127.0.0.1:" + freePort();
+    address = "127.0.0.1:" + FreePorts.next();
     List<String> all = new ArrayList<>(List.of(given));
     all.add("--data-dir=" + dir);
-    all.add("--listen-peer-urls=http://127.0.0.1:" + freePort());
+    all.add("--listen-peer-urls=http://127.0.0.1:" + FreePorts.next());
     boolean https = all.stream().anyMatch(flag -> flag.startsWith("--cert-file="));
     all.add("--listen-client-urls=" + (https ? "https://" : "http://") + address);
     Flags flags = new Flags();
@@ -72,12 +71,6 @@ final class ServedNode implements AutoCloseable {
     frontEnd = new FrontEnd(node, member, flags.service, clientFiles, null, new Histogram(1, 1));
     thread = Thread.ofPlatform().start(this::run);
     keys = client(KVGrpc.KVBlockingStub.class);
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private void run() {

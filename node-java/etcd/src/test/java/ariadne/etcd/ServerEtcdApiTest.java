@@ -9,6 +9,7 @@ import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.etcd.api.ClusterGrpc;
 import ariadne.etcd.api.EtcdApi.MemberRemoveRequest;
@@ -64,11 +65,10 @@ class ServerEtcdApiTest {
   @BeforeAll
   @Timeout(90)
   static void start() throws Exception {
-    etcd = "127.0.0.1:" + ServedNode.freePort();
-    console = "127.0.0.1:" + ServedNode.freePort();
+    etcd = "127.0.0.1:" + FreePorts.next();
+    console = "127.0.0.1:" + FreePorts.next();
     cluster =
-        "cluster=c\nmember.n1=127.0.0.1:%d\nadmin.n1=%s\n"
-            .formatted(ServedNode.freePort(), console);
+        "cluster=c\nmember.n1=127.0.0.1:%d\nadmin.n1=%s\n".formatted(FreePorts.next(), console);
     Path config = dir.resolve("n1.properties");
     Files.writeString(
         config,

@@ -1,5 +1,6 @@
 package ariadne.cli;
 
+import ariadne.command.FreePorts;
 import ariadne.command.Subcommand;
 import ariadne.kv.Bytes;
 import ariadne.process.ServerProcess;
@@ -29,13 +30,8 @@ public final class ClassArchiveCommand implements Subcommand {
   @Override
   public Integer call() throws Exception {
     Path dir = Files.createTempDirectory("ariadne-class-archive");
-    String listen;
-    String admin;
-    try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      listen = "127.0.0.1:" + one.getLocalPort();
-      admin = "127.0.0.1:" + two.getLocalPort();
-    }
+    String listen = "127.0.0.1:" + FreePorts.next();
+    String admin = "127.0.0.1:" + FreePorts.next();
     ClusterFile cluster =
         new ClusterFile("class-archive", Map.of("n1", listen), Map.of("n1", admin));
     Path config = dir.resolve("n1.properties");

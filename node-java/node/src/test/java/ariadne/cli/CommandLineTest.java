@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
+import ariadne.command.FreePorts;
 import ariadne.settings.ClusterFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -33,10 +34,8 @@ class CommandLineTest {
 
   /** A cluster of one node that is down. */
   private String deadCluster() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      String address = "127.0.0.1:" + free.getLocalPort();
-      return cluster("cluster=c", "member.n1=" + address, "admin.n1=" + address);
-    }
+    String address = "127.0.0.1:" + FreePorts.next();
+    return cluster("cluster=c", "member.n1=" + address, "admin.n1=" + address);
   }
 
   @Test

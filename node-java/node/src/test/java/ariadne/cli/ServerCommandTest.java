@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Sha256Hasher;
+import ariadne.command.FreePorts;
 import ariadne.command.ShellQuotes;
 import ariadne.paxos.Ballot;
 import ariadne.paxos.Block;
@@ -91,12 +92,9 @@ class ServerCommandTest {
   }
 
   /** Two ports that were free a moment ago. */
-  private void freePorts() throws IOException {
-    try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      settings.put("listen", "127.0.0.1:" + one.getLocalPort());
-      settings.put("admin", "127.0.0.1:" + two.getLocalPort());
-    }
+  private void freePorts() {
+    settings.put("listen", "127.0.0.1:" + FreePorts.next());
+    settings.put("admin", "127.0.0.1:" + FreePorts.next());
   }
 
   @Test

@@ -2,9 +2,7 @@ package ariadne.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import ariadne.command.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +33,7 @@ class StatusCommandTest {
       }
       nodes.getFirst().statusOverrides = statusOfFirstNode;
       for (int i = 1; i <= down; i++) {
-        lines.add("member.n" + (answering + i) + "=127.0.0.1:" + freePort());
+        lines.add("member.n" + (answering + i) + "=127.0.0.1:" + FreePorts.next());
       }
       List<String> words =
           new ArrayList<>(
@@ -49,12 +47,6 @@ class StatusCommandTest {
       for (FakeNode node : nodes) {
         node.close();
       }
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
     }
   }
 

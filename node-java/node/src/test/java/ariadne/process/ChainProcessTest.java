@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,7 @@ class ChainProcessTest {
   @Test
   void gapsAreFilledByOtherNodesOrBridgedByASnapshot() throws Exception {
     try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(), List.of("log.limits=small", "archive.serve=no"))) {
+        new ProcessCluster(dir, 3, List.of("log.limits=small", "archive.serve=no"))) {
       Files.writeString(cluster.config(2), "log=keep\n", StandardOpenOption.APPEND);
       cluster.startAll();
       AriadneClient keeper = cluster.clientOf(2);

@@ -2,6 +2,7 @@ package ariadne.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.command.FreePorts;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.Endpoint;
 import com.sun.net.httpserver.HttpServer;
@@ -10,7 +11,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Properties;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class ConsolePortTest {
 
   @BeforeEach
   void chooseFreePort() {
-    port = TestPorts.choose(1, new Random()).getFirst();
+    port = FreePorts.next();
   }
 
   private static NodeConfig config(int listen) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chain.ChainStore;
 import ariadne.chain.Sha256Hasher;
+import ariadne.command.FreePorts;
 import ariadne.kv.Bytes;
 import ariadne.kv.KeyTable;
 import ariadne.kv.Position;
@@ -30,7 +31,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class ConsoleServerTest {
 
   @BeforeEach
   void start() throws Exception {
-    List<Integer> ports = TestPorts.choose(4, new Random());
+    List<Integer> ports = FreePorts.free(4);
     port = ports.get(3);
     base = "http://127.0.0.1:" + port;
     Properties properties = new Properties();

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +51,7 @@ class ForgeryTest {
 
   @BeforeEach
   void threeNodes() throws Exception {
-    cluster = new ProcessCluster(dir, 3, new Random());
+    cluster = new ProcessCluster(dir, 3);
     cluster.startAll();
     client = cluster.client(0);
     assertThat(AriadneClient.await(client.put(ALICE, FIVE))).isInstanceOf(Outcome.Ok.class);

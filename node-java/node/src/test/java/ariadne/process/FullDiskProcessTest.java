@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,6 @@ class FullDiskProcessTest {
   private static final int KEYS = 300;
   private static final Bytes VALUE = Bytes.of(new byte[10_000]);
 
-  private final long seed = Long.getLong("ariadne.seed", System.nanoTime());
   private final long seconds = Long.getLong("ariadne.full.seconds", 8);
 
   @TempDir private Path dir;
@@ -70,16 +68,12 @@ class FullDiskProcessTest {
 
   @Test
   void readsAndDeletesWorkOnFullDisksAndWritesWorkAgainLater() throws Exception {
-    System.out.println("seed " + seed);
     for (String node : NODES) {
       assumeTrue(mount(dir.resolve(node)), "only root can mount a small disk");
     }
     try (ProcessCluster cluster =
         new ProcessCluster(
-            dir,
-            3,
-            new Random(seed),
-            List.of("disk.reserve.bytes=16777216", "snapshot.blocks=1000", "log=drop"))) {
+            dir, 3, List.of("disk.reserve.bytes=16777216", "snapshot.blocks=1000", "log=drop"))) {
       cluster.startAll();
       try (AriadneClient client = cluster.client(0)) {
         ProcessCluster.await(() -> put(client, 0), Outcome.Ok.class::isInstance);

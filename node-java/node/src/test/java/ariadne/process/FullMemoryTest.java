@@ -188,7 +188,7 @@ class FullMemoryTest {
   void readsAndDeletesWorkInAFullClusterAndWritesWorkAgainLater() throws Exception {
     System.out.println("seed " + seed);
     try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(seed), List.of("snapshot.blocks=500", "log=drop"))) {
+        new ProcessCluster(dir, 3, List.of("snapshot.blocks=500", "log=drop"))) {
       cluster.heap = HEAP;
       cluster.start(0);
       cluster.start(1);

@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +80,7 @@ class HostileClientProcessTest {
   @Timeout(300)
   @Tag("exhaustive") // Its latency limits need an idle machine: .ci/run latency.
   void otherClientsAreNotDelayed() throws Exception {
-    try (ProcessCluster cluster = new ProcessCluster(dir, NODES, new Random());
+    try (ProcessCluster cluster = new ProcessCluster(dir, NODES);
         HostileSockets hostile = new HostileSockets("127.0.0.2");
         HostileSockets idle = new HostileSockets("127.0.0.3")) {
       cluster.heap = "256m";

@@ -15,7 +15,6 @@ import ariadne.wire.WireLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class LiveStateAuditTest {
   @Test
   void aForgedValueOnOneFollowerIsNamed() throws Exception {
     try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(), List.of("log=keep", "snapshot.blocks=20"))) {
+        new ProcessCluster(dir, 3, List.of("log=keep", "snapshot.blocks=20"))) {
       cluster.startAll();
       AriadneClient client = cluster.client(0);
       ProcessCluster.await(

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -27,14 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real nodes with damaged logs: they fetch the lost blocks from each other. */
 @Tag("slow")
 class LogRepairProcessTest {
-  private final long seed = Long.getLong("ariadne.seed", System.nanoTime());
 
   @TempDir private Path dir;
 
   @Test
   void aDamagedBlockComesBackFromTheOthers() throws Exception {
-    System.out.println("seed " + seed);
-    try (ProcessCluster cluster = new ProcessCluster(dir, 3, new Random(seed))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3)) {
       cluster.startAll();
       try (AriadneClient client = cluster.client(0)) {
         write(client, 0, 200);
@@ -54,8 +51,7 @@ class LogRepairProcessTest {
 
   @Test
   void allNodesStartWithOneDamagedBlockEach() throws Exception {
-    System.out.println("seed " + seed);
-    try (ProcessCluster cluster = new ProcessCluster(dir, 3, new Random(seed))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3)) {
       cluster.startAll();
       try (AriadneClient client = cluster.client(0)) {
         for (int i = 0; i < 30; i++) {
@@ -87,9 +83,7 @@ class LogRepairProcessTest {
   /** A session with 17 large responses once made snapshots that no node could read. */
   @Test
   void allNodesRestartAfterManyFailedCasOnALargeValue() throws Exception {
-    System.out.println("seed " + seed);
-    try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(seed), List.of("snapshot.blocks=40"))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3, List.of("snapshot.blocks=40"))) {
       cluster.startAll();
       try (AriadneClient client = cluster.client(0);
           AriadneClient other = cluster.client(1)) {
@@ -154,7 +148,7 @@ class LogRepairProcessTest {
                     .map(state -> state.get("applied") + " " + state.get("state-hash"))
                     .collect(Collectors.toSet()),
             each -> each.size() == 1);
-    assertThat(states).as("seed %d: all the same", seed).hasSize(1);
+    assertThat(states).as("all the same").hasSize(1);
   }
 
   private static <T> T ok(CompletableFuture<Outcome<T>> future) {

@@ -4,6 +4,7 @@ import ariadne.chain.Sha256Hasher;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.transport.Endpoint;
 import ariadne.wire.FrameCodec;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
@@ -37,17 +37,17 @@ final class ProcessCluster implements AutoCloseable {
   private final ClientNetwork network;
 
   /** Formats the directories, but starts no node. */
-  ProcessCluster(Path dir, int nodes, Random random) throws IOException {
-    this(dir, nodes, random, List.of());
+  ProcessCluster(Path dir, int nodes) throws IOException {
+    this(dir, nodes, List.of());
   }
 
   /** The same with more settings for each node. */
-  ProcessCluster(Path dir, int nodes, Random random, List<String> more) throws IOException {
+  ProcessCluster(Path dir, int nodes, List<String> more) throws IOException {
     this.settings = more;
     this.dir = dir;
     this.processes = new Process[nodes];
     this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
-    List<Integer> ports = TestPorts.choose(2 * nodes, random);
+    List<Integer> ports = FreePorts.free(2 * nodes);
     for (int i = 0; i < nodes; i++) {
       endpoints.add(new Endpoint("n" + (i + 1), "127.0.0.1", ports.get(i)));
       admins.add(new Endpoint("n" + (i + 1), "127.0.0.1", ports.get(nodes + i)));

@@ -45,7 +45,7 @@ class ProcessClusterTest {
   @Test
   void threeNodesServePutGetCasAndDeleteThroughAnyOfThem() throws Exception {
     System.out.println("seed " + seed);
-    try (ProcessCluster cluster = new ProcessCluster(dir, 3, random)) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3)) {
       cluster.startAll();
       for (int node = 0; node < 3; node++) {
         Bytes key = bytes("key" + node);
@@ -73,7 +73,7 @@ class ProcessClusterTest {
     int kills = Integer.getInteger("ariadne.kills", 200);
     System.out.printf("seed %d, %d kills of %d nodes%n", seed, kills, NODES);
     long began = System.nanoTime();
-    try (ProcessCluster cluster = new ProcessCluster(dir, NODES, random)) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, NODES)) {
       cluster.startAll();
       List<AriadneClient> clients = IntStream.range(0, WRITERS).mapToObj(cluster::client).toList();
       AcknowledgedWrites load = new AcknowledgedWrites(clients);

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,15 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real nodes, one of which loses its disk: rule 8c of the protocol. */
 @Tag("slow")
 class RejoinTest {
-  private final long seed = Long.getLong("ariadne.seed", System.nanoTime());
 
   @TempDir private Path dir;
 
   @Test
   void aNodeWithoutItsDirectoryComesBackAsANewMember() throws Exception {
-    System.out.println("seed " + seed);
-    try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(seed), List.of("rejoin=auto"))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3, List.of("rejoin=auto"))) {
       cluster.startAll();
       try (AriadneClient client = cluster.client(0);
           AriadneClient third = cluster.clientOf(2)) {
@@ -59,12 +55,10 @@ class RejoinTest {
   /** The new disk is full, also after a restart. */
   @Test
   void itWaitsForSpaceBeforeItComesBack() throws Exception {
-    System.out.println("seed " + seed);
     Path disk = dir.resolve("disk");
     assumeTrue(FullDiskProcessTest.mount(disk), "only root can mount a small disk");
     try (ProcessCluster cluster =
-        new ProcessCluster(
-            dir, 3, new Random(seed), List.of("rejoin=auto", "disk.reserve.bytes=16777216"))) {
+        new ProcessCluster(dir, 3, List.of("rejoin=auto", "disk.reserve.bytes=16777216"))) {
       Files.writeString(
           cluster.config(2),
           "data=" + disk.resolve("n3") + "\nsecret=" + dir.resolve(ClusterSecret.NAME) + "\n",

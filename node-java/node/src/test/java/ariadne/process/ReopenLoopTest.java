@@ -15,7 +15,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,7 @@ final class ReopenLoopTest {
 
   @Test
   void eachDirectoryHasItsOwnDataAndARefusedOneEndsTheProcess() throws Exception {
-    try (ProcessCluster cluster = new ProcessCluster(dir, 1, new Random())) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 1)) {
       start(cluster);
       try (AriadneClient client = cluster.client(0)) {
         assertThat(AriadneClient.await(client.put(KEY, KEY))).isInstanceOf(Outcome.Ok.class);
@@ -52,8 +51,7 @@ final class ReopenLoopTest {
 
   @Test
   void aFewLargeWritesRollTheLogOverAndCompactIt() throws Exception {
-    try (ProcessCluster cluster =
-        new ProcessCluster(dir, 1, new Random(), List.of("snapshot.blocks=12"))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 1, List.of("snapshot.blocks=12"))) {
       start(cluster);
       try (AriadneClient client = cluster.client(0)) {
         for (int i = 0; i < 24; i++) {
@@ -69,8 +67,7 @@ final class ReopenLoopTest {
 
   @Test
   void aFetchDoesNotDelayCompaction() throws Exception {
-    try (ProcessCluster cluster =
-        new ProcessCluster(dir, 1, new Random(), List.of("snapshot.blocks=12"))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 1, List.of("snapshot.blocks=12"))) {
       start(cluster);
       try (AriadneClient client = cluster.client(0)) {
         writeUntilArchived(client, cluster.data(0).resolve("archive/00000001.seg"));

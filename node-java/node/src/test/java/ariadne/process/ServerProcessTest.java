@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ServerProcessTest {
   @Test
   void aBackgroundTaskEndsBeforeTheDirectoryIsUnlocked(@TempDir Path dir) throws Exception {
-    try (ProcessCluster cluster = new ProcessCluster(dir, 1, new Random())) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 1)) {
       NodeConfig config = NodeConfig.load(cluster.config(0));
       CompletableFuture<Throwable> secondOpen = new CompletableFuture<>();
       Runnable task =
@@ -56,8 +55,7 @@ final class ServerProcessTest {
 
   @Test
   void withSmallLogLimitsAnAbsentNodeNeedsASnapshot(@TempDir Path dir) throws Exception {
-    try (ProcessCluster cluster =
-        new ProcessCluster(dir, 3, new Random(), List.of("log.limits=small"))) {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3, List.of("log.limits=small"))) {
       cluster.start(0);
       cluster.start(1);
       AriadneClient client = cluster.client(0);

@@ -1,6 +1,7 @@
 package ariadne.chaos.network;
 
 import ariadne.chaos.lab.FaultCapability;
+import ariadne.command.FreePorts;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
 import java.net.InetAddress;

@@ -12,8 +12,8 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeCommand;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.lab.SystemTool;
-import ariadne.chaos.network.FreePorts;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.command.FreePorts;
 import ariadne.faults.FaultKind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -203,7 +203,7 @@ class LocalLabTest {
   void anErrorSaysWhereTheNodeListens() {
     assumeTrue(
         SystemTool.attempt(List.of("python3", "--version")).exitCode() == 0, "there is no Python");
-    int port = FreePorts.free(1).getFirst();
+    int port = FreePorts.next();
     assertThat(
             failure(
                 "exec python3 -c 'import socket, time; s = socket.create_server((\"127.0.0.1\", "

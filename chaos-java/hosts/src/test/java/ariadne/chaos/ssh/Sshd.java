@@ -2,10 +2,9 @@ package ariadne.chaos.ssh;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ariadne.command.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +26,7 @@ final class Sshd implements AutoCloseable {
 
   private Sshd(Path directory) throws IOException, InterruptedException {
     this.directory = directory;
-    try (ServerSocket freePort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = freePort.getLocalPort();
-    }
+    port = FreePorts.next();
     key = newKey("key", "");
     knownHosts = knownHosts("known_hosts", newKey("host", ""));
     Files.copy(publicKey(key), directory.resolve("authorized"));

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ariadne.chaos.lab.SystemTool;
+import ariadne.command.FreePorts;
 import ariadne.command.Main;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -69,10 +68,7 @@ final class PooledDatabaseTest {
         Stream.of(DRIVER, Path.of("/usr/sbin/pgbouncer"), Path.of("/usr/lib/postgresql"))
             .allMatch(Files::exists),
         "needs postgresql, pgbouncer and libpostgresql-jdbc-java");
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
     try {
