@@ -3,14 +3,12 @@ package ariadne.bench.aeron;
 import ariadne.bench.peer.PeerClient;
 import ariadne.bench.peer.PeerCluster;
 import ariadne.bench.peer.PeerProcesses;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 
 /** A running Aeron cluster. */
 record AeronPeerCluster(PeerProcesses processes, int[] ports, Path drivers) implements PeerCluster {
@@ -39,11 +37,8 @@ record AeronPeerCluster(PeerProcesses processes, int[] ports, Path drivers) impl
   @Override
   public void close() {
     processes.close();
-    try (Stream<Path> all = Files.walk(drivers)) {
-      List<Path> inOrder = all.sorted(Comparator.reverseOrder()).toList();
-      for (Path path : inOrder) {
-        Files.deleteIfExists(path);
-      }
+    try {
+      FileTrees.delete(drivers);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,5 +1,6 @@
 package ariadne.bench.bare;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.kv.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -25,11 +25,7 @@ final class BareLog {
   BareLog(Path path, boolean forces) throws IOException {
     file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     this.forces = forces;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    digest = Sha256Hasher.newDigest();
   }
 
   long height() {

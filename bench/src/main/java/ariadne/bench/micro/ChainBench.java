@@ -4,6 +4,7 @@ import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Identity;
 import ariadne.chain.Sha256Hasher;
+import ariadne.command.FileTrees;
 import ariadne.paxos.Ballot;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
@@ -11,12 +12,10 @@ import ariadne.paxos.LogRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -59,11 +58,7 @@ public class ChainBench {
   @TearDown(Level.Iteration)
   public void close() throws IOException, ChainException {
     chain.close();
-    try (Stream<Path> files = Files.walk(dir)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    FileTrees.delete(dir);
   }
 
   @Benchmark

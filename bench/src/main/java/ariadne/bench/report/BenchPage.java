@@ -1,6 +1,7 @@
 package ariadne.bench.report;
 
 import ariadne.bench.peer.Peer;
+import ariadne.chaos.report.ReportPage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,12 +10,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /** The result page, in the style of the lab's report: one file that needs no network. */
 public final class BenchPage {
   private static final String STYLE = "/ariadne/chaos/report/";
-  private static final String D3 = "/META-INF/maven/org.webjars.npm/d3/pom.properties";
 
   private BenchPage() {}
 
@@ -40,7 +39,7 @@ public final class BenchPage {
     parts.put("failures", failures(failures));
     parts.put("rows", rows(rows));
     parts.put("data", BenchResults.json(rows).replace("<", "\\u003c"));
-    parts.put("d3", d3());
+    parts.put("d3", ReportPage.d3());
     parts.put("script", resource("bench.js"));
     StringBuilder page = new StringBuilder();
     String[] pieces = resource("page.html").split("\\[\\[|]]", -1);
@@ -121,18 +120,6 @@ public final class BenchPage {
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("\"", "&quot;");
-  }
-
-  private static String d3() throws IOException {
-    Properties properties = new Properties();
-    try (InputStream in = BenchPage.class.getResourceAsStream(D3)) {
-      if (in == null) {
-        throw new IOException("d3 is not on the class path (org.webjars.npm:d3)");
-      }
-      properties.load(in);
-    }
-    return resource(
-        "/META-INF/resources/webjars/d3/" + properties.getProperty("version") + "/dist/d3.min.js");
   }
 
   private static String resource(String name) throws IOException {

@@ -1,5 +1,6 @@
 package ariadne.etcd;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.command.BadInput;
 import ariadne.etcd.api.EtcdApi;
 import ariadne.kv.Bytes;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -39,14 +39,6 @@ final class EtcdSnapshot {
   private long revision;
 
   private EtcdSnapshot() {}
-
-  static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
-  }
 
   /**
    * The keys and leases in a file.
@@ -76,7 +68,7 @@ final class EtcdSnapshot {
     if (size % SECTOR_BYTES != HASH_BYTES) {
       throw new IOException("it has no checksum; make it with etcdctl snapshot save");
     }
-    MessageDigest digest = newDigest();
+    MessageDigest digest = Sha256Hasher.newDigest();
     try (InputStream in = Files.newInputStream(file)) {
       for (long left = size - HASH_BYTES; left > 0; ) {
         byte[] piece = in.readNBytes((int) Math.min(PIECE_BYTES, left));

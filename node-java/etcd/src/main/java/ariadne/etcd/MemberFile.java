@@ -1,22 +1,16 @@
 package ariadne.etcd;
 
+import ariadne.chain.AtomicOutputFile;
+import ariadne.chain.Sha256Hasher;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.kv.Member;
 import ariadne.settings.ClusterSecret;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,11 +38,7 @@ record MemberFile(String clusterId, String token, String scheme, Properties sett
   }
 
   private static byte[] hash(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Sha256Hasher.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
   }
 
   ClusterSecret secret() {
@@ -88,19 +78,9 @@ record MemberFile(String clusterId, String token, String scheme, Properties sett
     lines.setProperty(TOKEN, token);
     lines.setProperty(SCHEME, scheme);
     Path file = directory.resolve(NAME);
-    Path draft = directory.resolve(NAME + ".new");
-    try {
-      Files.deleteIfExists(draft);
-      Files.createFile(
-          draft,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      ByteArrayOutputStream text = new ByteArrayOutputStream();
-      lines.store(text, "Written at the first start. Later ones read it.");
-      try (FileChannel out = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-        out.write(ByteBuffer.wrap(text.toByteArray()));
-        out.force(true); // Else a power cut may leave an empty file under the name.
-      }
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    try (AtomicOutputFile out = new AtomicOutputFile(file)) {
+      lines.store(out.stream(), "Written at the first start. Later ones read it.");
+      out.commit();
     } catch (IOException e) {
       throw new BadInput("can't write " + file + ": " + Main.message(e));
     }

@@ -1,5 +1,6 @@
 package ariadne.etcd;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.etcd.api.EtcdApi.SnapshotResponse;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -24,7 +25,7 @@ final class SnapshotDownload {
   private final ResponseHeaders headers;
   private final ServerCallStreamObserver<SnapshotResponse> client;
   private final Semaphore wakeups = new Semaphore(0);
-  private final MessageDigest digest = EtcdSnapshot.newDigest();
+  private final MessageDigest digest = Sha256Hasher.newDigest();
   private volatile boolean cancelled;
   private long remainingBytes;
 

@@ -3,6 +3,7 @@ package ariadne.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.command.BadInput;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
@@ -68,7 +69,7 @@ class EtcdSnapshotTest {
   private Path save() throws IOException {
     Path file = dir.resolve("snapshot");
     write(file, new StoredVersions(store.image())::write);
-    byte[] hash = EtcdSnapshot.newDigest().digest(Files.readAllBytes(file));
+    byte[] hash = Sha256Hasher.newDigest().digest(Files.readAllBytes(file));
     Files.write(file, hash, StandardOpenOption.APPEND);
     return file;
   }
@@ -147,7 +148,7 @@ class EtcdSnapshotTest {
               users.put("authEnabled".getBytes(StandardCharsets.US_ASCII), flag);
             }
           });
-      byte[] hash = EtcdSnapshot.newDigest().digest(Files.readAllBytes(file));
+      byte[] hash = Sha256Hasher.newDigest().digest(Files.readAllBytes(file));
       Files.write(file, hash, StandardOpenOption.APPEND);
     }
     assertThat(EtcdSnapshot.read(dir.resolve("users0")).keyValues()).isEmpty();

@@ -1,5 +1,6 @@
 package ariadne.cli;
 
+import ariadne.command.FileTrees;
 import ariadne.command.FreePorts;
 import ariadne.command.Subcommand;
 import ariadne.kv.Bytes;
@@ -8,14 +9,10 @@ import ariadne.settings.ClusterFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /**
@@ -65,10 +62,8 @@ public final class ClassArchiveCommand implements Subcommand {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    try (Stream<Path> files = Files.walk(dir)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      FileTrees.delete(dir);
     } catch (IOException e) {
       System.err.println("ariadne: " + dir + " can't be deleted: " + e.getMessage());
     }

@@ -56,7 +56,8 @@ public final class ReportPage {
     return PageTemplate.fill("page.html", parts);
   }
 
-  private static String d3() throws IOException {
+  /** The source of the library d3, for a page to embed. */
+  public static String d3() throws IOException {
     Properties properties = new Properties();
     try (InputStream in = ReportPage.class.getResourceAsStream(D3)) {
       if (in == null) {
