@@ -46,7 +46,7 @@ public final class FrontEndMutants {
             new ChangedWatches(watches) {
               @Override
               public CompletableFuture<WatchEvents> next(WatchQuery query) {
-                return super.next(from(query, query.fromRevision() + 1));
+                return super.next(query.from(query.fromRevision() + 1));
               }
             },
             leases);
@@ -164,16 +164,6 @@ public final class FrontEndMutants {
 
     ChangedWatches(WatchService watches) {
       this.watches = watches;
-    }
-
-    static WatchQuery from(WatchQuery query, long revision) {
-      return new WatchQuery(
-          query.keys(),
-          revision,
-          query.puts(),
-          query.deletes(),
-          query.returnsPrevious(),
-          query.maxBytes());
     }
 
     @Override

@@ -15,13 +15,6 @@ public final class RepeatingWatchers extends Watchers {
   @Override
   public CompletableFuture<WatchEvents> next(WatchQuery query) {
     long from = query.fromRevision();
-    return super.next(
-        new WatchQuery(
-            query.keys(),
-            from > keys().firstChange() ? from - 1 : from,
-            query.puts(),
-            query.deletes(),
-            query.returnsPrevious(),
-            query.maxBytes()));
+    return super.next(query.from(from > keys().firstChange() ? from - 1 : from));
   }
 }

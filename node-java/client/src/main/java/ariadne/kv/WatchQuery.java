@@ -18,4 +18,9 @@ public record WatchQuery(
     boolean puts,
     boolean deletes,
     boolean returnsPrevious,
-    long maxBytes) {}
+    long maxBytes) {
+  /** The same query from another revision. */
+  public WatchQuery from(long revision) {
+    return new WatchQuery(keys, revision, puts, deletes, returnsPrevious, maxBytes);
+  }
+}

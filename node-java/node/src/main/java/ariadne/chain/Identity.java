@@ -59,11 +59,6 @@ public record Identity(
     return new Identity(cluster, member, members.get(member), new TreeMap<>(members));
   }
 
-  /** Whether this node joined after the cluster was made. */
-  public boolean isJoining() {
-    return !members.containsKey(member);
-  }
-
   private static void checkName(String what, String text, int length) {
     if (!NAME.matcher(text).matches() || text.length() > length) {
       throw new IllegalArgumentException(

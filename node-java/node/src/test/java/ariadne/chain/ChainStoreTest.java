@@ -357,7 +357,8 @@ class ChainStoreTest extends ChainTestBase {
     assertThatThrownBy(() -> Identity.of("a b", 1, Map.of(1, "x")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("cluster id");
-    assertThat(new Identity("ab", 2, "y", new TreeMap<>(Map.of(1, "x"))).isJoining()).isTrue();
+    assertThat(new Identity("ab", 2, "y", new TreeMap<>(Map.of(1, "x"))).members())
+        .containsOnlyKeys(1);
     assertThatThrownBy(() -> Identity.of("ab", 2, Map.of(1, "x")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("member 2");

@@ -62,17 +62,6 @@ final class SimulatedWatcher {
             random.pick(List.of(1L, 1000L, 1L << 20)));
   }
 
-  private void goOnAt(long revision) {
-    query =
-        new WatchQuery(
-            query.keys(),
-            revision,
-            query.puts(),
-            query.deletes(),
-            query.returnsPrevious(),
-            query.maxBytes());
-  }
-
   /** Whether it has seen all changes up to now. */
   boolean hasSeenAll() {
     return query.fromRevision() > 0 && cluster.oracle().hasSeenAll(query);
@@ -122,7 +111,7 @@ final class SimulatedWatcher {
                 arrive(
                     current,
                     () -> {
-                      goOnAt(revision + 1);
+                      query = query.from(revision + 1);
                       ask(watches);
                     }));
   }
@@ -177,17 +166,17 @@ final class SimulatedWatcher {
     cluster.oracle().onWatched(query, events);
     if (events.compactedRevision() > 0) {
       cluster.faultCounts().add(SimulatedFault.WATCHER_COMPACTED);
-      goOnAt(events.compactedRevision());
+      query = query.from(events.compactedRevision());
     } else {
       cluster.faultCounts().add(SimulatedFault.CHANGE_WATCHED, events.events().size());
       long last = events.events().getLast().keyValue().modRevision();
-      goOnAt(random.happens(0.5) ? last + 1 : events.nextRevision());
+      query = query.from(random.happens(0.5) ? last + 1 : events.nextRevision());
     }
     ask(watches);
   }
 
   private void onProgress(long revision) {
     cluster.oracle().onProgress(query, revision);
-    goOnAt(Math.max(query.fromRevision(), revision + 1));
+    query = query.from(Math.max(query.fromRevision(), revision + 1));
   }
 }

@@ -85,17 +85,6 @@ final class WatchClient implements ApiClients.ApiClient {
               0);
     }
 
-    void goOnAt(long revision) {
-      query =
-          new WatchQuery(
-              query.keys(),
-              revision,
-              query.puts(),
-              query.deletes(),
-              query.returnsPrevious(),
-              query.maxBytes());
-    }
-
     WatchRequest request() {
       WatchCreateRequest.Builder create =
           WatchCreateRequest.newBuilder()
@@ -130,14 +119,14 @@ final class WatchClient implements ApiClients.ApiClient {
             .onWatched(query, new WatchEvents(List.copyOf(parts), revision + 1, revision, 0));
         cluster.faultCounts().add(SimulatedFault.CHANGE_WATCHED, parts.size());
         parts.clear();
-        goOnAt(revision + 1);
+        query = query.from(revision + 1);
       }
     }
 
     void onProgress(long revision) {
       check(parts.isEmpty(), "progress comes between the parts of a response");
       cluster.oracle().onProgress(query, revision);
-      goOnAt(Math.max(query.fromRevision(), revision + 1));
+      query = query.from(Math.max(query.fromRevision(), revision + 1));
     }
   }
 
@@ -226,7 +215,7 @@ final class WatchClient implements ApiClients.ApiClient {
       Watched watcher = unconfirmed.remove();
       confirmed.put(id, watcher);
       if (watcher.query.fromRevision() == 0) {
-        watcher.goOnAt(response.getHeader().getRevision() + 1);
+        watcher.query = watcher.query.from(response.getHeader().getRevision() + 1);
       }
     } else if (id == ALL) {
       check(progressRequests-- > 0, "progress that nobody asked for");
@@ -246,7 +235,7 @@ final class WatchClient implements ApiClients.ApiClient {
       cluster
           .oracle()
           .onWatched(watcher.query, new WatchEvents(List.of(), compacted, compacted, compacted));
-      watcher.goOnAt(compacted);
+      watcher.query = watcher.query.from(compacted);
       create(watcher);
       return;
     }
