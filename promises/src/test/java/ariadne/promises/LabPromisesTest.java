@@ -89,6 +89,14 @@ final class LabPromisesTest {
   }
 
   @Test
+  void theResultIsAlsoStoredAsJson() {
+    assertThat(directory.resolve("latest/results.json"))
+        .content()
+        .startsWith("{\"format\":1,\"command\":\"test\",\"verdict\":\"invalid\"")
+        .contains("\"affectsVerdict\":true,\"tags\":[\"proved\",");
+  }
+
+  @Test
   void resultsHaveTheirKeys() throws IOException {
     Set<String> found = new LinkedHashSet<>();
     try (Stream<Path> files = Files.list(directory.resolve("latest"))) {

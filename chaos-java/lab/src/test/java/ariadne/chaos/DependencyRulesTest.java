@@ -101,7 +101,7 @@ final class DependencyRulesTest {
           entry(
               "results",
               uses(
-                  "analysis evidence lab logs page plan report terminal verdict workload",
+                  "analysis evidence json lab logs page plan report terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   DISK)),
@@ -133,7 +133,7 @@ final class DependencyRulesTest {
           entry(
               "hunt",
               uses(
-                  "evidence process report results shrink terminal verdict workload",
+                  "evidence lab process report results shrink terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   "com.sun.management")),

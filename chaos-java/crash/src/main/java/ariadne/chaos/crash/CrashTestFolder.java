@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.report.RunReport;
+import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.terminal.TestOutput;
@@ -71,9 +72,11 @@ public final class CrashTestFolder {
     summary.writeResults();
     RunReport report = summary.report();
     report.write(stored.path());
+    RunResult result = RunResult.read(stored.path());
+    JsonResult.of("crash-test", result, CrashSummary::folder).write(stored.path());
     stored.publish();
     output.print(report, stored.path());
     output.print(report.verdict());
-    return RunResult.read(stored.path());
+    return result;
   }
 }

@@ -84,6 +84,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
         store.file(EvidenceFile.NAME), new EvidenceFile(judged.evidence(), plan.contract()).text());
     Files.writeString(
         store.file(RunResult.TEST_FILE), Edn.pretty(new ResultsMap(judged).results()) + "\n");
+    JsonResult.of("test", RunResult.read(store.path()), finding -> ".").write(store.path());
     for (NodeChain chain : judged.recorded().chains()) {
       ChainDump.write(chain, store.file(chain.node()));
     }

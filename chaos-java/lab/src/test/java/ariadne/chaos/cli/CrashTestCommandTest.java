@@ -32,6 +32,9 @@ final class CrashTestCommandTest extends CrashTestFixture {
             "f has 0 bytes instead of 4")
         .doesNotContain("ruled out");
     assertThat(xml).content().contains("failures=\"1\"", "truncation of f");
+    assertThat(store.resolve("latest/results.json"))
+        .content()
+        .contains("\"verdict\":\"invalid\"", "\"directory\":\"finding-1\"");
     // GitLab shows the body of a failure, and ignores its message.
     assertThat(xml).content().containsPattern("<failure[^>]*>[^<]*truncation of f");
     assertThat(store.resolve("latest/index.html")).content().contains("<rect class=\"failed\"");
