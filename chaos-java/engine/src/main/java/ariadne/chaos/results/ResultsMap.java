@@ -87,16 +87,20 @@ final class ResultsMap {
     map.put(Keyword.of("operations"), (long) judged.analysis().report().stats().all().total());
     map.put(Keyword.of("served-share"), exercise.servedShare());
     map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
+    map.put(Keyword.of("nodes"), (long) judged.plan().nodes());
     map.put(Keyword.of("faults"), kinds);
-    map.put(
-        Keyword.of("shapes"),
-        judged.test().faults().stream()
-            .filter(fault -> fault.notReal().isEmpty())
-            .map(fault -> fault.kind() + ":" + fault.shape())
-            .distinct()
-            .toList());
+    map.put(Keyword.of("shapes"), shapes(true));
+    map.put(Keyword.of("ineffective"), shapes(false));
     map.put(Keyword.of("faults-that-met-a-write"), (long) exercise.faultsThatMetAWrite());
     return map;
+  }
+
+  private List<String> shapes(boolean hadEffect) {
+    return judged.test().faults().stream()
+        .filter(fault -> fault.notReal().isEmpty() == hadEffect)
+        .map(fault -> fault.kind() + ":" + fault.shape())
+        .distinct()
+        .toList();
   }
 
   private static boolean isCrash(TestFinding finding) {
@@ -125,6 +129,7 @@ final class ResultsMap {
     map.put(Keyword.of("tags"), FindingTags.of(finding));
     Optional<FailureLead> lead = summary.lead(finding).filter(it -> finding.type().isOfHistory());
     map.put(Keyword.of("nodes"), lead.map(FailureLead::nodes).orElse(finding.nodes()));
+    lead.ifPresent(it -> map.put(Keyword.of("observation"), it.observation() + " " + it.faults()));
     if (finding.nanos() < Long.MAX_VALUE) {
       map.put(Keyword.of("time-nanos"), finding.nanos());
     }

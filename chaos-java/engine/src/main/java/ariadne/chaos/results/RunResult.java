@@ -36,6 +36,7 @@ public record RunResult(
    * A finding. That of a crash test has no title, group or declaration.
    *
    * @param tags see {@link FindingTags}
+   * @param sentence the node that answered and its faults, if known, and then the proof
    * @param group see {@link FindingGroup}
    * @param declaration the line of the contract that allows it, or would; may be empty
    * @param nanos its time in the test; the greatest number if that is unknown
@@ -54,9 +55,18 @@ public record RunResult(
    * How much a test exercised; empty for a crash test.
    *
    * @param faults that had an effect, by kind
+   * @param missedEvents the number of faults whose trigger never occurred
    */
   public record TestCoverage(
-      Map<String, Integer> faults, long okOperations, double availableShare, String sentence) {}
+      Map<String, Integer> faults,
+      List<IneffectiveFault> ineffective,
+      int missedEvents,
+      long okOperations,
+      double availableShare,
+      String sentence) {}
+
+  /** A fault that was injected, but had no effect. */
+  public record IneffectiveFault(String kind, String words) {}
 
   /**
    * Reads the directory of a run.
@@ -92,6 +102,11 @@ public record RunResult(
         findings,
         new TestCoverage(
             faults,
+            results.maps("nemesis").stream()
+                .filter(fault -> fault.has("not-real"))
+                .map(fault -> new IneffectiveFault(fault.text("kind"), fault.text("words")))
+                .toList(),
+            results.texts("missed-events").size(),
             results.nested("stats").number("ok-count"),
             exercised.decimal("served-share"),
             exercised.text("words")));
@@ -110,7 +125,7 @@ public record RunResult(
             : isDecisive || standing != Standing.ALLOWED,
         map.texts("tags"),
         map.text("title"),
-        map.text("sentence"),
+        (map.text("observation") + " " + map.text("sentence")).strip(),
         FindingGroup.ofStored(map.text("group"), map.text("title")),
         map.text("declaration"),
         map.has("time-nanos") ? map.number("time-nanos") : Long.MAX_VALUE);

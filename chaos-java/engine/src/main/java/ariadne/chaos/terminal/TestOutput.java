@@ -243,7 +243,9 @@ public final class TestOutput implements AutoCloseable {
         printWhole(label, line);
         label = "";
       }
-      printWhole("  replay", card.command());
+      if (!card.command().isEmpty()) {
+        printWhole("  replay", card.command());
+      }
     }
     FileLink link = card.links().getFirst();
     printWhole("  " + link.description(), directory.resolve(link.path()).toString());

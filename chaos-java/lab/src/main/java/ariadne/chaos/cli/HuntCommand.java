@@ -6,6 +6,7 @@ import ariadne.chaos.hunt.Hunt;
 import ariadne.chaos.hunt.HuntLab;
 import ariadne.chaos.hunt.HuntMerge;
 import ariadne.chaos.hunt.HuntNumbers;
+import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.hunt.HuntRecord;
 import ariadne.chaos.hunt.HuntSummary;
 import ariadne.chaos.plan.FailoverDefaults;
@@ -15,10 +16,12 @@ import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
+import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
@@ -107,6 +110,27 @@ public final class HuntCommand implements Subcommand {
   private List<Path> merged;
 
   @Option(
+      names = "--recheck",
+      description =
+          "Check a fix: replay the causes that this hunt has found. Exits with 1 if a replay fails,"
+              + " and with 2 if a cause could not be tried.")
+  private boolean recheck;
+
+  @Option(
+      names = "--tries",
+      paramLabel = "N",
+      description =
+          "With --recheck, the number of replays that each cause must pass (default: 5, or more if"
+              + " it rarely reproduced).")
+  private Integer tries;
+
+  @Option(
+      names = "--junit-xml",
+      paramLabel = "FILE",
+      description = "Also write the result as JUnit XML, with a test case for each cause.")
+  private Path junitXml;
+
+  @Option(
       names = "--seed",
       paramLabel = "S",
       description =
@@ -130,11 +154,14 @@ public final class HuntCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    require(tries == null || recheck, "--tries belongs to --recheck");
+    require(tries == null || tries >= 1, "--tries " + tries + ": at least 1");
     if (merged != null) {
-      require(others.isEmpty(), "--merge accepts no other option than --store DIR, for the report");
-      try (TestOutput output = TestOutput.ofSystem()) {
-        return new HuntMerge(merged).write(store.resolve("hunts"), output);
-      }
+      require(
+          others.isEmpty() && !recheck,
+          "--merge accepts no other option than --store DIR and --junit-xml FILE");
+      Path folder = store.resolve("hunts");
+      return reported("hunts", folder, output -> new HuntMerge(merged).write(folder, output));
     }
     require(hours > 0 && hours <= 10_000, "--hours " + hours + ": above 0, at most 10000");
     require(clusters >= 0 && clusters <= 1000, "--clusters " + clusters + ": at most 1000");
@@ -146,44 +173,78 @@ public final class HuntCommand implements Subcommand {
     if (fetchOnly) {
       return LabLauncher.fetch(asked);
     }
-    TestSpec plan = widened(asked);
+    String database = asked.isOwnDatabase() ? "ariadne" : asked.program().name();
+    Path folder = store.resolve("hunt-" + database);
+    if (recheck) {
+      RoundReplayer lab =
+          new RoundReplayer(() -> options(asked.target().folder()), TestProcess::run);
+      return reported(
+          "recheck-" + database,
+          folder.resolve(HuntRecheck.FOLDER),
+          output -> new HuntRecheck(folder, lab, output).run(Optional.ofNullable(tries)));
+    }
+    return reported(
+        "hunt-" + database,
+        folder,
+        output -> hunt(widened(asked), database, folder, share, output));
+  }
+
+  /** A hunt, a merge or a recheck. It blocks until its report is written. */
+  private interface HuntWork {
+    JsonResult run(TestOutput output) throws Exception;
+  }
+
+  /** Returns the exit code of the work, and writes its result or failure for a CI server. */
+  private int reported(String suite, Path folder, HuntWork work) throws Exception {
+    JunitReport report = new JunitReport(junitXml, suite);
+    try (TestOutput output = TestOutput.ofSystem()) {
+      JsonResult result = work.run(output);
+      report.add(result, folder);
+      return result.verdict().exitCode();
+    } catch (IOException | RuntimeException e) {
+      report.add(new JunitReport.JunitCase(suite, Main.FAILED, Main.message(e), 0, ""));
+      throw e;
+    } finally {
+      report.write();
+    }
+  }
+
+  private JsonResult hunt(
+      TestSpec plan, String database, Path folder, MachinePart share, TestOutput output)
+      throws Exception {
     require(
         !plan.hosts().isRemote() || clusters <= 1,
         "--clusters " + clusters + ": the machines of --lab ssh run one cluster at a time");
     Optional<TestSpec> failover = failover(plan);
-    String database = plan.isOwnDatabase() ? "ariadne" : plan.program().name();
-    Path folder = store.resolve("hunt-" + database);
     long first =
         seed != null
             ? seed
             : part.equals("1/1") ? ThreadLocalRandom.current().nextLong(2_000_000_000L) : 0;
-    try (TestOutput output = TestOutput.ofSystem()) {
-      Hunt hunt =
-          new Hunt(
-              new Hunt.HuntPlan(
-                  database,
-                  folder,
-                  plan.nemeses(),
-                  plan.workload(),
-                  workloads(plan),
-                  plan.timeLimitSeconds(),
-                  plan.hosts().isRemote() ? 1 : clusters,
-                  FaultPace.FIRST_DENSE_SEED + first,
-                  share.number(),
-                  share.count(),
-                  variety(plan, failover)),
-              new TestLab(plan, failover),
-              new HuntOutput(output));
-      InterruptHandler.onFirst(
-          () -> {
-            output.print("", "Ctrl-C: stopping all clusters; press it again to quit");
-            hunt.stop();
-          });
-      InterruptHandler.onTermination(hunt::stop);
-      HuntRecord record = hunt.run(Math.round(hours * 3600));
-      output.clear();
-      return HuntSummary.write(record, folder, output);
-    }
+    Hunt hunt =
+        new Hunt(
+            new Hunt.HuntPlan(
+                database,
+                folder,
+                plan.nemeses(),
+                plan.workload(),
+                workloads(plan),
+                plan.timeLimitSeconds(),
+                plan.hosts().isRemote() ? 1 : clusters,
+                FaultPace.FIRST_DENSE_SEED + first,
+                share.number(),
+                share.count(),
+                variety(plan, failover)),
+            new TestLab(plan, failover),
+            new HuntOutput(output));
+    InterruptHandler.onFirst(
+        () -> {
+          output.print("", "Ctrl-C: stopping all clusters; press it again to quit");
+          hunt.stop();
+        });
+    InterruptHandler.onTermination(hunt::stop);
+    HuntRecord record = hunt.run(Math.round(hours * 3600));
+    output.clear();
+    return HuntSummary.write(record, folder, output);
   }
 
   /**
@@ -196,7 +257,7 @@ public final class HuntCommand implements Subcommand {
     int optionCount = words.size() - (end < 0 ? 0 : given.size() - end - 1);
     for (String word : words.subList(0, optionCount)) {
       require(
-          !word.matches("--(budget|schedule|junit-xml|rounds|pace)(=.*)?"),
+          !word.matches("--(budget|schedule|rounds|pace)(=.*)?"),
           word + " is only for ./ariadne test; a hunt controls this itself");
     }
     if (end >= 0) {

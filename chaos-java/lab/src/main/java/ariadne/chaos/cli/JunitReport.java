@@ -1,5 +1,7 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.results.JsonResult;
+import ariadne.chaos.results.JsonResult.FindingStatus;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.IOException;
@@ -46,6 +48,38 @@ final class JunitReport {
 
   void add(JunitCase result) {
     results.add(result);
+  }
+
+  /** Adds a case for each cause of a hunt or a recheck, or one for a run without causes. */
+  void add(JsonResult result, Path folder) {
+    int number = 0;
+    for (JsonResult.JsonFinding finding : result.findings()) {
+      if (finding.affectsVerdict() || finding.status() == FindingStatus.NOT_REPRODUCED) {
+        int exitCode =
+            switch (finding.status()) {
+              case NOT_REPRODUCED -> Main.DONE;
+              case INCONCLUSIVE -> Main.UNKNOWN;
+              default -> Main.NOT_DONE;
+            };
+        number++;
+        add(
+            new JunitCase(
+                "cause " + number + ": " + readable(finding.title()),
+                exitCode,
+                finding.description(),
+                0,
+                page(folder.resolve(finding.directory()))));
+      }
+    }
+    if (number == 0) {
+      add(
+          new JunitCase(
+              result.command(), result.verdict().exitCode(), result.summary(), 0, page(folder)));
+    }
+  }
+
+  private static String page(Path directory) {
+    return directory.resolve("index.html").normalize().toString();
   }
 
   void write() throws IOException {

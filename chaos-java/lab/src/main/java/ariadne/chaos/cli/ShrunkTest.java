@@ -171,6 +171,11 @@ final class ShrunkTest {
   }
 
   private int seconds(FaultSchedule schedule) {
+    return seconds(test, schedule);
+  }
+
+  /** The time limit of a test that runs a part of the stored schedule. */
+  static int seconds(StoredTest test, FaultSchedule schedule) {
     long restMillis = test.asksForServed() ? SERVED_REST_MILLIS : REST_MILLIS;
     return (int) (Math.max(LEAST_MILLIS, schedule.endMillis() + restMillis) + 999) / 1000;
   }

@@ -70,11 +70,10 @@ record ClusterResults(Path folder, RoundLoads loads) {
           HuntLine.of(isSuspected ? HuntLine.SUSPICION : HuntLine.FAILURE)
               .with("symptom", finding.title())
               .with("group", finding.group())
+              .with("tags", finding.tags())
               .with("allowed?", finding.standing() == Standing.ALLOWED)
               .with("declaration", finding.declaration())
-              .with(
-                  "sentence",
-                  lines.isEmpty() && !isSuspected ? result.summary() : finding.sentence())
+              .with("sentence", finding.sentence())
               .with("workload", loads.workloadOf(options.workload()))
               .with("seed", options.seed())
               .with("kinds", List.copyOf(result.coverage().faults().keySet()))

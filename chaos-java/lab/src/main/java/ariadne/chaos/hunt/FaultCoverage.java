@@ -12,8 +12,14 @@ import java.util.Set;
  * @param asked as {@code --nemesis} takes them
  * @param kinds those with an effect
  * @param shapes those with an effect, as {@code kind:shape}
+ * @param ineffective those injected without effect, in the same form
  */
-record FaultCoverage(List<String> asked, Set<String> kinds, Set<String> shapes) {
+record FaultCoverage(
+    List<String> asked,
+    Set<String> kinds,
+    Set<String> shapes,
+    Set<String> ineffective,
+    boolean isSingleNode) {
 
   /**
    * What was asked for and has had no effect yet, as {@code --nemesis} takes it. The shapes of a
@@ -34,9 +40,21 @@ record FaultCoverage(List<String> asked, Set<String> kinds, Set<String> shapes) 
     return missing.stream().distinct().toList();
   }
 
-  /** The kinds that the lab has, and that nobody asked for. */
+  /** The missing faults that were injected without effect, or those that no round has reached. */
+  List<String> missing(boolean wereInjected) {
+    return missing().stream().filter(fault -> wasInjected(fault) == wereInjected).toList();
+  }
+
+  private boolean wasInjected(String fault) {
+    return kinds.contains(kind(fault))
+        ? ineffective.contains(fault)
+        : ineffective.stream().anyMatch(it -> kind(it).equals(kind(fault)));
+  }
+
+  /** The kinds that apply to a cluster of this size, and that nobody asked for. */
   List<String> leftOut() {
     return FaultKind.labels().stream()
+        .filter(kind -> !isSingleNode || !FaultKind.of(kind).traits().needsOthers())
         .filter(
             kind ->
                 !kinds.contains(kind)

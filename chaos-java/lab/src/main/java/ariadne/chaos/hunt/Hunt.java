@@ -1,6 +1,7 @@
 package ariadne.chaos.hunt;
 
 import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.workload.Workloads;
@@ -144,6 +145,7 @@ public final class Hunt {
     this.lab = lab;
     this.listener = listener;
     this.journal = HuntJournal.open(plan.folder());
+    journal.record().resume();
     this.scheduler = new HuntScheduler(plan, journal.record(), clockNanos);
     this.results = new ClusterResults(plan.folder(), new RoundLoads(plan));
     this.nextCluster = journal.record().clusters() + 1;
@@ -166,6 +168,7 @@ public final class Hunt {
   public HuntRecord run(long seconds) throws Exception {
     long startNanos = clockNanos.getAsLong();
     long endNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds);
+    Files.deleteIfExists(plan.folder().resolve(JsonResult.FILE)); // This run may write none.
     journal.add(
         HuntLine.of(HuntLine.BEGIN)
             .with("database", plan.database())

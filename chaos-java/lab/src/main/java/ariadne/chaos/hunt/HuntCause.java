@@ -1,5 +1,6 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -87,6 +89,11 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
   boolean mayNeedLess() {
     return FaultKind.labels().stream()
         .anyMatch(kind -> !kinds().contains(kind) && happened(kind, kinds()));
+  }
+
+  /** The minimized faults, if a replay has failed with them. */
+  Optional<MinimalFaults> reproducer() {
+    return Optional.ofNullable(shrunk).map(ShrunkFailure::faults).filter(it -> it.with() > 0);
   }
 
   /** All that was seen of it. */

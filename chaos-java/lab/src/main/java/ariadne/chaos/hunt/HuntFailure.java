@@ -3,6 +3,7 @@ package ariadne.chaos.hunt;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -16,6 +17,7 @@ import java.util.TreeSet;
  * @param kinds of the faults that occurred
  * @param directory of the test
  * @param finding its index among the failures of that test
+ * @param tags of the finding; empty before release 0.5
  */
 public record HuntFailure(
     String symptom,
@@ -27,7 +29,8 @@ public record HuntFailure(
     long seed,
     Set<String> kinds,
     String directory,
-    int finding) {
+    int finding,
+    List<String> tags) {
 
   static HuntFailure of(EdnMap line, String place) {
     return new HuntFailure(
@@ -42,7 +45,8 @@ public record HuntFailure(
         line.number("seed"),
         new TreeSet<>(line.texts("kinds")),
         place + line.text("directory"),
-        (int) line.number("finding"));
+        (int) line.number("finding"),
+        line.texts("tags"));
   }
 
   /** Whether it is behaviour that correct databases have, too, and that a key can declare. */

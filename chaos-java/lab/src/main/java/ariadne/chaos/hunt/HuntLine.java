@@ -25,6 +25,9 @@ final class HuntLine {
   /** The fewest faults that a failure needs. */
   static final String SHRUNK = "shrunk";
 
+  /** A recheck in which a cause still failed. */
+  static final String REPRODUCED = "reproduced";
+
   /** The end of a hunt. */
   static final String END = "end";
 

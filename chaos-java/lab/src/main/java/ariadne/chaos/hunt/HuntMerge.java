@@ -1,5 +1,6 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.terminal.TestOutput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,8 +8,8 @@ import java.util.List;
 
 /** Makes one page of several hunts, as of machines that shared one. */
 public record HuntMerge(List<Path> folders) {
-  /** Writes the page into a folder, and a summary. Returns the exit code. */
-  public int write(Path folder, TestOutput output) throws IOException {
+  /** Writes the page into a folder, and a summary. */
+  public JsonResult write(Path folder, TestOutput output) throws IOException {
     HuntRecord record = new HuntRecord();
     for (Path each : folders) {
       Path place =

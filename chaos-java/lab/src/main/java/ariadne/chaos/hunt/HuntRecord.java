@@ -3,10 +3,12 @@ package ariadne.chaos.hunt;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.results.EventCoverage;
+import ariadne.chaos.results.JsonResult.FindingStatus;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultPace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -67,6 +69,54 @@ public final class HuntRecord {
 
   private final Set<String> seen = new LinkedHashSet<>();
 
+  /** The faults that were injected without effect, as {@code kind:shape}. */
+  private final Set<String> ineffective = new HashSet<>();
+
+  /** The size of the largest cluster; 0 if no round has recorded it. */
+  private long nodes;
+
+  /** An entry for each recheck that reproduced a failure, with the keys of {@link #shrunk}. */
+  private final List<Map.Entry<String, Integer>> reproduced = new ArrayList<>();
+
+  private Set<HuntFailure> earlierFailures = Set.of();
+  private Set<ShrunkFailure> earlierShrunk = Set.of();
+  private long earlierRounds;
+
+  /** Marks all lines so far as those of earlier runs. */
+  synchronized void resume() {
+    earlierFailures = Set.copyOf(failures);
+    earlierShrunk = Set.copyOf(shrunk.values());
+    earlierRounds = rounds;
+  }
+
+  synchronized long earlierRounds() {
+    return earlierRounds;
+  }
+
+  /** The number of a cause's failures that earlier runs found. */
+  synchronized long earlierFailures(HuntCause cause) {
+    return cause.failures().stream().filter(earlierFailures::contains).count();
+  }
+
+  /** A minimization in this run counts as a sighting if it reproduced the failure. */
+  synchronized FindingStatus status(HuntCause cause) {
+    long earlier = earlierFailures(cause);
+    if (earlier == 0) {
+      return FindingStatus.NEW;
+    }
+    boolean wasReplayed = cause.reproducer().isPresent() && !earlierShrunk.contains(cause.shrunk());
+    return earlier < cause.failures().size() || wasReplayed
+        ? FindingStatus.SEEN_AGAIN
+        : FindingStatus.NOT_SEEN;
+  }
+
+  /** The number of rechecks in which a cause still failed. */
+  synchronized long reproductions(HuntCause cause) {
+    return cause.failures().stream()
+        .mapToLong(it -> Collections.frequency(reproduced, Map.entry(it.directory(), it.finding())))
+        .sum();
+  }
+
   /** Adds a line. Paths in it begin at {@code place}. */
   synchronized void add(EdnMap line, String place) {
     switch (line.text("event")) {
@@ -88,6 +138,8 @@ public final class HuntRecord {
           shrunk.put(
               Map.entry(place + line.text("directory"), (int) line.number("finding")),
               ShrunkFailure.of(line, place));
+      case HuntLine.REPRODUCED ->
+          reproduced.add(Map.entry(place + line.text("directory"), (int) line.number("finding")));
       case HuntLine.END -> seconds += line.number("seconds");
       default -> {
         // A later version wrote it.
@@ -103,6 +155,8 @@ public final class HuntRecord {
     workedNanos += line.number("worked-nanos");
     undecided += line.validity() == Validity.UNKNOWN && !line.isTrue("suspected?") ? 1 : 0;
     shapes.addAll(line.texts("shapes"));
+    ineffective.addAll(line.texts("ineffective"));
+    nodes = Math.max(nodes, line.number("nodes"));
     boolean isFailover = line.text("pace").equals(FaultPace.FAILOVER.label());
     boolean isRegular = !isFailover && !line.isTrue("full-speed?");
     workloads.merge(line.text("workload"), isRegular ? 1L : 0L, Long::sum);
@@ -192,7 +246,12 @@ public final class HuntRecord {
 
   /** Which faults had an effect, and which had none. */
   synchronized FaultCoverage coverage() {
-    return new FaultCoverage(List.copyOf(asked), Set.copyOf(faults.keySet()), Set.copyOf(shapes));
+    return new FaultCoverage(
+        List.copyOf(asked),
+        Set.copyOf(faults.keySet()),
+        Set.copyOf(shapes),
+        Set.copyOf(ineffective),
+        nodes == 1);
   }
 
   /** For each reason, the folders of the rounds and clusters that got no verdict. */

@@ -11,6 +11,9 @@ import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.JsonResult;
+import ariadne.chaos.results.JsonResult.FindingStatus;
+import ariadne.chaos.results.JsonResult.JsonFinding;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a hunt found, as a page and as a short text. */
 public final class HuntSummary {
@@ -46,12 +50,9 @@ public final class HuntSummary {
     this.numbers = record.numbers();
   }
 
-  /**
-   * Writes the page into the folder of the hunt, and prints the text.
-   *
-   * @return the exit code: 1 if a cause was found, 2 if nothing was judged
-   */
-  public static int write(HuntRecord record, Path folder, TestOutput output) throws IOException {
+  /** Writes the page and the result into the folder of the hunt, and prints the text. */
+  public static JsonResult write(HuntRecord record, Path folder, TestOutput output)
+      throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
     ReportVerdict verdict = summary.verdict();
     RunReport report =
@@ -61,11 +62,41 @@ public final class HuntSummary {
             summary.sections(),
             summary.coverage(),
             summary.figures());
+    List<JsonFinding> findings = summary.sorted().map(summary::finding).toList();
+    JsonResult result =
+        new JsonResult("hunt", summary.validity(), firstLine(verdict, record), findings);
+    publish(report, result, folder, output);
+    return result;
+  }
+
+  static String firstLine(ReportVerdict verdict, HuntRecord record) {
+    return verdict.headline() + " in " + record.database() + ". " + verdict.sentence();
+  }
+
+  static void publish(RunReport report, JsonResult result, Path folder, TestOutput output)
+      throws IOException {
     report.write(folder);
+    result.write(folder);
     output.out().println();
-    output.print("", verdict.headline() + " in " + record.database() + ". " + verdict.sentence());
+    output.print("", result.summary());
     output.print(report, folder);
-    return summary.validity().exitCode();
+  }
+
+  private Stream<HuntCause> sorted() {
+    return causes.stream()
+        .sorted(Comparator.comparing(HuntCause::section).thenComparing(record::status));
+  }
+
+  private JsonFinding finding(HuntCause cause) {
+    HuntFailure first = cause.first();
+    return new JsonFinding(
+        cause.standing(),
+        record.status(cause),
+        cause.affectsVerdict(),
+        first.tags(),
+        first.symptom(),
+        first.sentence() + " " + often(cause),
+        first.directory());
   }
 
   private List<HuntCause> causes(CauseSection section) {
@@ -74,19 +105,40 @@ public final class HuntSummary {
 
   /** The cards by their headings. */
   private Map<String, List<FindingCard>> sections() {
-    Map<String, List<FindingCard>> sections = new LinkedHashMap<>();
-    for (CauseSection section : CauseSection.values()) {
-      String heading =
-          switch (section) {
-            case CAUSE -> "Causes";
-            case SUSPICION -> "Suspected, not confirmed";
-            case DECLARABLE -> "Possibly intended behaviour";
-            case ALLOWED -> "Allowed by its settings";
-          };
-      sections.put(heading, causes(section).stream().map(this::card).toList());
-    }
+    return sorted()
+        .collect(
+            Collectors.groupingBy(
+                this::heading,
+                LinkedHashMap::new,
+                Collectors.mapping(this::card, Collectors.toList())));
+  }
 
-    return sections;
+  private String heading(HuntCause cause) {
+    return switch (cause.section()) {
+      case CAUSE ->
+          switch (record.status(cause)) {
+            case SEEN_AGAIN -> "Causes seen again";
+            case NOT_SEEN -> "Causes not seen in this run";
+            default -> record.earlierRounds() == 0 ? "Causes" : "New causes";
+          };
+      case SUSPICION -> "Suspected, not confirmed";
+      case DECLARABLE -> "Possibly intended behaviour";
+      case ALLOWED -> "Allowed by its settings";
+    };
+  }
+
+  private long count(FindingStatus status) {
+    return causes(CauseSection.CAUSE).stream().filter(it -> record.status(it) == status).count();
+  }
+
+  private String thisRun() {
+    return record.earlierRounds() == 0
+        ? ""
+        : " This run: %d new, %d seen again, %d not seen."
+            .formatted(
+                count(FindingStatus.NEW),
+                count(FindingStatus.SEEN_AGAIN),
+                count(FindingStatus.NOT_SEEN));
   }
 
   private List<CoverageNote> coverage() {
@@ -105,7 +157,11 @@ public final class HuntSummary {
     notes.add(
         new CoverageNote(
             "not tried",
-            listed("", record.coverage().missing(), ": requested, but without effect so far.")));
+            listed("", record.coverage().missing(false), ": not reached yet; hunt for longer.")));
+    notes.add(
+        new CoverageNote(
+            "no effect",
+            listed("", record.coverage().missing(true), ": injected, but never took effect.")));
     notes.add(
         new CoverageNote(
             "left out",
@@ -123,6 +179,10 @@ public final class HuntSummary {
                     times(it.getValue().size()) + ": " + it.getKey(),
                     Optional.of(new FileLink(it.getValue().getFirst(), "Files"))))
         .forEach(notes::add);
+    if (validity() == Validity.INVALID) {
+      notes.add(
+          new CoverageNote("next", "To check a fix, repeat the hunt's command with --recheck."));
+    }
     return notes;
   }
 
@@ -156,18 +216,17 @@ public final class HuntSummary {
       case VALID ->
           new ReportVerdict(
               triedAll ? VerdictKind.VALID : VerdictKind.PARTIAL, "Nothing found", sentence());
-      case INVALID -> new ReportVerdict(VerdictKind.INVALID, found, sentence());
+      case INVALID -> new ReportVerdict(VerdictKind.INVALID, found, sentence() + thisRun());
       case UNKNOWN -> new ReportVerdict(VerdictKind.UNKNOWN, "Nothing was judged", sentence());
     };
   }
 
   private String untried() {
-    List<String> faults = new ArrayList<>(record.coverage().missing());
-    faults.addAll(record.coverage().leftOut());
+    int faults = record.coverage().missing().size();
     return (record.askedForAllWorkloads()
             ? listed(" Workloads not tried: ", record.missingWorkloads(), ".")
             : listed(" Workloads not tried: all but ", record.workloads(), "."))
-        + listed(" Faults not tried: ", faults, ".");
+        + (faults == 0 ? "" : " Requested faults not tested: " + faults + ".");
   }
 
   private String sentence() {
@@ -220,11 +279,19 @@ public final class HuntSummary {
   }
 
   private String often(HuntCause cause) {
+    long earlier = record.earlierFailures(cause);
+    long now = cause.failures().size() - earlier;
     String seen =
-        "Seen "
-            + times(cause.failures().size())
+        (now == 0 ? "Not seen" : "Seen " + times(now))
             + " in "
-            + ReportFormatter.counted(numbers.rounds(), "round");
+            + ReportFormatter.counted(numbers.rounds() - record.earlierRounds(), "round");
+    if (record.earlierRounds() > 0) {
+      seen +=
+          " of this run; "
+              + (earlier == 0 ? "never" : times(earlier))
+              + " in "
+              + ReportFormatter.counted(record.earlierRounds(), "earlier round");
+    }
     return cause.symptoms().size() == 1
         ? seen + "."
         : seen + ", as: " + String.join("; ", cause.symptoms()) + ".";

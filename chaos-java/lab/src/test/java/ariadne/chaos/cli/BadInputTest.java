@@ -82,6 +82,9 @@ final class BadInputTest {
           crash-test                         | which database?
           try redis more                     | one argument too many: more (./ariadne try --help
           test a                             | one argument too many: a (./ariadne test --help
+          hunt --tries 3                     | --tries belongs to --recheck
+          hunt --recheck --tries 0           | at least 1
+          hunt --recheck --merge a           | --merge accepts no other option
           hunt --rounds 3                    | --rounds is only for ./ariadne test
           test --workload append             | only register and set; --target ariadne
           hunt --workload lease,feed         | only register and set; --target ariadne

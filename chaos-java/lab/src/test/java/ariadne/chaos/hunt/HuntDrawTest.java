@@ -29,7 +29,8 @@ final class HuntDrawTest {
           1,
           Set.of("clock", "pause", "disk"),
           "1",
-          0);
+          0,
+          List.of());
 
   /** How many of a thousand clusters meet some kinds. */
   private static long meeting(Set<String> kinds, ShrunkFailure shrunk) {

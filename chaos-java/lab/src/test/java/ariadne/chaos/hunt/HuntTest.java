@@ -302,6 +302,39 @@ final class HuntTest {
             text -> names(first).stream().anyMatch(name -> text.equals("new: Found: " + name)));
   }
 
+  @Test
+  void aResumedHuntSaysThatAKnownCauseWasNotSeen() throws Exception {
+    assertThat(summary(hunt(1, new FaultyLab()))).contains("Causes:").doesNotContain("his run");
+    assertThat(summary(hunt(2, new CorrectLab())))
+        .startsWith("1 1 cause in mykv.")
+        .contains(
+            "0 new, 0 seen again, 1 not seen",
+            "Causes not seen in this run:",
+            "Not seen in 2 rounds of this run; once in 1 earlier round.");
+  }
+
+  @Test
+  void eachUntestedFaultIsListedOnceWithItsReason() throws IOException {
+    HuntRecord record = new HuntRecord();
+    record.add(
+        HuntLine.of(HuntLine.BEGIN)
+            .with("faults", List.of("pause", "clock:jump", "disk:slow+full+read-error")),
+        "");
+    record.add(
+        HuntLine.of(HuntLine.ROUND)
+            .with("valid?", true)
+            .with("nodes", 1L)
+            .with("faults", Map.of(Keyword.of("disk"), 1L))
+            .with("shapes", List.of("disk:slow"))
+            .with("ineffective", List.of("disk:slow", "disk:read-error", "clock:jump")),
+        "");
+    assertThat(summary(record))
+        .contains("not tried disk:full, pause: ", "no effect clock:jump, disk:read-error: ")
+        .containsOnlyOnce("pause")
+        .containsOnlyOnce("power")
+        .doesNotContain("partition", "lead");
+  }
+
   /** Tests of Maelstrom's programs write no rounds. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
@@ -343,7 +376,11 @@ final class HuntTest {
     assertThat(resumed.causes()).isEqualTo(recorded.causes());
     assertThat(resumed.numbers().clusters()).isEqualTo(recorded.numbers().clusters() + 2);
     assertThat(store.resolve(HuntJournal.NAME)).content().startsWith(Files.readString(recording));
-    assertThat(HuntSummary.write(resumed, store, output(new ByteArrayOutputStream()))).isEqualTo(1);
+    assertThat(
+            HuntSummary.write(resumed, store, output(new ByteArrayOutputStream()))
+                .verdict()
+                .exitCode())
+        .isEqualTo(1);
   }
 
   private static boolean isRound(String line) {
@@ -363,11 +400,11 @@ final class HuntTest {
             });
     assertThat(record.causes()).isEmpty();
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    int exitCode = HuntSummary.write(record, store, output(text));
+    int exitCode = HuntSummary.write(record, store, output(text)).verdict().exitCode();
     assertThat(exitCode).isEqualTo(0);
     assertThat(text.toString(StandardCharsets.UTF_8)).contains("Nothing found in mykv. ");
     assertThat(summary(record))
-        .contains("Workloads not tried: queue. Faults not tried: clock, pause, power, partition,");
+        .contains("Workloads not tried: queue. Requested faults not tested: 3.");
     assertThat(store.resolve("index.html"))
         .content()
         .contains("verdict partial", "Workloads not tried: queue.");
@@ -394,7 +431,7 @@ final class HuntTest {
               }
             });
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    assertThat(HuntSummary.write(record, store, output(text))).isEqualTo(2);
+    assertThat(HuntSummary.write(record, store, output(text)).verdict().exitCode()).isEqualTo(2);
     assertThat(text.toString(StandardCharsets.UTF_8))
         .containsPattern(
             "Nothing was judged in mykv\\. (\\d+) rounds \\(\\1 without a\\s+verdict\\)");
@@ -482,7 +519,7 @@ final class HuntTest {
   /** What the hunt prints, on one line, after its exit code. */
   private String summary(HuntRecord record) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    int exitCode = HuntSummary.write(record, store, output(text));
+    int exitCode = HuntSummary.write(record, store, output(text)).verdict().exitCode();
     return exitCode + text.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
@@ -589,7 +626,10 @@ final class HuntTest {
     hunt(9, new FaultyLab());
     Path page = store.resolve("merged");
     int exitCode =
-        new HuntMerge(List.of(store, store)).write(page, output(new ByteArrayOutputStream()));
+        new HuntMerge(List.of(store, store))
+            .write(page, output(new ByteArrayOutputStream()))
+            .verdict()
+            .exitCode();
     assertThat(exitCode).isEqualTo(1);
     assertThat(page.resolve("index.html")).content().contains("../clusters/");
   }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * A finding of a test, a hunt or a crash test, for people. Empty parts are not drawn.
  *
- * @param standing {@code proved}, {@code suspected} or {@code allowed}
+ * @param standing {@code proved}, {@code suspected} or {@code allowed}; in a recheck, its outcome
  * @param support how well it is established
  * @param command that reproduces it
  * @param links the most important first

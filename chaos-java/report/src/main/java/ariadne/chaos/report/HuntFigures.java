@@ -14,6 +14,9 @@ public record HuntFigures(Map<String, String> numbers, Map<String, Long> faults)
     implements RunReport.RunFigures {
   @Override
   public String draw() {
+    if (numbers.isEmpty()) {
+      return "";
+    }
     return """
     <section class="facts" aria-label="Numbers">
     %s</section>

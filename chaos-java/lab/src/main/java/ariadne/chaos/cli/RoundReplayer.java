@@ -1,0 +1,99 @@
+package ariadne.chaos.cli;
+
+import static ariadne.command.BadInput.require;
+
+import ariadne.chaos.hunt.HuntRecheck;
+import ariadne.chaos.hunt.RoundReplay;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoredSettings;
+import ariadne.command.BadInput;
+import ariadne.command.ShellQuotes;
+import ariadne.faults.FaultPace;
+import ariadne.faults.FaultSchedule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Repeats the load and the faults of a stored round. The database comes from today's options, as a
+ * fix may be a new flag or version, and the hunt may come from another machine.
+ */
+record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starter)
+    implements HuntRecheck.ReplayLab {
+
+  @Override
+  public RoundReplay replay(Path round, Optional<String> minimal, Path store)
+      throws IOException, InterruptedException {
+    StoredTest stored = StoredTest.read(round);
+    TestSpec base =
+        today
+            .get()
+            .loadOf(TestOptions.parse(stored.options()))
+            .replaceNemeses(List.of("none"))
+            .seed(stored.seed())
+            .resolve();
+    require(
+        !stored.asksForServed() || base.contract().minAvailablePercent().isPresent(),
+        "the hunt ran with --served; give that option again");
+    Optional<FaultSchedule> fewest = minimal.map(lines -> parse(lines, stored));
+    // In a replay other nodes lead, so faults at the stored times would miss the failovers.
+    boolean isPaced = fewest.isEmpty() && base.pace() == FaultPace.FAILOVER;
+    Path file = Files.createDirectories(store).resolve("schedule.txt").toAbsolutePath();
+    if (!isPaced) {
+      Files.writeString(file, fewest.orElse(stored.schedule()).text(stored.nodes(), List.of()));
+    }
+    List<String> nemeses = StoredSettings.read(round).nemeses();
+    TestSpec test =
+        base.with(
+            it -> {
+              it.store = store;
+              it.nemeses = isPaced ? nemeses : List.of();
+              it.schedule = isPaced ? "" : file.toString();
+              it.sparesMajority &= isPaced;
+              it.timeLimitSeconds =
+                  fewest
+                      .filter(schedule -> !schedule.faults().isEmpty())
+                      .map(schedule -> ShrunkTest.seconds(stored, schedule))
+                      .orElse(stored.seconds());
+            });
+    RunResult result = RunResult.read(starter.run(test).directory());
+    return new RoundReplay(
+        stored.result(), result, fewest, isPaced, changes(stored.options(), test.options()));
+  }
+
+  private static FaultSchedule parse(String lines, StoredTest stored) {
+    try {
+      return FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + lines, stored.seconds() * 1000L);
+    } catch (IllegalArgumentException e) {
+      throw new BadInput("the minimized schedule can't be read: " + e.getMessage());
+    }
+  }
+
+  /** A forgotten option can look like a fix, so the report names each difference. */
+  private static String changes(String before, String now) {
+    List<String> old = options(before);
+    List<String> current = options(now);
+    return (only("Only in the hunt:", old, current) + only("Only now:", current, old)).strip();
+  }
+
+  private static String only(String heading, List<String> options, List<String> others) {
+    String text = options.stream().filter(it -> !others.contains(it)).collect(Collectors.joining());
+    return text.isEmpty() ? "" : heading + text + ". ";
+  }
+
+  /** Each option with its value. */
+  private static List<String> options(String text) {
+    List<String> options = new ArrayList<>();
+    for (String word : OptionWords.split(text)) {
+      String name = word.startsWith("--") || options.isEmpty() ? "" : options.removeLast();
+      options.add(name + " " + ShellQuotes.quote(word));
+    }
+    return options;
+  }
+}

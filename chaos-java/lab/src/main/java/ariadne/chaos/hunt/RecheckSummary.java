@@ -1,0 +1,140 @@
+package ariadne.chaos.hunt;
+
+import static ariadne.chaos.report.ReportFormatter.counted;
+
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.FindingCard.CardEvidence;
+import ariadne.chaos.report.HuntFigures;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.report.RunReport.CoverageNote;
+import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.JsonResult;
+import ariadne.chaos.results.JsonResult.JsonFinding;
+import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.RunFinding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The report of a recheck. */
+record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<String> changedOptions) {
+
+  JsonResult write(Path folder, TestOutput output) throws IOException {
+    Validity validity = RunFinding.verdict(causes, true);
+    RunReport report =
+        new RunReport(
+            "recheck of " + record.database(),
+            verdict(validity),
+            Map.of("Known causes", causes.stream().map(this::card).toList()),
+            notes(),
+            new HuntFigures(Map.of(), Map.of()));
+    JsonResult result =
+        new JsonResult(
+            "recheck",
+            validity,
+            HuntSummary.firstLine(report.verdict(), record),
+            causes.stream().map(this::finding).toList());
+    HuntSummary.publish(report, result, folder, output);
+    return result;
+  }
+
+  private ReportVerdict verdict(Validity validity) {
+    long failing = causes.stream().filter(RecheckedCause::failsTest).count();
+    long passing = causes.stream().filter(it -> !it.affectsVerdict()).count();
+    String sentence =
+        causes.isEmpty()
+            ? "The hunt has found no cause to replay."
+            : "%d failing, %d not reproduced, %d inconclusive."
+                .formatted(failing, passing, causes.size() - failing - passing);
+    boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(this::wasReproduced);
+    return switch (validity) {
+      case VALID ->
+          new ReportVerdict(
+              isWeak ? VerdictKind.PARTIAL : VerdictKind.VALID, "No cause reproduced", sentence);
+      case INVALID ->
+          new ReportVerdict(
+              VerdictKind.INVALID,
+              "%d of %s still %s"
+                  .formatted(
+                      failing, counted(causes.size(), "cause"), failing == 1 ? "fails" : "fail"),
+              sentence);
+      case UNKNOWN -> new ReportVerdict(VerdictKind.UNKNOWN, "Recheck inconclusive", sentence);
+    };
+  }
+
+  private List<CoverageNote> notes() {
+    List<CoverageNote> notes = new ArrayList<>();
+    changedOptions.forEach(change -> notes.add(new CoverageNote("options", change)));
+    int others = record.causes().size() - causes.size();
+    notes.add(
+        new CoverageNote(
+            "not tested",
+            (others == 0 ? "" : counted(others, "unconfirmed or allowed finding") + "; ")
+                + "new schedules: hunt again without --recheck."));
+    return notes;
+  }
+
+  private FindingCard card(RecheckedCause result) {
+    List<String> schedule =
+        result.cause().reproducer().stream().flatMap(it -> it.schedule().strip().lines()).toList();
+    return new FindingCard(
+        result.failsTest() ? "failed" : result.affectsVerdict() ? "unknown" : "passed",
+        FindingText.capitalized(result.cause().first().symptom()) + ".",
+        outcome(result),
+        history(result),
+        new CardEvidence("faults", schedule, List.of(), List.of()),
+        "",
+        List.of(new FileLink(result.directory() + "/" + RunReport.PAGE, "last test")));
+  }
+
+  private JsonFinding finding(RecheckedCause result) {
+    return new JsonFinding(
+        result.standing(),
+        result.status(),
+        result.affectsVerdict(),
+        result.cause().first().tags(),
+        result.cause().first().symptom(),
+        outcome(result) + " " + history(result),
+        result.directory());
+  }
+
+  private static String outcome(RecheckedCause result) {
+    String tries = result.tries() + (result.tries() == 1 ? " try" : " tries");
+    String text =
+        switch (result.status()) {
+          case STILL_FAILS -> "Still fails, in try " + result.tries() + ". ";
+          case FAILS_DIFFERENTLY -> "Fails differently, in try " + result.tries() + ". ";
+          case NOT_REPRODUCED -> "Not reproduced in " + tries;
+          default -> "Inconclusive in try " + (result.tries() + 1) + ": ";
+        };
+    return text + result.detail() + (result.detail().endsWith(".") ? "" : ".");
+  }
+
+  private String history(RecheckedCause result) {
+    HuntCause cause = result.cause();
+    long rechecks = record.reproductions(cause);
+    return "Before, it failed in %d of %s%s%s.%s"
+        .formatted(
+            cause.failures().stream().map(HuntFailure::directory).distinct().count(),
+            counted(record.numbers().rounds(), "round"),
+            cause
+                .reproducer()
+                .map(it -> " and in " + it.with() + " of " + counted(it.of(), "replay"))
+                .orElse(""),
+            rechecks == 0 ? "" : " and in " + counted(rechecks, "recheck"),
+            result.affectsVerdict() || wasReproduced(result)
+                ? ""
+                : " No replay has ever reproduced it, so this is weak evidence:"
+                    + " recheck the unfixed program too.");
+  }
+
+  private boolean wasReproduced(RecheckedCause result) {
+    return result.cause().reproducer().isPresent() || record.reproductions(result.cause()) > 0;
+  }
+}

@@ -1,0 +1,79 @@
+package ariadne.chaos.hunt;
+
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.IneffectiveFault;
+import ariadne.chaos.results.RunResult.TestCoverage;
+import ariadne.chaos.verdict.EvidenceFile;
+import ariadne.chaos.verdict.Judge;
+import ariadne.chaos.verdict.Standing;
+import ariadne.faults.FaultSchedule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A failed round, and a test that repeated it.
+ *
+ * @param minimal the minimized schedule, if the test ran that instead of the whole round
+ * @param isPaced whether the failover pace drew the faults anew
+ * @param changedOptions describes how the options of the two differ; empty if they do not
+ */
+public record RoundReplay(
+    RunResult original,
+    RunResult result,
+    Optional<FaultSchedule> minimal,
+    boolean isPaced,
+    String changedOptions) {
+
+  /** Why a replay without a proved failure is no evidence of a fix; empty if it is evidence. */
+  Optional<String> whyInconclusive() throws IOException {
+    if (!passed()) {
+      return Optional.of("it had no verdict: " + result.reason());
+    }
+    TestCoverage before = original.coverage();
+    TestCoverage now = result.coverage();
+    for (IneffectiveFault fault : now.ineffective()) {
+      if (!isPaced && !before.ineffective().contains(fault)) {
+        return Optional.of("the fault " + fault.kind() + " (" + fault.words() + ") had no effect");
+      }
+    }
+    if (now.missedEvents() > before.missedEvents()) {
+      return Optional.of("an event that triggers a fault did not occur");
+    }
+    return before.faults().keySet().stream()
+        .filter(kind -> injected(kind) < required(kind))
+        .findFirst()
+        .map(kind -> "too few " + kind + " faults took effect");
+  }
+
+  /** A loss that the contract allows makes a test invalid, but a hunt does not count it. */
+  private boolean passed() throws IOException {
+    if (result.failures().isEmpty()
+        || result.failures().stream().anyMatch(it -> it.standing() != Standing.ALLOWED)) {
+      return result.validity() == Validity.VALID;
+    }
+    String evidence = Files.readString(result.directory().resolve(EvidenceFile.NAME));
+    return Judge.validity(EvidenceFile.parse(evidence).evidence(), List.of()) == Validity.VALID;
+  }
+
+  /** A minimized schedule may keep a fault that never had an effect, beside one that had. */
+  private long injected(String kind) {
+    TestCoverage now = result.coverage();
+    int effective = now.faults().getOrDefault(kind, 0);
+    return effective == 0 || minimal.isEmpty()
+        ? effective
+        : effective + now.ineffective().stream().filter(it -> it.kind().equals(kind)).count();
+  }
+
+  /**
+   * All faults of a minimized schedule. A whole round needs half, as timing decides how many fit.
+   */
+  private long required(String kind) {
+    long before = original.coverage().faults().get(kind);
+    return minimal
+        .map(it -> it.faults().stream().filter(fault -> fault.kind().label().equals(kind)).count())
+        .orElse((before + 1) / 2);
+  }
+}

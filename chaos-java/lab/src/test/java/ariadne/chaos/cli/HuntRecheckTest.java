@@ -1,0 +1,277 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.hunt.HuntRecheck;
+import ariadne.chaos.json.JsonValues;
+import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.JsonResult;
+import ariadne.chaos.results.JsonResult.FindingStatus;
+import ariadne.chaos.results.JsonResult.JsonFinding;
+import ariadne.chaos.terminal.TestOutput;
+import ariadne.command.FileTrees;
+import ariadne.faults.FaultPace;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rechecks a hunt that commit 23362612 stored: a stale read of mykv.py under partitions. */
+final class HuntRecheckTest {
+  private static final Path RECORDINGS = Path.of("src/test/resources/ariadne/chaos/cli");
+  private static final String ROUND = "clusters/1/register-mykv/20261231T190120.283";
+  private static final String CUT = "{:kind :partition}";
+  private static final String IDLE = "{:kind :partition :words \"n1\" :not-real \"leaked\"}";
+  private static final String CUTS = ":nemesis [" + CUT.repeat(9) + "]";
+  private static final String TWO_CUTS = "1.000 cut n1-n2 for 1.000\\n3.000 cut n1-n3 for 9.000\\n";
+
+  /** The contents of results.edn, by the names that the tests use. */
+  private static final Map<String, String> RESULTS =
+      Map.ofEntries(
+          Map.entry("pass", ":valid? true " + CUTS),
+          Map.entry("unknown", ":valid? :unknown :why \"unavailable\" " + CUTS),
+          Map.entry("no-fault", ":valid? true"),
+          Map.entry("one-cut", ":valid? true :nemesis [" + CUT + "]"),
+          Map.entry("two-cuts", ":valid? true :nemesis [" + CUT + CUT + "]"),
+          Map.entry("one-idle", ":valid? true :nemesis [" + IDLE + CUT.repeat(9) + "]"),
+          Map.entry("all-idle", ":valid? true :nemesis [" + IDLE.repeat(9) + "]"),
+          Map.entry("no-event", ":valid? true :missed-events [\"fsync\"] " + CUTS),
+          Map.entry("stale", failed("false", "proved", "wrong answers: stale state")),
+          Map.entry("lost", failed("false", "proved", "wrong answers: lost writes")),
+          Map.entry("crash", failed("false", "proved", "fatal-signal")),
+          Map.entry("allowed", failed("false", "allowed", "wrong answers: lost writes, allowed")),
+          Map.entry("slow", failed(":unknown", "suspected", "slow-recovery, suspected")));
+
+  @TempDir private Path store;
+  private Path hunt;
+  private String evidence = "";
+  private final List<String> options = new ArrayList<>(List.of("--start=true", "--rate=7"));
+  private final List<TestSpec> tests = new ArrayList<>();
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+  private static String failed(String validity, String standing, String group) {
+    return ":valid? %s :findings [{:standing :%s :group \"%s\" :sentence \"It broke.\"}] %s"
+        .formatted(validity, standing, group, CUTS);
+  }
+
+  @BeforeEach
+  void copyRecording() throws IOException {
+    hunt = Files.createDirectory(store.resolve("hunt-true"));
+    PathUtils.copyDirectory(RECORDINGS.resolve("hunt-23362612"), hunt);
+  }
+
+  /** The replays end as the script says. Its last word repeats. */
+  private JsonResult recheck(Integer tries, String script) throws Exception {
+    tests.clear();
+    List<String> names = List.of(script.split(" "));
+    TestProcess.TestStarter starter =
+        test -> {
+          String name = names.get(Math.min(tests.size(), names.size() - 1));
+          tests.add(test);
+          if (name.equals("broken")) {
+            throw new LabException("n1 did not start");
+          }
+          Path directory = Files.createDirectory(test.store().resolve("test-" + tests.size()));
+          Files.writeString(directory.resolve("results.edn"), "{" + RESULTS.get(name) + "}");
+          Files.writeString(directory.resolve("evidence.edn"), evidence);
+          return new TestProcess.TestResult(0, "", 0, directory);
+        };
+    return new HuntRecheck(
+            hunt,
+            new RoundReplayer(() -> TestOptions.parse(options), starter),
+            TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8)))
+        .run(Optional.ofNullable(tries));
+  }
+
+  private void journal(String event, int finding, String keys) throws IOException {
+    Files.writeString(
+        hunt.resolve("hunt.edn"),
+        "{:event \"%s\" :directory \"%s\" :finding %d :kinds [\"partition\"] %s}\n"
+            .formatted(event, ROUND, finding, keys),
+        StandardOpenOption.APPEND);
+  }
+
+  private void minimized(int finding, int failures) throws IOException {
+    journal("shrunk", finding, ":of 5 :with " + failures + " :schedule \"" + TWO_CUTS + "\"");
+  }
+
+  private void edit(String name, String regex, String replacement) throws IOException {
+    Path file = hunt.resolve(ROUND).resolve(name);
+    assertThat(file).content().containsPattern(regex);
+    Files.writeString(file, Files.readString(file).replaceFirst(regex, replacement));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pass,                 NOT_REPRODUCED,    0, 2",
+    "unknown unknown pass, NOT_REPRODUCED,    0, 4",
+    "stale,                STILL_FAILS,       1, 1",
+    "unknown pass lost,    STILL_FAILS,       1, 3",
+    "crash,                FAILS_DIFFERENTLY, 1, 1",
+    "pass unknown,         INCONCLUSIVE,      2, 4",
+    "slow,                 INCONCLUSIVE,      2, 3",
+    "no-fault,             INCONCLUSIVE,      2, 3",
+    "one-idle,             INCONCLUSIVE,      2, 3",
+    "no-event,             INCONCLUSIVE,      2, 3",
+    "pass broken,          INCONCLUSIVE,      2, 2"
+  })
+  void onlyConclusiveReplaysCount(String script, FindingStatus status, int exitCode, int replays)
+      throws Exception {
+    JsonResult result = recheck(2, script);
+    assertThat(result.findings()).extracting(JsonFinding::status).containsExactly(status);
+    assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
+    assertThat(tests).hasSize(replays);
+
+    JunitReport report = new JunitReport(store.resolve("junit.xml"), "recheck");
+    report.add(result, hunt);
+    report.write();
+    assertThat(store.resolve("junit.xml"))
+        .content()
+        .contains(
+            "tests=\"1\" failures=\"%d\" errors=\"%d\"".formatted(exitCode % 2, exitCode / 2),
+            "cause 1: stale read");
+  }
+
+  @Test
+  void theStoredRoundRunsAgainstTodaysProgram() throws Exception {
+    recheck(1, "pass");
+    StoredTest stored = StoredTest.read(hunt.resolve(ROUND));
+    TestSpec test = tests.getFirst();
+    assertThat(test.arguments()).containsSequence("--start", "true");
+    assertThat(test.nodes()).isEqualTo(3);
+    assertThat(test.rate()).isEqualTo(100);
+    assertThat(test.seed()).isEqualTo(stored.seed());
+    assertThat(test.timeLimitSeconds()).isEqualTo(stored.seconds());
+    assertThat(test.readSchedule().faults()).isNotEmpty().hasSameSizeAs(stored.schedule().faults());
+    assertThat(printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+        .contains("Only in the hunt: --start ", "Only now: --start true.");
+  }
+
+  @Test
+  void aMinimizedScheduleNeedsAllItsFaults() throws Exception {
+    minimized(0, 5);
+    assertThat(recheck(1, "one-cut").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "two-cuts").findings().getFirst().description())
+        .contains("Not reproduced in 1 try.", "5 of 5 replays");
+    assertThat(Path.of(tests.getFirst().schedule())).content().contains("1.000 cut n1-n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 5", "1, 14", "0, 5"})
+  void aRareFailureGetsMoreTries(int failures, int tries) throws Exception {
+    minimized(0, failures);
+    recheck(null, "pass");
+    assertThat(tests).hasSize(tries);
+    assertThat(Files.readString(Path.of(tests.getFirst().schedule())).contains("1.000 cut n1-n2"))
+        .as("uses the minimized schedule")
+        .isEqualTo(failures > 0);
+  }
+
+  @Test
+  void aFaultThatNeverHadAnEffectIsNotRequired() throws Exception {
+    edit("results.edn", ":nemesis\\s+\\[", "$0" + IDLE);
+    minimized(0, 5);
+    assertThat(recheck(1, "one-idle").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "all-idle").verdict()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void aFailoverRoundIsPacedAgain() throws Exception {
+    edit("test.edn", "(:options .*?)( --pace \\w+)?\",", "$1 --pace failover\",");
+    assertThat(recheck(1, "no-fault pass").verdict()).isEqualTo(Validity.VALID);
+    assertThat(tests)
+        .hasSize(2)
+        .allMatch(it -> it.pace() == FaultPace.FAILOVER && it.pacesFailovers());
+  }
+
+  @Test
+  void onlyAConfirmedSuspicionIsReplayed() throws Exception {
+    journal("suspicion", 1, ":group \"slow-recovery, suspected\" :symptom \"slow\"");
+    assertThat(recheck(1, "pass").findings()).hasSize(1);
+    minimized(1, 5);
+    JsonResult result = recheck(1, "slow");
+    assertThat(result.findings())
+        .extracting(JsonFinding::status)
+        .containsExactly(FindingStatus.STILL_FAILS, FindingStatus.INCONCLUSIVE);
+    assertThat(result.verdict()).isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void anAllowedLossPassesOnlyIfTheDatabaseWasAvailable() throws Exception {
+    evidence =
+        Files.readString(
+            Path.of("../verdict/src/test/resources/ariadne/chaos/verdict/everysec.edn"));
+    assertThat(recheck(1, "allowed").verdict()).isEqualTo(Validity.VALID);
+    evidence = evidence.replace(":too-low false", ":too-low true");
+    assertThat(recheck(1, "allowed").verdict()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void aForgottenAvailabilityRequirementIsNoFix() throws Exception {
+    edit("test.edn", ":served nil", ":served 90.0");
+    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    options.add("--served=90");
+    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void aPassIsWeakEvidenceUntilAReplayHasFailed() throws Exception {
+    assertThat(recheck(1, "pass").findings().getFirst().description()).contains("weak evidence");
+    recheck(1, "stale");
+    assertThat(recheck(1, "pass").findings().getFirst().description())
+        .contains("in 1 recheck")
+        .doesNotContain("weak evidence");
+  }
+
+  @Test
+  void theCommandReportsMissingFilesAsErrors() throws IOException {
+    Path xml = store.resolve("junit.xml");
+    String[] command = {
+      "hunt", "--recheck", "--start=true", "--store=" + store, "--junit-xml=" + xml
+    };
+    FileTrees.delete(hunt.resolve("clusters"));
+    assertThat(CommandOutput.of(command).exitCode()).isEqualTo(2);
+    assertThat(xml).content().contains("errors=\"1\"", "there are no results");
+    FileTrees.delete(hunt);
+    assertThat(CommandOutput.of(command).exitCode()).isEqualTo(254);
+    assertThat(xml).content().contains("errors=\"1\"", "there is no hunt");
+  }
+
+  /** Keys may be added, and sentences may change. */
+  @Test
+  void theJsonResultKeepsFormat1() throws Exception {
+    recheck(1, "stale");
+    assertKeeps(
+        JsonValues.read(Files.readString(hunt.resolve("recheck/results.json"))),
+        JsonValues.read(Files.readString(RECORDINGS.resolve("results-1.json"))));
+  }
+
+  private static void assertKeeps(Object actual, Object recorded) {
+    ((Map<?, ?>) recorded)
+        .forEach(
+            (key, value) -> {
+              Object now = ((Map<?, ?>) actual).get(key);
+              switch (key.toString()) {
+                case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
+                case "findings" ->
+                    assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
+                default -> assertThat(now).as("%s", key).isEqualTo(value);
+              }
+            });
+  }
+}
