@@ -13,7 +13,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -243,7 +246,7 @@ final class DatabaseSubject implements CrashSubject {
         release();
         try {
           startAgain(directories.peek(), reuse, scrutiny);
-          requireUnchanged(values, requests().read(values.keySet(), retryMillis(scrutiny)));
+          requireUnchanged(values, ledger, scrutiny);
         } catch (SubjectFailure e) {
           throw e.afterSecondKill();
         }
@@ -311,11 +314,15 @@ final class DatabaseSubject implements CrashSubject {
     }
   }
 
-  private static void requireUnchanged(Map<String, String> before, Map<String, String> after)
-      throws SubjectFailure {
-    for (Map.Entry<String, String> entry : before.entrySet()) {
-      if (!entry.getValue().equals(after.get(entry.getKey()))) {
-        throw new SubjectFailure(SymptomKind.CHANGES_AFTER_RECOVERY, entry.getKey(), 1);
+  /** Also reads the keys that were absent, since a deleted one may return. */
+  private void requireUnchanged(Map<String, String> before, WriteLedger ledger, Scrutiny scrutiny)
+      throws SubjectFailure, InterruptedException {
+    Set<String> keys = new TreeSet<>(workload.keys(ledger));
+    keys.addAll(before.keySet());
+    Map<String, String> after = requests().read(keys, retryMillis(scrutiny));
+    for (String key : keys) {
+      if (!Objects.equals(before.get(key), after.get(key))) {
+        throw new SubjectFailure(SymptomKind.CHANGES_AFTER_RECOVERY, key, 1);
       }
     }
   }
