@@ -41,4 +41,9 @@ public enum CrashKind {
   public CrashModel model() {
     return model;
   }
+
+  /** False for a kill, and for the power loss that stands for one. */
+  public boolean losesData() {
+    return this != KILL && this != ALL_WRITTEN;
+  }
 }

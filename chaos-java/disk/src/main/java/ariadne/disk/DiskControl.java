@@ -19,7 +19,7 @@ import java.util.List;
  * Each method throws an {@link IOException} with the cause if the server refuses. It may be used by
  * many threads.
  */
-public final class DiskControl {
+public class DiskControl {
   private final UnixDomainSocketAddress address;
 
   public DiskControl(Path socket) {

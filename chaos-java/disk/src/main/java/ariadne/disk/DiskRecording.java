@@ -27,25 +27,25 @@ public final class DiskRecording implements AutoCloseable {
   /**
    * Creates the disk.
    *
-   * @param name that no other disk of the server has had
+   * @param directory in the server's mount, with a name that no other disk has had
    * @param base its files, all durable
    * @param fault makes one call fail
    * @param output an existing file whose growth is recorded among the calls
    */
   public DiskRecording(
-      DiskProcess disks,
-      String name,
+      DiskControl control,
+      Path directory,
       DiskImage base,
       FileRoles roles,
       Optional<CallFault> fault,
       Optional<Path> output)
       throws IOException {
     this.roles = roles;
-    this.control = disks.control();
-    this.name = name;
+    this.control = control;
+    this.name = directory.getFileName().toString();
     this.base = base;
-    directory = Files.createDirectory(disks.mount().resolve(name));
-    file = disks.mount().resolveSibling(name + ".trace");
+    this.directory = Files.createDirectory(directory);
+    file = directory.getParent().resolveSibling(name + ".trace");
     List<RecordedOperation> operations = base.operations();
     try (ObjectOutputStream out = TraceFile.writer(file)) {
       for (RecordedOperation operation : operations) {

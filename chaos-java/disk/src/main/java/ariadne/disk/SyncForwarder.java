@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * each as a {@link ForwardedSync}. It needs neither root nor a compiler.
  */
 public final class SyncForwarder {
+  private static final String MISSED = "missed-sync";
   private static final String SCRIPT = script();
   private static final Optional<String> UNAVAILABLE_REASON = probe();
 
@@ -25,16 +27,28 @@ public final class SyncForwarder {
     return UNAVAILABLE_REASON;
   }
 
+  /** Why a call may have gone unseen in the commands that were launched with this directory. */
+  public static Optional<String> unseenReason(Path notes) {
+    return Files.exists(notes.resolve(MISSED))
+        ? Optional.of("a signal interrupted such a call")
+        : UNAVAILABLE_REASON;
+  }
+
+  public static void forgetMissed(Path notes) throws IOException {
+    Files.deleteIfExists(notes.resolve(MISSED));
+  }
+
   /**
    * The words to put before a command; none if forwarding is unavailable.
    *
    * @param data a directory on the disk that {@code sync} flushes
+   * @param notes an ordinary directory, which gets a file if a call is missed
    */
-  public static List<String> launcher(Path data) {
-    return UNAVAILABLE_REASON.isPresent() ? List.of() : words(data);
+  public static List<String> launcher(Path data, Path notes) {
+    return UNAVAILABLE_REASON.isPresent() ? List.of() : words(data, notes);
   }
 
-  private static List<String> words(Path data) {
+  private static List<String> words(Path data, Path notes) {
     return List.of(
         "env",
         "PERL_BADLANG=0",
@@ -42,7 +56,8 @@ public final class SyncForwarder {
         "-e",
         SCRIPT,
         System.getProperty("os.arch"),
-        data.toAbsolutePath().toString());
+        data.toAbsolutePath().toString(),
+        notes.resolve(MISSED).toAbsolutePath().toString());
   }
 
   private static String script() {
@@ -54,7 +69,7 @@ public final class SyncForwarder {
   }
 
   private static Optional<String> probe() {
-    List<String> command = new ArrayList<>(words(Path.of("/")));
+    List<String> command = new ArrayList<>(words(Path.of("/"), Path.of("/dev/null")));
     command.add("true");
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

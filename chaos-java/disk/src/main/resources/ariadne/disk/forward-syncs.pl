@@ -1,6 +1,6 @@
-# Arguments: ARCHITECTURE DATA COMMAND... See SyncForwarder.java.
+# Arguments: ARCHITECTURE DATA MISSED COMMAND... See SyncForwarder.java.
 # Uses no modules, because it runs before every command of a crash test.
-my ($architecture, $data) = splice @ARGV, 0, 2;
+my ($architecture, $data, $missed) = splice @ARGV, 0, 3;
 my ($AUDIT_ARCH, $SYNC, $SYNCFS, $SYNC_RANGE, $SECCOMP, $PRCTL, $IOCTL, $GETXATTR) = @{{
   amd64   => [0xc000003e, 162, 306, 277, 317, 157, 16, 191],
   aarch64 => [0xc00000b7, 81, 267, 84, 277, 167, 29, 8],
@@ -8,7 +8,7 @@ my ($AUDIT_ARCH, $SYNC, $SYNCFS, $SYNC_RANGE, $SECCOMP, $PRCTL, $IOCTL, $GETXATT
 my ($LOAD, $JUMP_IF_EQUAL, $RETURN, $NOTIFY, $ALLOW) = (0x20, 0x15, 0x06, 0x7fc00000, 0x7fff0000);
 my ($SET_FILTER, $SPEC_ALLOW, $NEW_LISTENER, $WAIT_KILLABLE, $NO_NEW_PRIVS) = (1, 4, 8, 32, 38);
 my ($RECEIVE, $SEND, $CONTINUE) = (0xc0502100, 0xc0182101, 1);
-my ($EIO, $EAGAIN) = (5, 11);
+my ($ENOENT, $EIO, $EAGAIN) = (2, 5, 11);
 
 sub install_filter {
   my $filter = pack '(SCCL)*',
@@ -51,11 +51,15 @@ sub serve {
   $SIG{$_} = 'IGNORE' for qw(TERM INT HUP);    # The command may sync while it shuts down.
   close $_ for STDIN, STDOUT, STDERR;
   chdir '/';
+  $SIG{ALRM} = sub { };
   while (-e "/proc/$command") {
-    vec(my $ready = '', $listener, 1) = 1;
-    select($ready, undef, undef, 1) > 0 or next;
     my $request = "\0" x 80;
-    syscall($IOCTL, $listener, $RECEIVE, $request) == 0 or next;
+    alarm 1;
+    my $error = syscall($IOCTL, $listener, $RECEIVE, $request) == 0 ? 0 : $! + 0;
+    alarm 0;
+    # A signal has withdrawn a call. Only a blocking receive reports that; select does not.
+    if ($error == $ENOENT) { open my $note, '>', $missed }
+    next if $error;
     my ($id, @call) = unpack 'Q L x4 l x12 l x4 q q L', $request;
     my $result = result(@call);
     for my $flag (defined $result ? () : $CONTINUE, 0) {    # Since Linux 5.5.

@@ -42,13 +42,15 @@ class Ext4ProgramsTest {
   private CrashStates record(DiskProcess disks, long seed) throws Exception {
     try (DiskRecording disk =
         new DiskRecording(
-            disks,
-            "run" + seed,
+            disks.control(),
+            disks.mount().resolve("run" + seed),
             DiskImage.EMPTY,
             FileRoles.BY_FORM,
             Optional.empty(),
             Optional.empty())) {
-      script(SyncForwarder.launcher(disk.directory()), List.of("run", seed, disk.directory()));
+      script(
+          SyncForwarder.launcher(disk.directory(), disk.directory()),
+          List.of("run", seed, disk.directory()));
       int end = disk.position();
       CrashStates states = new CrashStates(disk.trace(), false);
       states.advanceTo(end);

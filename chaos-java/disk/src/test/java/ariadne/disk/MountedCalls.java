@@ -136,7 +136,7 @@ final class MountedCalls {
     assertFilled(all, 6, 5000);
     // The file stays open, so with --gather the kernel still has its pages.
     for (String sync : List.of("sync", "sync -f .", "true")) {
-      List<String> command = new ArrayList<>(SyncForwarder.launcher(disk));
+      List<String> command = new ArrayList<>(SyncForwarder.launcher(disk, disk));
       command.addAll(List.of("sh", "-c", sync));
       Path file = disk.resolve("before " + sync);
       try (OutputStream out = Files.newOutputStream(file)) {

@@ -56,7 +56,7 @@ final class CommandSubject implements CrashSubject {
     this.commands = commands;
     this.workspace = workspace;
     this.limitMillis = limitMillis;
-    recordingLauncher.addAll(SyncForwarder.launcher(workspace.data));
+    recordingLauncher.addAll(SyncForwarder.launcher(workspace.data, workspace.scratch));
   }
 
   @Override

@@ -34,6 +34,10 @@ public final class CrashCoverage {
     GROUPS_EXEMPT(false),
     /** With all kinds of power losses, or exempt. */
     GROUPS_TRIED(false),
+    /** Judged, and no state is left to try at any of their crash points. */
+    GROUPS_EXHAUSTED(false),
+    /** A worker or part has states of them left, which overrules another that has none. */
+    GROUPS_UNFINISHED(false),
     MOMENTS(false),
     MOMENTS_TRIED(false),
     /** From which the program had to recover. */
@@ -91,8 +95,16 @@ public final class CrashCoverage {
     counts.merge(count, amount, Long::sum);
   }
 
-  /** Takes in the numbers of a worker. */
-  void merge(List<CoverageEntry> worker) {
+  /** Adds up the numbers of workers, parts or runs. */
+  static CrashCoverage of(List<CrashResults> results) {
+    CrashCoverage sum = new CrashCoverage();
+    results.forEach(it -> sum.merge(it.coverage()));
+    sum.items(CoverageCount.GROUPS_EXHAUSTED).retainAll(sum.items(CoverageCount.GROUPS_JUDGED));
+    sum.items(CoverageCount.GROUPS_EXHAUSTED).removeAll(sum.items(CoverageCount.GROUPS_UNFINISHED));
+    return sum;
+  }
+
+  private void merge(List<CoverageEntry> worker) {
     worker.forEach(
         it ->
             counts.merge(it.count(), it.value(), it.count().isOfRecording ? Long::max : Long::sum));

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -33,7 +34,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,12 +57,17 @@ final class CrashExplorer {
           EnumSet.of(CrashKind.REORDERED_APPEND, CrashKind.TORN_PAGE),
           EnumSet.of(CrashKind.POSIX_UNSYNCED_LOST, CrashKind.POSIX_NAMES_ONLY));
 
+  /** The nominal time of a state, and of a recorded run for each node. */
+  private static final long STATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private static final long RUN_NANOS = 2 * STATE_NANOS;
+
   private final CrashPlan plan;
   private final RunRecorder recorder;
   private final StateExaminer examiner;
   private final CrashCoverage coverage;
   private final CrashCoverage resumed;
-  private final LongSupplier millisLeft;
+  private final CrashBudget budget;
   private final JobLanes lanes;
   private final Set<String> events = new HashSet<>();
   private final WorkClaims groups;
@@ -70,6 +75,9 @@ final class CrashExplorer {
   private final WorkClaims work;
   private final Set<String> faultFamilies = new HashSet<>();
   private final WorkClaims recoveries;
+
+  /** The visits that sweeps still owe to the crash points of each group. */
+  private final Map<String, Set<String>> pendingVisits = new HashMap<>();
 
   /**
    * @param resumed the coverage of the run that this one continues
@@ -82,7 +90,7 @@ final class CrashExplorer {
       CrashCoverage coverage,
       CrashCoverage resumed,
       Path claims,
-      LongSupplier millisLeft)
+      CrashBudget budget)
       throws IOException {
     groups = new WorkClaims(claims.resolve("groups"));
     work = new WorkClaims(claims.resolve("work"));
@@ -92,20 +100,33 @@ final class CrashExplorer {
     this.examiner = examiner;
     this.coverage = coverage;
     this.resumed = resumed;
-    this.millisLeft = millisLeft;
-    lanes =
-        new JobLanes(
-            () -> System.nanoTime() - examiner.confirmationNanos(), !plan.clusterNodes().isEmpty());
+    this.budget = budget;
+    lanes = new JobLanes(this::spentNanos, !plan.clusterNodes().isEmpty());
     examiner.onRecovery(this::planRecovery);
   }
 
-  /** Takes one step. Returns false if everything has been tried. */
-  boolean step() throws IOException, InterruptedException {
-    return lanes.step();
+  /** With a limit in states, the order of the jobs must not depend on the machine's speed. */
+  private long spentNanos() {
+    return plan.maxStates().isEmpty()
+        ? System.nanoTime() - examiner.confirmationNanos()
+        : coverage.get(CoverageCount.STATES) * STATE_NANOS
+            + recorder.runs() * RUN_NANOS * Math.max(1, plan.clusterNodes().size());
   }
 
-  private boolean isOver() {
-    return millisLeft.getAsLong() <= 0;
+  /** Takes one step. Returns false if everything has been tried, or a limit is reached. */
+  boolean step() throws IOException, InterruptedException {
+    if (!budget.isOver() && lanes.step()) {
+      return true;
+    }
+    pendingVisits.forEach(
+        (group, visits) ->
+            coverage.add(
+                visits.stream().allMatch(work::isTaken)
+                        || resumed.has(CoverageCount.GROUPS_EXHAUSTED, group)
+                    ? CoverageCount.GROUPS_EXHAUSTED
+                    : CoverageCount.GROUPS_UNFINISHED,
+                group));
+    return false;
   }
 
   /** Plans the crashes and failed calls of a run. */
@@ -192,12 +213,22 @@ final class CrashExplorer {
   /** A sweep over those moments that no other worker has taken for this job by then. */
   private MomentSweep sweep(
       RecordedRun run, List<CrashMoment> moments, Set<CrashKind> kinds, String job) {
+    boolean isOwn = run.purpose() == RunPurpose.RECOVERY;
+    String prefix = job + (isOwn ? coverage.get(CoverageCount.RECOVERIES) : run.purpose());
+    Function<CrashMoment, String> visit = at -> prefix + " " + at.moment() + " " + at.mark();
+    for (CrashMoment at : moments) {
+      pendingVisits.putIfAbsent(at.group(), new HashSet<>());
+      if (!UNUSUAL_LOSSES.contains(kinds)) {
+        pendingVisits.get(at.group()).add(visit.apply(at));
+      }
+    }
     Iterator<CrashMoment> claimed =
         moments.stream()
             .filter(
-                at ->
-                    run.purpose() == RunPurpose.RECOVERY
-                        || work.claim(job + run.purpose() + at.moment() + " " + at.mark()))
+                at -> {
+                  pendingVisits.get(at.group()).remove(visit.apply(at));
+                  return isOwn || work.claim(visit.apply(at));
+                })
             .iterator();
     return new MomentSweep(run, claimed, kinds, plan, examiner, this::tried);
   }
@@ -319,9 +350,9 @@ final class CrashExplorer {
     if (resumed.has(CoverageCount.FAULTS_TRIED, name) || !work.claim("fail " + name)) {
       return;
     }
-    if (new FaultExperiment(fault, recorder, examiner, plan).run(this::isOver)) {
+    if (new FaultExperiment(fault, recorder, examiner, plan).run(budget::isOver)) {
       coverage.add(CoverageCount.FAULTS_TRIED, name);
-    } else if (!isOver()) {
+    } else if (!budget.isOver()) {
       coverage.add(CoverageCount.FAULTS_TRIED, name);
       coverage.add(CoverageCount.FAULTS_NOT_HIT, name);
     }
@@ -334,7 +365,9 @@ final class CrashExplorer {
   private void planRecovery(CrashCase from, Map<String, String> changes) {
     boolean isOrdinary =
         from.crash().model().compareTo(CrashModel.EXT4) <= 0 && from.fault().isEmpty();
+    boolean mayBeImpossible = from.crash() != CrashKind.KILL && !from.run().unseenSyncs().isEmpty();
     if (!isOrdinary
+        || mayBeImpossible
         || from.stage() == RunStage.FIRST_START
         || from.run().purpose() == RunPurpose.RECOVERY) {
       return;
@@ -364,9 +397,8 @@ final class CrashExplorer {
   }
 
   private boolean addRecovery(RunOrigin origin) throws IOException, InterruptedException {
-    if (!plan.clusterNodes().isEmpty()
-        && millisLeft.getAsLong() < TimeUnit.SECONDS.toMillis(plan.seconds()) / 4) {
-      return false; // The rest of the time is too short for the groups that it would add.
+    if (!plan.clusterNodes().isEmpty() && budget.shareLeft() < 0.25) {
+      return false; // Too little is left for the groups that it would add.
     }
     Optional<RecordedRun> run = recordRecovery(origin);
     if (run.isPresent() && !plan.isOfDatabase() && !run.get().trace().createdPaths().isEmpty()) {

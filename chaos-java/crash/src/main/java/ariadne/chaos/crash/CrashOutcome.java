@@ -27,8 +27,7 @@ record CrashOutcome(
     String firstFailure) {
 
   static CrashOutcome of(List<CrashResults> reports, Contract contract) {
-    CrashCoverage coverage = new CrashCoverage();
-    reports.forEach(report -> coverage.merge(report.coverage()));
+    CrashCoverage coverage = CrashCoverage.of(reports);
     // Files outside $LAB_DATA are shared by all runs and workers, so their contents prove nothing.
     List<CrashEvidence> evidence =
         reports.stream()
@@ -48,14 +47,25 @@ record CrashOutcome(
             .orElse(""));
   }
 
-  /** With one example of each finding, in the folder that the report gives it. */
-  CrashResults toStore() {
-    List<CrashEvidence> examples =
-        findings.stream().map(it -> it.example().withStates(it.states())).toList();
+  /** Maps each kept state's folder to its name in the report. */
+  Map<String, String> folders() {
     Map<String, String> folders = new HashMap<>();
-    examples.forEach(it -> folders.put(it.folder(), CrashSummary.folder(folders.size())));
+    for (int i = 0; i < findings.size(); i++) {
+      List<CrashEvidence> examples = findings.get(i).evidence();
+      for (int j = 0; j < examples.size(); j++) {
+        folders.put(
+            examples.get(j).folder(),
+            j == 0 ? CrashSummary.folder(i) : "also-" + (i + 1) + "-" + j);
+      }
+    }
+    return folders;
+  }
+
+  /** Keeps all examples, so that a resumed or merged test names the same events. */
+  CrashResults toStore() {
+    List<CrashEvidence> examples = findings.stream().flatMap(it -> it.evidence().stream()).toList();
     return new CrashResults(workload, coverage.entries(), files, examples, timelines, firstFailure)
-        .renamed(folders);
+        .renamed(folders());
   }
 
   long count(Standing standing) {
@@ -67,11 +77,9 @@ record CrashOutcome(
     return coverage.get(CoverageCount.CALLS) > 0 && coverage.get(CoverageCount.WRITES) > 0;
   }
 
-  Validity validity(double minCoveragePercent) {
+  Validity validity(boolean reachesMinCoverage) {
     return RunFinding.verdict(
         findings,
-        hasRecordedWrite()
-            && coverage.get(CoverageCount.STATES) > 0
-            && coverage.reaches(minCoveragePercent));
+        hasRecordedWrite() && coverage.get(CoverageCount.STATES) > 0 && reachesMinCoverage);
   }
 }

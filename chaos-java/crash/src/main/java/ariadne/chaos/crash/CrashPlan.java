@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * What a crash test does.
  *
+ * @param maxStates after so many states of all workers, no new job starts
  * @param writes of the recorded run; if empty, a database writes until its files roll over
  * @param startSeconds how long a start or a command may take
  * @param share of the work that this machine does
@@ -27,6 +28,7 @@ public record CrashPlan(
     CrashProgram program,
     Contract contract,
     int seconds,
+    OptionalInt maxStates,
     OptionalInt writes,
     int startSeconds,
     WorkShare share,

@@ -14,17 +14,17 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * The file {@code progress.edn}, from which {@code --resume} and {@code --merge} start.
  *
  * @param millis how long all runs took that it covers
- * @param results with one example of each finding
+ * @param results with the examples of each finding; format 1 has only the first, and no exhausted
+ *     groups
  */
 public record CrashProgress(long format, CrashScope scope, long millis, CrashResults results) {
   static final String FILE = "progress.edn";
-  static final long FORMAT = 1;
+  static final long FORMAT = 2;
 
   String text() {
     return Edn.print(EdnRecords.toEdn(this)) + "\n";
@@ -55,8 +55,10 @@ public record CrashProgress(long format, CrashScope scope, long millis, CrashRes
 
   static CrashProgress parse(String text) {
     if (!(Edn.parse(text) instanceof Map<?, ?> map)
-        || !Long.valueOf(FORMAT).equals(map.get(Keyword.of("format")))) {
-      throw new IllegalArgumentException("this is not a crash test of :format " + FORMAT);
+        || !(map.get(Keyword.of("format")) instanceof Long format)
+        || format < 1
+        || format > FORMAT) {
+      throw new IllegalArgumentException("this is not a crash test of :format 1 or " + FORMAT);
     }
     CrashProgress progress = EdnRecords.fromEdn(CrashProgress.class, map);
     CrashScope scope = progress.scope;
@@ -67,8 +69,12 @@ public record CrashProgress(long format, CrashScope scope, long millis, CrashRes
       throw new IllegalArgumentException("a wrong value at :scope");
     }
     List<CrashEvidence> examples = progress.results.evidence();
-    if (!IntStream.range(0, examples.size())
-        .allMatch(i -> examples.get(i).folder().equals(CrashSummary.folder(i)))) {
+    if (examples.stream()
+            .map(CrashEvidence::folder)
+            .filter(it -> it.matches("(finding|also-\\d+)-\\d+"))
+            .distinct()
+            .count()
+        < examples.size()) {
       throw new IllegalArgumentException("a wrong value at :results :evidence :folder");
     }
     return progress;

@@ -50,7 +50,8 @@ public record CrashResults(
             .filter(
                 it ->
                     it.count() != CoverageCount.MOMENTS
-                        && it.count() != CoverageCount.MOMENTS_TRIED)
+                        && it.count() != CoverageCount.MOMENTS_TRIED
+                        && it.count() != CoverageCount.GROUPS_UNFINISHED)
             .toList();
     return new CrashResults(workload, kept, files, evidence, timelines, firstFailure);
   }

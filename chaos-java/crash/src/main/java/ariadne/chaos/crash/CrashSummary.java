@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 /** The results of a crash test, as a report for people and as EDN for programs. */
 record CrashSummary(
     CrashScope scope,
+    boolean isMerged,
     double minCoveragePercent,
     CrashOutcome outcome,
     Path directory,
@@ -65,7 +66,13 @@ record CrashSummary(
   }
 
   private Validity validity() {
-    return outcome.validity(minCoveragePercent);
+    return outcome.validity(
+        !lacksRequiredParts() && outcome.coverage().reaches(minCoveragePercent));
+  }
+
+  /** The number of groups in a missing part is unknown, and so is the coverage of the whole. */
+  private boolean lacksRequiredParts() {
+    return isMerged && minCoveragePercent > 0 && scope.missingParts() > 0;
   }
 
   ReportVerdict verdict() {
@@ -104,7 +111,8 @@ record CrashSummary(
     long minutes = (long) Math.ceil(seconds / done / 60);
     return String.format(
         Locale.ROOT,
-        " %s coverage%s: %,d of %s of crash points, %,d of %s%s.",
+        " %s coverage%s: %,d of %s of crash points, %,d of %s%s."
+            + " Groups exhausted: %,d; only sampled: %,d.",
         isPartial() ? "Partial" : "Full",
         scope.missingParts() > 0
             ? ", in "
@@ -117,7 +125,9 @@ record CrashSummary(
         counted(coverage.groups(), "group"),
         coverage.failedCalls(),
         counted(count(CoverageCount.FAULTS), "failing call"),
-        done > 0 && done < 1 ? "; about " + counted(minutes, "minute") + " for all" : "");
+        done > 0 && done < 1 ? "; about " + counted(minutes, "minute") + " for all" : "",
+        count(CoverageCount.GROUPS_EXHAUSTED),
+        count(CoverageCount.GROUPS_JUDGED) - count(CoverageCount.GROUPS_EXHAUSTED));
   }
 
   private static String decimal(double number) {
@@ -125,7 +135,10 @@ record CrashSummary(
   }
 
   private String whyUnknown() {
-    if (outcome.findings().stream().anyMatch(CrashFinding::affectsVerdict)) {
+    if (outcome.findings().stream()
+        .anyMatch(it -> it.affectsVerdict() && it.example().mayLackSync())) {
+      return "States failed, but the lab may have missed a sync that rules them out.";
+    } else if (outcome.findings().stream().anyMatch(CrashFinding::affectsVerdict)) {
       return "States failed, but so did their controls."
           + (scope.ofDatabase()
               ? ""
@@ -138,10 +151,12 @@ record CrashSummary(
           + " files there.";
     } else if (count(CoverageCount.STATES) == 0) {
       return "No state was judged. Raise --time-limit, or use fewer parts.";
+    } else if (lacksRequiredParts()) {
+      return "No bug was proved, but --min-coverage needs the results of all parts." + extent();
     }
     return "No bug was proved, but --min-coverage requires "
         + decimal(minCoveragePercent)
-        + " % of the groups. Raise --time-limit."
+        + " % of the groups. Raise --time-limit or --max-states."
         + extent();
   }
 
@@ -211,7 +226,7 @@ record CrashSummary(
         count(CoverageCount.FAULTS) - count(CoverageCount.FAULTS_TRIED),
         "%s of the calls that could fail");
     if (!gaps.isEmpty()) {
-      gaps.set(0, "for lack of time: " + gaps.getFirst());
+      gaps.set(0, "beyond the limit: " + gaps.getFirst());
     }
     gap.accept(
         count(CoverageCount.FAULTS_NOT_HIT),
@@ -229,7 +244,9 @@ record CrashSummary(
   }
 
   private List<String> assumptions() {
-    List<String> assumed = new ArrayList<>(List.of("ext4 with its default options"));
+    List<String> assumed =
+        new ArrayList<>(
+            List.of("ext4 with its default options, so close never fails (on NFS it can)"));
     assumed.add("recovery ignores inode numbers, ctimes and attributes outside user.*");
     double mayLose = scope.contract().mayLose().forCut(scope.nodes(), scope.nodes()).seconds();
     if (Double.isInfinite(mayLose)) {
@@ -309,7 +326,7 @@ record CrashSummary(
     String proved =
         outcome.findings().stream()
             .filter(CrashFinding::failsTest)
-            .map(it -> " " + CrashText.sentence(it))
+            .map(it -> " " + CrashText.sentence(it) + CrashText.otherEvents(it))
             .collect(Collectors.joining());
     results.put(Keyword.of("summary"), verdict().headline() + ". " + verdict().sentence() + proved);
     List<Object> findings = new ArrayList<>();

@@ -14,16 +14,19 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The folder of a crash test in the store, from its creation to its report. */
 public final class CrashTestFolder {
   private final CrashScope scope;
+  private final boolean isMerged;
   private final StoreDirectory stored;
 
   /** For the workers, and for the states of possible findings. It is deleted at the end. */
   final Path shared;
 
-  CrashTestFolder(Path store, CrashScope scope) throws IOException {
+  CrashTestFolder(Path store, CrashScope scope, boolean isMerged) throws IOException {
+    this.isMerged = isMerged;
     this.scope = scope;
     stored =
         StoreDirectory.create(
@@ -44,7 +47,7 @@ public final class CrashTestFolder {
     for (int i = 1; i < parts.size(); i++) {
       scope = scope.plus(parts.get(i).scope(), folders.get(i));
     }
-    CrashTestFolder merged = new CrashTestFolder(store, scope);
+    CrashTestFolder merged = new CrashTestFolder(store, scope, /* isMerged= */ true);
     List<CrashResults> results = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
       results.add(parts.get(i).copyFindings(folders.get(i), merged.shared));
@@ -60,15 +63,13 @@ public final class CrashTestFolder {
   RunResult finish(
       CrashOutcome outcome, double minCoveragePercent, double seconds, TestOutput output)
       throws IOException {
-    for (int i = 0; i < outcome.findings().size(); i++) {
-      Files.move(
-          shared.resolve(outcome.findings().get(i).example().folder()),
-          stored.path().resolve(CrashSummary.folder(i)));
+    for (Map.Entry<String, String> folder : outcome.folders().entrySet()) {
+      Files.move(shared.resolve(folder.getKey()), stored.path().resolve(folder.getValue()));
     }
     SystemTool.attempt(List.of("chmod", "-R", "u+rwX", shared.toString()));
     FileTrees.delete(shared);
     CrashSummary summary =
-        new CrashSummary(scope, minCoveragePercent, outcome, stored.path(), seconds);
+        new CrashSummary(scope, isMerged, minCoveragePercent, outcome, stored.path(), seconds);
     summary.writeResults();
     RunReport report = summary.report();
     report.write(stored.path());

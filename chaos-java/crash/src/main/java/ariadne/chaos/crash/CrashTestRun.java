@@ -13,6 +13,7 @@ import ariadne.chaos.results.RunResult;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
 import ariadne.command.BadInput;
+import ariadne.disk.SyncForwarder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ public final class CrashTestRun {
   public RunResult run(Path store, Optional<Integer> fixedWorkers, Optional<Path> resume)
       throws IOException, InterruptedException {
     Optional<CrashProgress> earlier = resume.map(this::resumable);
-    CrashTestFolder folder = new CrashTestFolder(store, scope);
+    CrashTestFolder folder = new CrashTestFolder(store, scope, /* isMerged= */ false);
     shared = folder.shared;
     if (earlier.isPresent()) {
       resumed = earlier.get().copyFindings(resume.get(), shared).withoutMoments();
@@ -94,8 +95,17 @@ public final class CrashTestRun {
             + ", "
             + (count == 1 ? "1 worker" : count + " workers")
             + ", at most "
+            + (plan.maxStates().isPresent() ? plan.maxStates().getAsInt() + " states or " : "")
             + plan.seconds()
             + " s");
+    SyncForwarder.unavailableReason()
+        .ifPresent(
+            it ->
+                output.print(
+                    "warning",
+                    "the lab cannot see sync, syncfs or sync_file_range here ("
+                        + it
+                        + "), so it can prove no bug that needs a power loss"));
     InterruptHandler.onFirst(this::askToStop);
     InterruptHandler.onTermination(this::askToStop);
     endMillis = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(plan.seconds());
@@ -161,7 +171,7 @@ public final class CrashTestRun {
 
   private void askToStop() {
     try {
-      Files.writeString(shared.resolve(CrashWorker.STOP), "");
+      Files.writeString(shared.resolve(CrashBudget.STOP), "");
     } catch (IOException e) {
       workers.forEach(Process::destroy);
     }
@@ -198,7 +208,7 @@ public final class CrashTestRun {
         List<WorkerReport> reports = reports();
         CrashOutcome outcome = outcome(reports);
         show(outcome, reports.getFirst().activity(), shownSecond);
-        if (Files.exists(shared.resolve(CrashWorker.STOP))) {
+        if (Files.exists(shared.resolve(CrashBudget.STOP))) {
           // A step of the recording may take long, and nothing would be judged after it.
           isRunning &=
               SharedRecording.existsIn(shared)

@@ -31,10 +31,8 @@ import java.util.concurrent.TimeUnit;
  * each explores the crash points and calls that no other has claimed.
  */
 public final class CrashWorker {
-  /** The command creates this file in the workers' directory to end them early. */
-  static final String STOP = "stop";
 
-  /** In the same directory: the results of the run that this one continues. */
+  /** In the workers' directory: the results of the run that this one continues. */
   static final String RESUMED = "resumed.edn";
 
   private static final long POLL_MILLIS = 50;
@@ -48,7 +46,7 @@ public final class CrashWorker {
   private final Path directory;
   private final String name;
   private final boolean records;
-  private long endMillis;
+  private final CrashBudget budget;
   private final CrashCoverage coverage = new CrashCoverage();
   private final Set<String> files = new HashSet<>();
   private final RunTimelines timelines = new RunTimelines();
@@ -69,7 +67,7 @@ public final class CrashWorker {
     this.directory = directory;
     this.name = name(number);
     this.records = number == 0;
-    this.endMillis = endMillis;
+    budget = new CrashBudget(plan, directory, endMillis);
   }
 
   static String name(int number) {
@@ -80,14 +78,17 @@ public final class CrashWorker {
     return directory.resolve(name(number) + ".edn");
   }
 
-  /** Explores until everything is tried or the time is over. */
+  /** Explores until everything is tried or a limit is reached. */
   public void run() throws IOException, InterruptedException {
     Path scratch = directory.resolve(name);
     try (Workspace workspace = new Workspace(scratch, plan);
         CrashSubject subject = plan.open(workspace);
-        RunRecorder recorder = new RunRecorder(subject, workspace, plan.clusterNodes())) {
+        RecordingServer server = new RecordingServer(subject, workspace)) {
+      RunRecorder recorder = new RunRecorder(subject, server, scratch, plan.clusterNodes());
       Optional<SharedRecording> recording =
-          records ? Optional.of(record(subject, recorder)) : join(workspace, subject, recorder);
+          records
+              ? Optional.of(record(subject, server, recorder))
+              : join(workspace, subject, recorder);
       if (recording.isPresent()) {
         explore(recording.get().runs(), workspace, recorder);
       }
@@ -99,23 +100,23 @@ public final class CrashWorker {
   private void prepare(CrashWorkload calibrated, CrashSubject subject, RunRecorder recorder)
       throws IOException {
     workload = calibrated;
-    examiner = new StateExaminer(subject, workload, coverage, timelines, directory, name);
+    examiner = new StateExaminer(subject, workload, coverage, budget, timelines, directory, name);
     examiner.shareWith(this::settledByAll);
     recorder.onFailure(examiner::noteInRecording);
   }
 
-  private SharedRecording record(CrashSubject subject, RunRecorder recorder)
+  private SharedRecording record(CrashSubject subject, RecordingServer server, RunRecorder recorder)
       throws IOException, InterruptedException {
-    RunRecorder.CalibrationRun calibration = recorder.calibrate();
+    RecordingServer.CalibrationRun calibration = server.calibrate();
     prepare(calibration.workload(), subject, recorder);
-    MainRuns main = new MainRuns(plan, subject, recorder, coverage, this::isOver, this::announce);
+    MainRuns main = new MainRuns(plan, subject, recorder, coverage, budget::isOver, this::announce);
     SharedRecording recording;
     if (subject instanceof CommandSubject commands) {
       announce("--setup");
       long began = System.nanoTime();
-      DiskImage base = recorder.setUp(commands);
+      DiskImage base = server.setUp(commands);
       long setupMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-      endMillis += setupMillis;
+      budget.extend(setupMillis);
       recording =
           new SharedRecording(
               workload, List.of(main.ofCommands(commands, base, examiner)), setupMillis);
@@ -137,13 +138,13 @@ public final class CrashWorker {
       return Optional.empty(); // The first worker decides whether the program can be tested.
     }
     while (!SharedRecording.existsIn(directory)) {
-      if (Files.exists(directory.resolve(STOP))) {
+      if (budget.isStopped()) {
         return Optional.empty();
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     SharedRecording recording = SharedRecording.read(directory);
-    endMillis += recording.setupMillis();
+    budget.extend(recording.setupMillis());
     subject.assume(recording.workload());
     prepare(recording.workload(), subject, recorder);
     return Optional.of(recording);
@@ -157,17 +158,11 @@ public final class CrashWorker {
     if (!plan.isOfDatabase() && main.marks().getFirst().stage() == RunStage.WRITING) {
       examiner.setBaseline(main.trace().base());
     }
-    CrashCoverage resumed = new CrashCoverage();
-    resumed.merge(WorkerReport.read(directory.resolve(RESUMED)).results().coverage());
+    CrashCoverage resumed =
+        CrashCoverage.of(List.of(WorkerReport.read(directory.resolve(RESUMED)).results()));
     CrashExplorer explorer =
         new CrashExplorer(
-            plan,
-            recorder,
-            examiner,
-            coverage,
-            resumed,
-            directory.resolve("claims"),
-            this::millisLeft);
+            plan, recorder, examiner, coverage, resumed, directory.resolve("claims"), budget);
     runs.forEach(this::count);
     if (coverage.get(CoverageCount.CALLS) > 0) {
       runs.forEach(explorer::add);
@@ -179,7 +174,7 @@ public final class CrashWorker {
         report(progress(List.of()));
         reported = System.nanoTime();
       }
-    } while (!isOver() && explorer.step());
+    } while (explorer.step());
     report(progress(timelines.all()));
   }
 
@@ -246,14 +241,6 @@ public final class CrashWorker {
       throw new UncheckedIOException(e);
     }
     return settled;
-  }
-
-  private boolean isOver() {
-    return millisLeft() <= 0;
-  }
-
-  private long millisLeft() {
-    return Files.exists(directory.resolve(STOP)) ? 0 : endMillis - System.currentTimeMillis();
   }
 
   private void report(WorkerReport report) throws IOException {

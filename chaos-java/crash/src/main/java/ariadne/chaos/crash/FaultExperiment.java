@@ -93,9 +93,12 @@ final class FaultExperiment {
       }
     }
     if (plan.contract().needsRestart().never()) {
-      // The stall will count as a bug, so one slow answer is not enough. One example is.
+      // The stall will count as a bug, so one slow answer is not enough. One for each error is.
       stalledMark =
-          !examiner.hasSeen(CrashCategory.STALL) && open.staysUnavailable() ? open.steps() : 0;
+          !examiner.hasStalled(open.run().failedCall(), planned.fault().diskFull())
+                  && open.staysUnavailable()
+              ? open.steps()
+              : 0;
     }
     judgedMarks.add(open.steps());
     open.take(stalledMark == 0 ? RunStep.STOP : RunStep.KILL);
@@ -115,6 +118,7 @@ final class FaultExperiment {
     ClusterStates states = run.states(false);
     LossAllowance mayLose = plan.mayLose(run.nodes());
     CrashKind whole = run.trace().hasMappedWrites() ? CrashKind.ALL_WRITTEN : CrashKind.KILL;
+    List<CrashKind> kinds = List.of(whole, CrashKind.UNSYNCED_LOST);
     for (int mark : judgedMarks) {
       states.advanceTo(run.marks().get(mark).moment());
       if (mark == stalledMark) {
@@ -127,11 +131,13 @@ final class FaultExperiment {
             crashCase(run, mark, whole, states),
             new CrashSymptom(SymptomKind.STALLS, "", (int) seconds));
       }
-      for (CrashKind kind : List.of(whole, CrashKind.UNSYNCED_LOST)) {
+      for (CrashKind kind : kinds) {
         if (MomentSweep.isTested(run, run.endOf(mark), kind, mayLose)
             && !examiner.examine(
                 crashCase(run, mark, kind, states), () -> control(run, mark, kind))) {
-          return;
+          // A later kill may still show a bug that needs no power loss.
+          kinds = kinds.subList(0, kinds.indexOf(kind));
+          break;
         }
       }
     }

@@ -77,25 +77,29 @@ final class JobLanes {
         .add(new QueuedJob(lane, tier, turns++, addsCoverage, job));
   }
 
-  private boolean hasJobs(JobLane lane) {
-    return queues.containsKey(lane) && !queues.get(lane).isEmpty();
+  private boolean isSurveying() {
+    return queues.values().stream().anyMatch(it -> !it.isEmpty() && it.first().tier <= SURVEY);
   }
 
-  /** In a cluster, one failed call costs as much as ten states of an election. */
-  private boolean waitsForElections(JobLane lane) {
-    return (lane == JobLane.FAILED_CALLS || lane == JobLane.FAILED_CALLS_IN_RECOVERIES)
-        && hasJobs(JobLane.ELECTIONS);
+  /** A cluster's survey must not wait for all elections, and leaves failed calls about a sixth. */
+  private double price(QueuedJob job) {
+    if (job.tier >= REPETITION) {
+      return 4;
+    } else if (isCluster && job.tier <= SURVEY) {
+      return 0.2;
+    }
+    return isCluster && job.lane == JobLane.FAILED_CALLS && isSurveying() ? 0.3 : 1;
   }
 
   /** Takes one step of the job whose turn it is. Returns false if all jobs are done. */
   boolean step() throws IOException, InterruptedException {
     boolean isLong = nanoClock.getAsLong() - beganNanos > SAMPLING_NANOS;
-    if (queues.values().stream().anyMatch(it -> !it.isEmpty() && it.first().tier <= SURVEY)) {
+    if (isSurveying()) {
       return step(
           job ->
               job.tier <= SURVEY
                   || job.lane == JobLane.ELECTIONS
-                  || (job.lane == JobLane.FAILED_CALLS && !isCluster));
+                  || job.lane == JobLane.FAILED_CALLS);
     }
     return (isLong && step(QueuedJob::addsCoverage)) || step(job -> true);
   }
@@ -103,7 +107,7 @@ final class JobLanes {
   private boolean step(Predicate<QueuedJob> mayRun) throws IOException, InterruptedException {
     Optional<JobLane> next =
         queues.keySet().stream()
-            .filter(lane -> !waitsForElections(lane) && queues.get(lane).stream().anyMatch(mayRun))
+            .filter(lane -> queues.get(lane).stream().anyMatch(mayRun))
             .min(Comparator.comparingDouble(lane -> spent.getOrDefault(lane, 0.0)));
     if (next.isEmpty()) {
       return false;
@@ -115,9 +119,8 @@ final class JobLanes {
     if (queued.job.step()) {
       add(lane, queued.tier, queued.addsCoverage, queued.job);
     }
-    // The survey of a cluster must not wait for all of its elections.
-    double price = queued.tier >= REPETITION ? 4.0 : isCluster && queued.tier <= SURVEY ? 0.2 : 1.0;
-    spent.merge(lane, (nanoClock.getAsLong() - began) * price / lane.share, Double::sum);
+
+    spent.merge(lane, (nanoClock.getAsLong() - began) * price(queued) / lane.share, Double::sum);
     return true;
   }
 }

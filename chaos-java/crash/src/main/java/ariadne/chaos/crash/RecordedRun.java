@@ -24,8 +24,14 @@ import java.util.Set;
  *
  * @param marks the first is at moment 0 and has no step
  * @param nodes as {@link CrashPlan#clusterNodes}
+ * @param unseenSyncs why the trace may lack a sync; empty if it has all
  */
-record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, List<String> nodes)
+record RecordedRun(
+    RunPurpose purpose,
+    DiskTrace trace,
+    List<RunMark> marks,
+    List<String> nodes,
+    String unseenSyncs)
     implements Serializable {
   /** A moment's group is its stage and so many distinct events before it. */
   private static final int CONTEXT = 3;
@@ -89,7 +95,7 @@ record RecordedRun(RunPurpose purpose, DiskTrace trace, List<RunMark> marks, Lis
       int moment, int mark, RunStage stage, String event, String group, String node) {}
 
   RecordedRun with(FileRoles roles) {
-    return new RecordedRun(purpose, trace.with(roles), marks, nodes);
+    return new RecordedRun(purpose, trace.with(roles), marks, nodes, unseenSyncs);
   }
 
   /** With the random names that show in comparison with another run from the same origin. */

@@ -8,14 +8,11 @@ import ariadne.chaos.evidence.CrashEvidence.FailedCall;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.RunStage;
-import ariadne.command.BadInput;
 import ariadne.disk.CallFault;
 import ariadne.disk.DiskImage;
-import ariadne.disk.DiskProcess;
 import ariadne.disk.DiskRecording;
 import ariadne.disk.FileRoles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,9 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /** Runs the program step by step on a disk that records its calls. */
-final class RunRecorder implements AutoCloseable {
-  /** A server has room for 1,000 disks. */
-  private static final int DISKS_PER_SERVER = 900;
+final class RunRecorder {
 
   /**
    * An fsync during a failover takes longer than the usual interval of heartbeats, 100 ms, so that
@@ -46,10 +41,10 @@ final class RunRecorder implements AutoCloseable {
       EnumSet.of(RunStep.START, RunStep.KILL_NODE, RunStep.START_NODE);
 
   private final CrashSubject subject;
-  private final Workspace workspace;
+  private final DiskSource source;
+  private final Path scratch;
   private final List<String> nodes;
-  private DiskProcess server;
-  private int disks;
+  private int runs;
   private FailureListener listener = (run, fault, symptom) -> {};
 
   /** Gets a run's first failure of each kind, except a node's exit on its own I/O error. */
@@ -68,66 +63,36 @@ final class RunRecorder implements AutoCloseable {
   record RunOrigin(
       DiskImage image, WriteLedger ledger, RunStage stage, boolean isFirst, FileRoles roles) {}
 
-  /** Mounts the disks. Do that before the program starts, which gets the mounts of that time. */
-  RunRecorder(CrashSubject subject, Workspace workspace, List<String> nodes) throws IOException {
+  /** Provides the disks of the runs. */
+  interface DiskSource {
+    /** Creates a disk, with the arguments of {@link DiskRecording}. */
+    DiskRecording open(
+        DiskImage base, FileRoles roles, Optional<CallFault> fault, Optional<Path> output)
+        throws IOException;
+
+    /** Why the last disk may have missed a sync. */
+    Optional<String> unseenSyncs();
+  }
+
+  RunRecorder(CrashSubject subject, DiskSource source, Path scratch, List<String> nodes) {
     this.subject = subject;
+    this.source = source;
+    this.scratch = scratch;
     this.nodes = nodes;
-    this.workspace = workspace;
-    try {
-      startServer();
-    } catch (IOException e) {
-      throw new BadInput(e.getMessage());
-    }
   }
 
   void onFailure(FailureListener newListener) {
     listener = newListener;
   }
 
-  private void startServer() throws IOException {
-    server = DiskProcess.start(workspace.disks.resolve("" + disks), "--no-background");
-  }
-
-  /** A calibration, and the paths that it created, from which random names are learned. */
-  record CalibrationRun(CrashWorkload workload, List<String> createdPaths) {}
-
-  CalibrationRun calibrate() throws IOException, InterruptedException {
-    try (DiskRecording disk =
-        new DiskRecording(
-            server,
-            "calibration",
-            DiskImage.EMPTY,
-            FileRoles.BY_FORM,
-            Optional.empty(),
-            Optional.empty())) {
-      CrashWorkload workload = subject.calibrate(disk.directory());
-      subject.kill();
-      disk.position();
-      return new CalibrationRun(workload, disk.trace().createdPaths());
-    }
-  }
-
-  /** Runs {@code --setup} without recording it, and returns its files. */
-  DiskImage setUp(CommandSubject commands) throws IOException, InterruptedException {
-    Path folder = workspace.createSetupDirectory(); // They may be too large for memory.
-    try (DiskProcess onDisk = DiskProcess.start(folder, "--no-background")) {
-      try {
-        commands.setUp(Files.createDirectory(onDisk.mount().resolve("setup")));
-      } finally {
-        workspace.detach();
-      }
-      return onDisk.control().freeze("setup", folder.resolve("files"));
-    }
+  int runs() {
+    return runs;
   }
 
   /** Begins a run. Only one may be open at a time. */
   OpenRun begin(RunPurpose purpose, RunOrigin origin, Optional<CallFault> fault)
       throws IOException {
-    if (++disks % DISKS_PER_SERVER == 0) {
-      subject.kill();
-      server.close();
-      startServer();
-    }
+    runs++;
     return new OpenRun(purpose, origin, fault);
   }
 
@@ -157,13 +122,12 @@ final class RunRecorder implements AutoCloseable {
       this.origin = origin;
       ledger = origin.ledger();
       output =
-          Optional.of(workspace.scratch.resolve("printed" + disks))
+          Optional.of(scratch.resolve("printed" + runs))
               .filter(it -> subject instanceof CommandSubject);
       if (output.isPresent()) {
         ledger = ledger.with(Optional.of(PrintedOutput.copy(ledger.output(), output.get())));
       }
-      disk =
-          new DiskRecording(server, "run" + disks, origin.image(), origin.roles(), fault, output);
+      disk = source.open(origin.image(), origin.roles(), fault, output);
       stage = origin.stage();
       marks.add(new RunMark(RunStep.NONE, 0, stage, ledger, leaders, System.nanoTime()));
     }
@@ -331,7 +295,8 @@ final class RunRecorder implements AutoCloseable {
 
     /** The run until now. */
     RecordedRun run() {
-      return new RecordedRun(purpose, disk.trace(), List.copyOf(marks), nodes);
+      return new RecordedRun(
+          purpose, disk.trace(), List.copyOf(marks), nodes, source.unseenSyncs().orElse(""));
     }
 
     @Override
@@ -343,12 +308,5 @@ final class RunRecorder implements AutoCloseable {
       }
       disk.close();
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    subject.kill();
-    workspace.close();
-    server.close();
   }
 }

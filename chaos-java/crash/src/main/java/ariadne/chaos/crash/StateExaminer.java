@@ -13,6 +13,7 @@ import ariadne.chaos.verdict.CrashText;
 import ariadne.disk.CrashKind;
 import ariadne.disk.CrashModel;
 import ariadne.disk.DiskImage;
+import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +28,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Lets the program recover from states, and confirms and keeps one example of each cause. */
+/**
+ * Lets the program recover from states, and confirms and keeps one example for each cause and each
+ * kind of event that leads to it.
+ */
 final class StateExaminer {
   private static final int LAST_CALLS = 30;
   private static final int MOST_RESTORED = 12;
@@ -82,12 +87,13 @@ final class StateExaminer {
   private final CrashSubject subject;
   private final CrashWorkload workload;
   private final CrashCoverage coverage;
+  private final CrashBudget budget;
   private final RunTimelines timelines;
   private final Path directory;
   private final String worker;
   private final List<KnownFailure> failures = new ArrayList<>();
   private final List<CrashEvidence> unconfirmed = new ArrayList<>();
-  private final Set<String> failedStates = new HashSet<>();
+  private final Set<String> failedCrashes = new HashSet<>();
 
   /** Both are shared by all workers. */
   private final WorkClaims passedStates;
@@ -110,6 +116,7 @@ final class StateExaminer {
       CrashSubject subject,
       CrashWorkload workload,
       CrashCoverage coverage,
+      CrashBudget budget,
       RunTimelines timelines,
       Path directory,
       String worker)
@@ -119,6 +126,7 @@ final class StateExaminer {
     this.subject = subject;
     this.workload = workload;
     this.coverage = coverage;
+    this.budget = budget;
     this.timelines = timelines;
     this.directory = directory;
     this.worker = worker;
@@ -150,7 +158,10 @@ final class StateExaminer {
         .toList();
   }
 
-  /** Returns whether the program recovers. A state that was judged before is not judged again. */
+  /**
+   * Returns whether the program recovers. A state that has failed is judged again only if another
+   * event led to it.
+   */
   boolean examine(CrashCase state, CaseControl control) throws IOException, InterruptedException {
     return examine(state, control, () -> true);
   }
@@ -163,8 +174,9 @@ final class StateExaminer {
     boolean passed =
         passedStates.isTaken(key)
             || recovered.getOrDefault(fingerprint, it -> false).test(state.ledger());
-    if (!passed && !failedStates.contains(key)) {
-      coverage.add(CoverageCount.STATES, 1);
+    String crash = key + state.crash().model() + state.stage() + state.nodes();
+    if (!passed && (state.fault().isPresent() || !failedCrashes.contains(crash))) {
+      countState();
       try {
         CrashSubject.RecoveredState result =
             subject.recover(StateSource.of(state.image()), state.ledger(), Scrutiny.SCREEN);
@@ -174,28 +186,33 @@ final class StateExaminer {
         passed = true;
       } catch (SubjectFailure e) {
         Path log = copyLog();
-        passed = milder.passes() && !holdsUp(state, e.symptom(), control, log);
+        boolean isBlamed = milder.passes();
+        passed = isBlamed && !holdsUp(state, e.symptom(), control, log);
+        if (isBlamed && state.fault().isEmpty()) {
+          failedCrashes.add(crash);
+        }
         Files.deleteIfExists(log);
       }
       if (passed) {
         passedStates.claim(key);
-      } else if (state.crash().model().compareTo(CrashModel.EXT4) <= 0) {
-        // A state that only an unusual device leaves may yet turn up as an ordinary one.
-        failedStates.add(key);
       }
     }
     timelines.judged(state.run(), state.moment(), passed);
     return passed;
   }
 
+  private void countState() throws IOException {
+    coverage.add(CoverageCount.STATES, 1);
+    budget.countState();
+  }
+
   /** Whether the program recovers from a state. A failure is left to {@link #examine}. */
   boolean screens(RecordedRun run, int moment, DiskImage image, WriteLedger ledger)
       throws IOException, InterruptedException {
     String key = fingerprint(image) + " " + ledger.key();
-    if (!passedStates.isTaken(key)
-        && !failedStates.contains(key)
-        && passes(image, ledger, Scrutiny.SCREEN)) {
-      coverage.add(CoverageCount.STATES, 1);
+    if (!passedStates.isTaken(key) && passes(image, ledger, Scrutiny.SCREEN)) {
+
+      countState();
       timelines.judged(run, moment, true);
       passedStates.claim(key);
     }
@@ -272,6 +289,11 @@ final class StateExaminer {
       long began = System.nanoTime();
       // First all that a running process can do, since the confirmation ends it.
       ControlState other = control.make();
+      if (state.fault().isPresent()
+          && hasConfirmedCrash()
+          && !passes(other.image, controlLedger(state, other), Scrutiny.SCREEN)) {
+        return true; // The crash alone explains it.
+      }
       reference = other.image;
       evidence = confirm(state, screened, other, log);
       confirmationNanos += System.nanoTime() - began;
@@ -313,11 +335,15 @@ final class StateExaminer {
         1);
   }
 
+  private static boolean isRepeatedBy(CrashEvidence known, CrashEvidence next) {
+    return CrashJudge.sameCause(known, next) && known.followsSameEvent(next);
+  }
+
   /** Adds a failure to a cause that is known, if it has one. */
   private boolean countsAsKnown(CrashEvidence screened) {
     for (int i = 0; i < failures.size(); i++) {
       KnownFailure known = failures.get(i);
-      if (CrashJudge.sameCause(known.screened, screened) && isSettled(known.evidence, screened)) {
+      if (isRepeatedBy(known.screened, screened) && isSettled(known.evidence, screened)) {
         failures.set(
             i,
             new KnownFailure(
@@ -325,7 +351,7 @@ final class StateExaminer {
         return true;
       }
     }
-    return ofOthers.get().stream().anyMatch(known -> CrashJudge.sameCause(known, screened));
+    return ofOthers.get().stream().anyMatch(known -> isRepeatedBy(known, screened));
   }
 
   /**
@@ -354,7 +380,7 @@ final class StateExaminer {
     return known.confirmation() == Confirmation.CONFIRMED
         || CrashJudge.category(known) != CrashCategory.ORDINARY
         || unconfirmed.stream()
-                .filter(it -> CrashJudge.sameCause(it, next))
+                .filter(it -> isRepeatedBy(it, next))
                 .filter(
                     it ->
                         it.symptom().kind() == next.symptom().kind()
@@ -371,17 +397,25 @@ final class StateExaminer {
       return screened.judgedAgain(screened.symptom(), Confirmation.NOT_REPEATED, "");
     } catch (SubjectFailure e) {
       Files.copy(subject.log(), log, StandardCopyOption.REPLACE_EXISTING);
-      // The ledger decides which keys are read, and the control must read all of them.
-      WriteLedger ledger =
-          subject instanceof CommandSubject
-              ? control.ledger
-              : control.ledger.sentUpTo(state.ledger().sent());
+
       boolean controlPasses =
-          passes(control.image, ledger, e.scrutinyOfControl())
+          passes(control.image, controlLedger(state, control), e.scrutinyOfControl())
               && (baseline.isEmpty() || passes(baseline.get(), WriteLedger.EMPTY));
       return screened.judgedAgain(
           e.symptom(), controlPasses ? Confirmation.CONFIRMED : Confirmation.CONTROL_FAILED, "");
     }
+  }
+
+  /** The ledger decides which keys are read, and the control must read all of them. */
+  private WriteLedger controlLedger(CrashCase state, ControlState control) {
+    return subject instanceof CommandSubject
+        ? control.ledger
+        : control.ledger.sentUpTo(state.ledger().sent());
+  }
+
+  private boolean hasConfirmedCrash() {
+    return Stream.concat(settled().stream(), ofOthers.get().stream())
+        .anyMatch(it -> it.fault().isEmpty());
   }
 
   private CrashEvidence keep(CrashCase state, CrashEvidence evidence, DiskImage control, Path log)
@@ -405,6 +439,14 @@ final class StateExaminer {
   /** Whether a failure of this category was seen. One example of a harmless category is enough. */
   boolean hasSeen(CrashCategory category) {
     return seenCategories.isTaken(category.name());
+  }
+
+  /** Whether this worker has seen a stall after such an error. */
+  boolean hasStalled(TracedCall call, boolean diskFull) {
+    return evidence().stream()
+        .filter(it -> CrashJudge.category(it) == CrashCategory.STALL)
+        .flatMap(it -> it.fault().stream())
+        .anyMatch(it -> it.call().kind() == call.kind() && it.diskFull() == diskFull);
   }
 
   /** The time that confirmations have taken. */

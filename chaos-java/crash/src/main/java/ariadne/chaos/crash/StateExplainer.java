@@ -9,7 +9,6 @@ import ariadne.disk.CallKind;
 import ariadne.disk.CrashKind;
 import ariadne.disk.DiskImage;
 import ariadne.disk.FileDifference;
-import ariadne.disk.SyncForwarder;
 import ariadne.disk.TracedCall;
 import java.io.IOException;
 import java.util.Comparator;
@@ -23,14 +22,15 @@ record StateExplainer(CrashCase state, CrashEvidence evidence) {
 
   CrashExplanation explain(CrashWorkload workload, DiskImage control) throws IOException {
     WriteLedger ledger = state.ledger();
-    boolean losesData = state.crash() != CrashKind.KILL && state.crash() != CrashKind.ALL_WRITTEN;
+    boolean isPowerLoss =
+        state.crash() != CrashKind.KILL && evidence.symptom().kind() != SymptomKind.STALLS;
     List<FileDifference> differences =
         state.image().differences(control).stream()
             .sorted(Comparator.comparing(it -> !isCulprit(it)))
             .limit(MAX_FILES)
             .toList();
     List<MissingSync> syncs =
-        !losesData || state.fault().isPresent()
+        !state.crash().losesData() || state.fault().isPresent()
             ? List.of()
             : differences.stream()
                 .filter(this::isCulprit)
@@ -46,7 +46,7 @@ record StateExplainer(CrashCase state, CrashEvidence evidence) {
             && workload.isDeleted(evidence.symptom().quote(), ledger),
         differences,
         syncs,
-        SyncForwarder.unavailableReason().filter(it -> losesData));
+        Optional.of(state.run().unseenSyncs()).filter(it -> isPowerLoss && !it.isEmpty()));
   }
 
   private boolean isCulprit(FileDifference file) {

@@ -15,7 +15,15 @@ interface StateSource {
 
   /** From an image, with the owners of its files. */
   static StateSource of(DiskImage image) {
-    return directory -> directory.write(image, true);
+    return new ImageState(image);
+  }
+
+  /** A state that is in memory. */
+  record ImageState(DiskImage image) implements StateSource {
+    @Override
+    public void writeTo(ImageDirectory directory) throws IOException {
+      directory.write(image, true);
+    }
   }
 
   /** From a directory that stays unchanged. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class CrashSummaryTest {
   @TempDir private Path directory;
+  private boolean isMerged;
 
   /** A minute's test of a program with 200 groups, 30 exempt ones, and 100 failing calls. */
   private CrashSummary summary(int groups, int calls, int parts, double minCoverage) {
@@ -29,6 +30,7 @@ final class CrashSummaryTest {
     coverage.add(CoverageCount.GROUPS_EXEMPT, 30);
     coverage.add(CoverageCount.GROUPS_JUDGED, groups);
     coverage.add(CoverageCount.GROUPS_TRIED, groups + 30L);
+    coverage.add(CoverageCount.GROUPS_EXHAUSTED, groups / 3);
     coverage.add(CoverageCount.FAULTS, 100);
     coverage.add(CoverageCount.FAULTS_TRIED, calls);
     CrashPlan plan =
@@ -38,13 +40,14 @@ final class CrashSummaryTest {
             Contract.NONE,
             60,
             OptionalInt.empty(),
+            OptionalInt.empty(),
             5,
             new CrashPlan.WorkShare(0, parts),
             minCoverage);
     CrashOutcome outcome =
         new CrashOutcome(Optional.empty(), coverage, List.of(), List.of(), List.of(), "");
     return new CrashSummary(
-        CrashScope.of(plan, "", List.of()), minCoverage, outcome, directory, 60);
+        CrashScope.of(plan, "", List.of()), isMerged, minCoverage, outcome, directory, 60);
   }
 
   @Test
@@ -53,10 +56,18 @@ final class CrashSummaryTest {
     summary.writeResults();
     summary.report().write(directory);
     String coverage =
-        "7 of 200 groups of crash points, 0 of 100 failing calls; about 43 minutes for all.";
+        "7 of 200 groups of crash points, 0 of 100 failing calls; about 43 minutes for all."
+            + " Groups exhausted: 2; only sampled: 5.";
     assertThat(RunResult.read(directory).sentence())
         .isEqualTo("Valid. No bug was proved in 9 crash states. Partial coverage: " + coverage);
     assertThat(directory.resolve("index.html")).content().contains("verdict partial", coverage);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 90, UNKNOWN", "10, 0, PARTIAL", "1, 90, VALID"})
+  void theMinCoverageOfAMergeNeedsAllParts(int parts, double min, VerdictKind kind) {
+    isMerged = true;
+    assertThat(summary(200, 100, parts, min).verdict().kind()).isEqualTo(kind);
   }
 
   @ParameterizedTest

@@ -12,19 +12,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class JobLanesTest {
   @Test
-  void failedCallsWaitForElectionsButOtherCrashesDoNot() throws Exception {
+  void failedCallsGetTheirShareDuringTheSurveyOfACluster() throws Exception {
     List<JobLane> steps = new ArrayList<>();
     JobLanes lanes = new JobLanes(steps::size, true);
-    for (JobLane lane : List.of(JobLane.FAILED_CALLS, JobLane.CRASHES, JobLane.ELECTIONS)) {
-      lanes.add(lane, 0, true, () -> steps.add(lane) && Collections.frequency(steps, lane) < 20);
+    for (JobLane lane : List.of(JobLane.FAILED_CALLS, JobLane.FIRST_STATES, JobLane.ELECTIONS)) {
+      lanes.add(
+          lane, lane == JobLane.FIRST_STATES ? JobLanes.SURVEY : 0, true, () -> steps.add(lane));
     }
-    for (int i = 0; i < 60; i++) {
-      assertThat(lanes.step()).isTrue();
+    for (int i = 0; i < 100; i++) {
+      lanes.step();
     }
-    assertThat(lanes.step()).isFalse();
-    assertThat(steps.subList(0, steps.lastIndexOf(JobLane.ELECTIONS)))
-        .contains(JobLane.CRASHES)
-        .doesNotContain(JobLane.FAILED_CALLS);
+    assertThat(Collections.frequency(steps, JobLane.FAILED_CALLS)).isBetween(12, 20);
   }
 
   @Test
@@ -62,6 +60,6 @@ final class JobLanesTest {
     }
     List<JobLane> survey = steps.subList(0, steps.lastIndexOf(JobLane.FIRST_STATES));
     assertThat(survey).doesNotContain(JobLane.CRASHES);
-    assertThat(survey.contains(JobLane.FAILED_CALLS)).isEqualTo(!isCluster);
+    assertThat(survey).contains(JobLane.FAILED_CALLS);
   }
 }

@@ -23,7 +23,7 @@ final class MomentSweepTest {
       long nanos = TimeUnit.SECONDS.toNanos(write);
       marks.add(new RunMark(RunStep.WRITE, write, RunStage.WRITING, ledger, List.of(), nanos));
     }
-    return new RecordedRun(RunPurpose.MAIN, null, marks, List.of());
+    return new RecordedRun(RunPurpose.MAIN, null, marks, List.of(), "");
   }
 
   @ParameterizedTest

@@ -29,15 +29,19 @@ import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
+import ariadne.disk.SyncForwarder;
 import ariadne.disk.UnforcedFile;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -211,8 +215,20 @@ final class TestRunner {
         recovery,
         finalReads,
         unsynced,
-        host.state(failure == null ? "" : failure.getMessage(), !sound),
+        host.state(
+            failure == null ? "" : failure.getMessage(), !sound, unseenSyncs(nemesis.injected())),
         failure);
+  }
+
+  /** Ariadne's own node calls only fsync, which the disks always see. */
+  private Optional<String> unseenSyncs(List<InjectedFault> faults) {
+    if (plan.isOwnDatabase()
+        || plan.hosts().isRemote()
+        || faults.stream().noneMatch(it -> it.kind() == FaultKind.POWER)) {
+      return Optional.empty();
+    }
+    Path nodeDirectory = lab.logFile(lab.nodes().getFirst()).getParent();
+    return SyncForwarder.unseenReason(nodeDirectory.getParent());
   }
 
   /** After Ctrl-C nobody waits, and if the lab failed, it may have kept the nodes down. */

@@ -135,7 +135,7 @@ final class NodeProcess {
     format();
     List<String> command = new ArrayList<>(nodeNetwork.launcher());
     if (settings.disks() != DataDisks.ORDINARY) {
-      command.addAll(SyncForwarder.launcher(data));
+      command.addAll(SyncForwarder.launcher(data, settings.directory()));
     }
     command.addAll(program.startCommand(context()));
     firstStart = firstStart == null ? Instant.now() : firstStart;

@@ -3,6 +3,7 @@ package ariadne.chaos.process;
 import ariadne.chaos.evidence.HostState;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Measures what on this machine, apart from the faults, can slow down or kill a node. */
 public final class HostMeter {
@@ -10,13 +11,14 @@ public final class HostMeter {
   private final long oomKillsAtStart = oomKills();
 
   /** The state now, with the OOM kills since this meter was created. */
-  public HostState state(String labFailure, boolean labBroken) {
+  public HostState state(String labFailure, boolean labBroken, Optional<String> unseenSyncs) {
     return new HostState(
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
         Runtime.getRuntime().availableProcessors(),
         oomKills() - oomKillsAtStart,
         labFailure,
-        labBroken);
+        labBroken,
+        unseenSyncs);
   }
 
   private static long oomKills() {

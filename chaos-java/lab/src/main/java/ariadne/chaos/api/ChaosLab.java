@@ -1,5 +1,6 @@
 package ariadne.chaos.api;
 
+import ariadne.chaos.cli.CrashTestCommand;
 import ariadne.chaos.cli.CrashTestSpec;
 import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.cli.TestProcess;
@@ -107,7 +108,8 @@ public final class ChaosLab {
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public CrashResult crashTest() {
-    CrashTestSpec test = new CrashTestSpec(target, store, seconds, minCoveragePercent, options);
+    CrashTestSpec test =
+        CrashTestCommand.parse(options, target, store, seconds, minCoveragePercent);
     try {
       TestResult result = TestProcess.runCrashTest(test);
       System.out.printf("crash test, %d s: %s%n", result.seconds(), result.sentence());

@@ -2,7 +2,6 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
-import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.DefaultDatabase;
 import ariadne.chaos.crash.CrashPlan;
 import ariadne.chaos.crash.CrashProgress;
@@ -13,9 +12,7 @@ import ariadne.chaos.crash.CrashWorker;
 import ariadne.chaos.crash.KeptState;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
@@ -24,9 +21,7 @@ import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
@@ -35,16 +30,15 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
-import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,11 +60,8 @@ public final class CrashTestCommand implements Subcommand {
   private static final Set<String> NOT_FOR_REPLAY =
       Set.of(
           ("--time-limit --store --junit-xml --part --workers --writes --worker --replay"
-                  + " --min-coverage --resume --merge")
+                  + " --min-coverage --resume --merge --max-states")
               .split(" "));
-
-  /** A recovery may hold up the first request, and all cores are busy. */
-  private static final long LEAST_ANSWER_MILLIS = 5000;
 
   @Spec private CommandSpec spec;
 
@@ -112,8 +103,16 @@ public final class CrashTestCommand implements Subcommand {
       names = "--time-limit",
       paramLabel = "SECONDS",
       defaultValue = "" + CrashTestSpec.DEFAULT_SECONDS,
-      description = "After this time nothing new is tried (default: ${DEFAULT-VALUE}).")
+      description = "Start nothing new after this time (default: ${DEFAULT-VALUE}).")
   private int seconds;
+
+  @Option(
+      names = "--max-states",
+      paramLabel = "N",
+      description =
+          "Start nothing new after N crash states, and lift the default time limit. A slow"
+              + " machine then takes longer instead of checking less.")
+  private Integer maxStates;
 
   @Option(
       names = "--min-coverage",
@@ -161,16 +160,14 @@ public final class CrashTestCommand implements Subcommand {
   @Option(
       names = "--workers",
       paramLabel = "N",
-      description =
-          "How many copies of the program run at a time (default: as many as keep the cores busy).")
+      description = "Number of parallel workers (default: enough to keep the cores busy).")
   private Integer workers;
 
   @Option(
       names = "--part",
       paramLabel = "I/N",
       defaultValue = "1/1",
-      description =
-          "The I-th of N machines that share the test: each tries other moments and calls.")
+      description = "Run part I of N. Each part tries different crash points and calls.")
   private String part;
 
   @Option(
@@ -199,21 +196,49 @@ public final class CrashTestCommand implements Subcommand {
       names = "--store",
       paramLabel = "DIR",
       defaultValue = "store",
-      description = "Where results go (default: ${DEFAULT-VALUE}).")
+      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
   private Path store;
 
   @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
-      description = "Also writes the result in JUnit's XML format.")
+      description = "Also write the result in JUnit's XML format.")
   private Path junitXml;
 
   /** In a worker's process: the arguments of {@link CrashWorker}. */
   @Option(names = "--worker", arity = "3", hidden = true)
   private List<String> worker;
 
-  /** Null with {@code --run}, which tests no database. */
-  private Target target;
+  /**
+   * Resolves a user's options, which override the other arguments.
+   *
+   * @param target empty if the options name the program
+   * @throws BadInput if they are wrong
+   */
+  public static CrashTestSpec parse(
+      String options, String target, Path store, int seconds, double minCoverage) {
+    CrashTestCommand command = new CrashTestCommand();
+
+    try {
+      new CommandLine(command)
+          .setExpandAtFiles(false)
+          .parseArgs(OptionWords.split(options).toArray(String[]::new));
+    } catch (CommandLine.ParameterException e) {
+      throw new BadInput(e.getMessage() + "; ./ariadne crash-test --help lists the options");
+    }
+    if (!target.isEmpty()) {
+      command.targetOptions.setTarget(Path.of(target));
+    }
+    command.store = command.isGiven("--store") ? command.store : store;
+    command.seconds = command.isGiven("--time-limit") ? command.seconds : seconds;
+    command.minCoverage = command.isGiven("--min-coverage") ? command.minCoverage : minCoverage;
+    command.checkOptions();
+    return command.resolve();
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
 
   @Override
   public Integer call() throws Exception {
@@ -221,20 +246,9 @@ public final class CrashTestCommand implements Subcommand {
     if (merge != null) {
       return reported("merged", output -> CrashTestFolder.merge(merge, store, minCoverage, output));
     }
-    target =
-        run == null
-            ? targetOptions.resolve(mutant, null, false, it -> declarations.over(it, null))
-            : null;
-    require(
-        !(target instanceof ExternalTarget),
-        "crash-test can only crash a database that it starts itself; add --start, --target or"
-            + " --image");
-    require(
-        repair == null || (targetOptions.isGiven() && nodes == 1),
-        "--repair belongs to --start, --target or --image, with one node");
-    targetOptions.warnAboutFaultSeconds();
+    CrashTestSpec test = resolve();
     if (worker == null) {
-      checkInputs();
+      checkInputs(test);
     }
     Optional<String> obstacle = NetworkNamespaces.unavailableReason();
     if (obstacle.isPresent()) {
@@ -244,10 +258,7 @@ public final class CrashTestCommand implements Subcommand {
             throw new BadInput("crash-test needs Linux namespaces: " + obstacle.get());
           });
     }
-    if (target != null) {
-      LabLauncher.fetch(target, false);
-    }
-    CrashPlan plan = plan();
+    CrashPlan plan = test.plan();
     if (worker != null) {
       NetworkNamespaces.endWithParent();
       new CrashWorker(
@@ -259,7 +270,10 @@ public final class CrashTestCommand implements Subcommand {
       return Main.DONE;
     }
     TestProcess.endWithCaller();
-    return replay == null ? test(plan) : replay(plan);
+    return replay == null
+        ? test(test, plan)
+        : LabLauncher.runInNamespaces(
+            test.database().orElse(null), test.arguments(), () -> recover(plan));
   }
 
   private void checkOptions() {
@@ -283,6 +297,7 @@ public final class CrashTestCommand implements Subcommand {
         nodes == 1 || run == null, "--nodes " + nodes + ": --run tests one program, not a cluster");
     require(nodes == 1 || (nodes >= 3 && nodes <= 9), "--nodes " + nodes + ": 1, or 3 to 9");
     SpecRules.requireTimeLimit(seconds);
+    require(maxStates == null || maxStates >= 1, "--max-states " + maxStates + ": at least 1");
     require(minCoverage >= 0 && minCoverage <= 100, "--min-coverage " + minCoverage + ": 0 to 100");
     require(
         writes == null || writes >= 1 && writes <= 10_000, "--writes " + writes + ": 1 to 10000");
@@ -291,13 +306,8 @@ public final class CrashTestCommand implements Subcommand {
   }
 
   /** Runs before the host is checked, so that a mistake gets the same message on every host. */
-  private void checkInputs() throws IOException, InterruptedException {
-    MachinePart.parse(part);
-    SpecRules.requireStartSeconds(startTimeoutSeconds());
-    if (target == null) {
-      declarations.over(Contract.NONE, null);
-      targetOptions.variables();
-    } else if (target instanceof OwnTarget) {
+  private void checkInputs(CrashTestSpec test) throws IOException, InterruptedException {
+    if (test.database().orElse(null) instanceof OwnTarget) {
       DefaultDatabase.find().programForCopies(mutant);
     }
     if (resume != null) {
@@ -308,71 +318,49 @@ public final class CrashTestCommand implements Subcommand {
     }
   }
 
-  private int startTimeoutSeconds() {
+  private CrashTestSpec resolve() {
+    Target target =
+        run == null
+            ? targetOptions.resolve(mutant, null, false, it -> declarations.over(it, null))
+            : null;
+    require(
+        !(target instanceof ExternalTarget),
+        "crash-test can only crash a database that it starts itself; add --start, --target or"
+            + " --image");
+    require(
+        repair == null || (targetOptions.isGiven() && nodes == 1),
+        "--repair belongs to --start, --target or --image, with one node");
+    targetOptions.warnAboutFaultSeconds();
     TargetFolder folder = target == null ? TargetFolder.NONE : target.folder();
-    return startSeconds != null ? startSeconds : folder.startSeconds();
-  }
-
-  private CrashPlan.DatabaseProgram database() throws IOException, InterruptedException {
-    LocalLabChoice labs = LocalLabChoice.of("namespaces");
-    if (target instanceof OwnTarget) {
-      DefaultDatabase own = DefaultDatabase.find();
-      return new CrashPlan.DatabaseProgram(
-          TestedProgram.DEFAULT,
-          labs.factory(own.programForCopies(mutant), DataDisks.RECORDED),
-          own::connectToCopies,
-          nodes,
-          /* reopens= */ true,
-          /* allowsFastClock= */ true,
-          "",
-          List.of());
-    }
-    TestedProgram program = target.program();
-    TestedProgram patient =
-        program.withAnswerMillis(Math.max(program.answerMillis(), LEAST_ANSWER_MILLIS));
-    return new CrashPlan.DatabaseProgram(
-        patient,
-        labs.factory(new TargetNodes(target).program(), DataDisks.RECORDED),
-        lab -> new AnyCluster(lab, patient, 0, event -> {}),
-        nodes,
-        target.folder().reopens(),
-        /* allowsFastClock= */ false,
-        repair == null ? target.folder().program("repair") : repair,
-        target.folder().maintenance().stream()
-            .map(task -> target.folder().program("maintain") + " " + ShellQuotes.quote(task))
-            .toList());
-  }
-
-  private CrashPlan plan() throws IOException, InterruptedException {
-    MachinePart machine = MachinePart.parse(part);
-    CrashPlan.WorkShare share = new CrashPlan.WorkShare(machine.number() - 1L, machine.count());
-    return new CrashPlan(
-        switch (target) {
-          case null -> "commands";
-          case OwnTarget own -> own.mutant().isEmpty() ? "ariadne" : own.mutant();
-          default -> target.program().name();
-        },
-        run != null
-            ? new CrashPlan.FileCommands(
-                setup == null ? "" : setup, run, check, targetOptions.variables())
-            : database(),
+    int startTimeout = startSeconds != null ? startSeconds : folder.startSeconds();
+    SpecRules.requireStartSeconds(startTimeout);
+    return new CrashTestSpec(
+        target == null
+            ? new CrashTestSpec.TestedCommands(
+                new CrashPlan.FileCommands(
+                    setup == null ? "" : setup, run, check, targetOptions.variables()))
+            : new CrashTestSpec.TestedNodes(
+                target, nodes, repair == null ? folder.program("repair") : repair),
         target == null ? declarations.over(Contract.NONE, null) : target.contract(),
-        seconds,
+        maxStates == null || isGiven("--time-limit") ? seconds : CrashTestSpec.MAX_SECONDS,
+        maxStates == null ? OptionalInt.empty() : OptionalInt.of(maxStates),
         writes == null ? OptionalInt.empty() : OptionalInt.of(writes),
-        startTimeoutSeconds(),
-        share,
-        minCoverage);
+        startTimeout,
+        MachinePart.parse(part),
+        minCoverage,
+        store,
+        OptionWords.of(spec, CrashTestSpec.OWN_OPTIONS));
   }
 
-  private int test(CrashPlan plan) throws IOException, InterruptedException {
+  private int test(CrashTestSpec test, CrashPlan plan) throws IOException, InterruptedException {
     CrashScope scope =
         CrashScope.of(
             plan, Launcher.named("./ariadne crash-test"), OptionWords.of(spec, NOT_FOR_REPLAY));
-    boolean usesImage = target instanceof ImageTarget;
+    boolean usesImage = test.database().orElse(null) instanceof ImageTarget;
     return reported(
         plan.name(),
         output ->
-            new CrashTestRun(plan, scope, this::workerCommand, usesImage, output)
+            new CrashTestRun(plan, scope, test::workerCommand, usesImage, output)
                 .run(store, Optional.ofNullable(workers), Optional.ofNullable(resume)));
   }
 
@@ -403,18 +391,6 @@ public final class CrashTestCommand implements Subcommand {
     } finally {
       report.write();
     }
-  }
-
-  private ProcessBuilder workerCommand(Path directory, int number, long endMillis) {
-    List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
-    arguments.addAll(1, List.of("--worker", directory.toString(), "" + number, "" + endMillis));
-    return LabLauncher.childInNamespaces(target, arguments)
-        .redirectInput(Path.of("/dev/null").toFile());
-  }
-
-  private int replay(CrashPlan plan) throws Exception {
-    List<String> arguments = spec.commandLine().getParseResult().originalArgs();
-    return LabLauncher.runInNamespaces(target, arguments, () -> recover(plan));
   }
 
   private int recover(CrashPlan plan) throws IOException, InterruptedException {

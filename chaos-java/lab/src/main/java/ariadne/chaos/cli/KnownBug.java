@@ -6,6 +6,7 @@ import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -83,6 +84,10 @@ record KnownBug(
 
   private static List<String> alternatives(String text) {
     return text == null ? List.of() : Stream.of(text.split("[|]")).map(String::strip).toList();
+  }
+
+  CrashTestSpec crashTest(Path store) {
+    return CrashTestCommand.parse(options, target, store, CrashTestSpec.DEFAULT_SECONDS, 0);
   }
 
   String command() {

@@ -96,9 +96,7 @@ public final class KnownBugsCommand implements Subcommand {
       if (tries == runs.size()) {
         TestProcess.TestResult ended =
             bug.isCrashTest()
-                ? TestProcess.runCrashTest(
-                    new CrashTestSpec(
-                        bug.target(), store, CrashTestSpec.DEFAULT_SECONDS, 0, bug.options()))
+                ? TestProcess.runCrashTest(bug.crashTest(store))
                 : TestProcess.run(
                     TestOptions.parse(bug.options()).target(bug.target()).store(store).resolve());
         seconds += ended.seconds();

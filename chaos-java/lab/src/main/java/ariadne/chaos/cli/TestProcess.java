@@ -61,7 +61,9 @@ public final class TestProcess {
   public static TestResult runCrashTest(CrashTestSpec test)
       throws IOException, InterruptedException {
     return run(
-        LabLauncher.child(test.arguments()), "a crash test of " + test.target(), test.store());
+        LabLauncher.child(test.arguments()),
+        "a crash test of " + test.tested().name(),
+        test.store());
   }
 
   private static TestResult run(ProcessBuilder builder, String description, Path store)

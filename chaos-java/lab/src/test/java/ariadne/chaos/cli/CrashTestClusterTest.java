@@ -54,7 +54,7 @@ final class CrashTestClusterTest extends CrashTestFixture {
   void aPeerThatCrashesInARecoveryIsNeitherRestartedNorReportedAsATimeout(String request)
       throws Exception {
     CommandOutput output =
-        crashTestUntil(1, QUORUM_STORE, "--env=CRASH=" + request, "--nodes=3", "--writes=2");
+        crashTestUntil(3, QUORUM_STORE, "--env=CRASH=" + request, "--nodes=3", "--writes=2");
     assertThat(text(output)).containsPattern("does not start or exits: \"n\\d: replica crashed");
   }
 

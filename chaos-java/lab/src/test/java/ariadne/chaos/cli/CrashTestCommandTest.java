@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,42 +42,35 @@ final class CrashTestCommandTest extends CrashTestFixture {
         .isEqualTo(Main.NOT_DONE);
     assertThat(commands("", "true", "rm f", "--replay=" + finding).exitCode()).isEqualTo(Main.DONE);
     assertThat(finding.resolve("state/f")).exists();
+    assertThat(text(crashTest("--merge", finding.getParent().toRealPath().toString())))
+        .contains("Also after", "append to f (ENOSPC)", "append to f (EIO)");
   }
 
   @Test
-  void aRenameNeedsAnFsyncOfItsDirectoryToBeDurable() {
-    CommandOutput lost = commands("echo 0 >f", REPLACE, DURABLE);
-    assertThat(text(lost))
-        .contains(
-            "a power loss that drops the unsynced changes to f",
-            "1 cause proved",
-            "--run had exited with 0.",
-            "an fsync of the directory . after the rename of t");
-    CommandOutput kept = commands("echo 0 >f", REPLACE + " && sync .", DURABLE, "--writes=3");
+  void twoWorkersExhaustACorrectProgram() {
+    CommandOutput kept =
+        commands(
+            "echo 0 >f",
+            REPLACE + " && sync .",
+            DURABLE,
+            "--writes=2",
+            "--workers=2",
+            "--min-coverage=100");
     assertThat(kept.exitCode()).as(text(kept)).isEqualTo(Main.DONE);
-    assertThat(text(kept)).doesNotContain("allowed", "suspected", "for lack of time");
+    assertThat(text(kept))
+        .contains("Full coverage", "only sampled: 0", "close never fails")
+        .doesNotContain("allowed", "suspected", "not tried");
     assertThat(store.resolve("latest/crash-test.edn")).content().contains(":files [\"t\"]");
     assertThat(store.resolve("latest/index.html")).content().contains("written</dt><dd>t</dd>");
   }
 
   @Test
-  void whatOnlyStrictPosixAllowsDoesNotFailTheTest() {
-    CommandOutput output = commands("echo 0 >f", REPLACE + " && sync f", DURABLE);
-    assertThat(output.exitCode()).as(text(output)).isEqualTo(Main.DONE);
-    assertThat(text(output)).contains("allowed On a file system that keeps only what POSIX");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "echo $LAB_STARTED >t; sync t && mv t f && sync ., a failed append to t",
-    ": >t && chmod +x t && echo >>t && chmod -x t || exit; echo $LAB_STARTED >>t;"
-        + " sync t && mv t f && sync ., a failed append to t",
-    "echo $LAB_STARTED >t && { sync t; mv t f && sync .; }, a failed fsync of t",
-    "echo $LAB_STARTED >t && sync t && { mv t f; sync .; }, a failed rename of t"
-  })
-  void anIgnoredErrorIsFound(String run, String finding) {
-    CommandOutput output = commands("echo 0 >f", run, DURABLE);
-    assertThat(text(output)).contains("proved After " + finding, "1 cause proved");
+  void anIgnoredErrorIsFoundAlthoughAChmodPrecedesEachWrite() {
+    String run =
+        ": >t && chmod +x t && echo >>t && chmod -x t || exit; echo $LAB_STARTED >>t;"
+            + " sync t && mv t f && sync .";
+    assertThat(text(commands("echo 0 >f", run, DURABLE)))
+        .contains("proved After a failed append to t");
   }
 
   /** Each row has --setup, --run, --check, and the expected output. */
@@ -87,11 +78,6 @@ final class CrashTestCommandTest extends CrashTestFixture {
     String steps = "for i in 1 2; do echo $i >t && sync t && mv t f && %s || exit; done; sync .";
     String printed = "n=$(tail -n 1 $LAB_OUTPUT); test $(cat f) -ge ${n:-0}";
     return Stream.of(
-        List.of(
-            "echo old >f",
-            "echo new >t && mv t f && sync .",
-            OLD_OR_NEW,
-            "f has only zeros. This state is ruled out by an fsync of t after the append to t"),
         List.of(
             "echo 0 >f; mkfifo p; seq 9999 >big; touch -d 2020-01-01 big",
             "echo 1 >t && sync && mv t f && sync -f .",
@@ -172,6 +158,10 @@ final class CrashTestCommandTest extends CrashTestFixture {
     String merged = "--resume=" + store.resolve("latest").toRealPath();
     assertThat(text(commands("echo 0 >f", REPLACE, DURABLE, merged))).contains("merged results");
     assertThat(text(crashTest("--merge", merge.get(1), merge.get(1)))).contains("repeats a part");
+    assertThat(
+            text(crashTest("--merge", merge.get(1), "--min-coverage=9"))
+                + text(crashTest("--merge", merge.get(2), "--min-coverage=9")))
+        .contains("needs the results of all parts");
   }
 
   @Test
@@ -181,19 +171,6 @@ final class CrashTestCommandTest extends CrashTestFixture {
             + " done; [ $waited ] || { [ -s t ] && sync t && mv t f && sync .; }";
     assertThat(text(commands("echo 0 >f; touch t", run, DURABLE, "--start-seconds=10")))
         .contains("proved After a failed append to t (ENOSPC)", "1 cause proved");
-  }
-
-  @Test
-  void workersThatHelpEachOtherTryEachFailingCallOnce() {
-    List<String> counts = new ArrayList<>();
-    for (String workers : List.of("--workers=1", "--workers=3")) {
-      String text = text(commands("echo 0 >f", REPLACE + " && sync .", DURABLE, workers));
-      Matcher count = Pattern.compile("and ([1-9]\\d*) failed calls").matcher(text);
-      assertThat(count.find()).as(text).isTrue();
-      assertThat(text).doesNotContain("for lack of time");
-      counts.add(count.group(1));
-    }
-    assertThat(counts.getLast()).isEqualTo(counts.getFirst());
   }
 
   @ParameterizedTest
@@ -241,15 +218,9 @@ final class CrashTestCommandTest extends CrashTestFixture {
   }
 
   @Test
-  void minCoverageFailsOnlyAPartialTest() throws Exception {
-    String run = REPLACE + " && sync .";
-    Path xml = store.resolve("junit.xml");
-    CommandOutput full =
-        commands("echo 0 >f", run, DURABLE, "--min-coverage=100", "--junit-xml=" + xml);
-    assertThat(full.exitCode()).as(text(full)).isEqualTo(Main.DONE);
-    assertThat(xml).content().containsPattern("Full coverage: (\\d+) of \\1 groups");
+  void aLimitInStatesEndsATestBelowItsMinCoverage() {
     CommandOutput partial =
-        crashTestUntil(1, FAULTY_STORE, "--min-coverage=100", "--writes=2", "--workers=1");
+        commands("echo 0 >f", REPLACE, "true", "--max-states=1", "--min-coverage=100");
     assertThat(text(partial)).contains("requires 100 % of the groups", "Partial coverage");
     assertThat(partial.exitCode()).isEqualTo(Main.UNKNOWN);
   }

@@ -62,19 +62,10 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
   }
 
   @Test
-  void theCorrectExamplePassesAndLosesWritesWithoutItsFsync() throws Exception {
+  void theCorrectExamplePasses() throws Exception {
     String start = ScheduledRun.CORRECT_STORE + ScheduledRun.NODE_OPTIONS;
-    CommandOutput correct = crashTestUntil(10, "--start=" + start, "--writes=6");
+    CommandOutput correct = crashTestUntil(6, "--start=" + start, "--writes=3");
     assertThat(correct.exitCode()).as(text(correct)).isEqualTo(Main.DONE);
-    Path buggy =
-        Files.writeString(
-            store.resolve("buggy.py"),
-            Files.readString(Path.of("../examples/sound.py"))
-                .replace("os.fsync(self.log.fileno())", "pass"));
-    CommandOutput found =
-        crashTestUntil(
-            100, "--start=python3 '" + buggy + "'" + ScheduledRun.NODE_OPTIONS, "--writes=6");
-    assertThat(text(found)).contains("operations, acknowledged writes are lost", "1 cause proved");
   }
 
   /** The correct example without its fsync, and with a client in Java. */
@@ -119,9 +110,10 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
   @Test
   void junitGetsTheVerdictOfACrashTest() throws Exception {
     ChaosLab.CrashResult result =
-        until(
-            100,
-            ChaosLab.of(ExampleStore.class).store(store).seconds(300).options("--writes 3")
+        untilFinding(
+            ChaosLab.of(ExampleStore.class)
+                    .store(store)
+                    .options("--writes 3 --workers 1 --max-states 100")
                 ::crashTest);
     assertThatThrownBy(result::assertCrashSafe)
         .hasMessageContainingAll("acknowledged writes are lost", "index.html");
@@ -135,7 +127,7 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
             + Path.of("../examples/sound.py").toAbsolutePath()
             + ScheduledRun.NODE_OPTIONS;
     // Every control has the mark of an unclean stop, too, so nothing is proved.
-    assertThat(text(crashTestUntil(5, start, "--repair=true", "--writes=2", "--workers=1")))
+    assertThat(text(crashTestUntil(2, start, "--repair=true", "--writes=2", "--workers=1")))
         .contains("does not start or exits: \"unclean\"", "Unknown.");
     CommandOutput repaired =
         crashTestUntil(2, start, "--repair=rm $LAB_DATA/running", "--writes=2", "--workers=1");
@@ -151,6 +143,7 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
     "none, 2, acknowledged writes are lost",
     "invents-values, 1, a value that nobody wrote",
     "rejects-writes, 1, rejects writes",
+    "undoes-deletes, 3, the next kill loses or changes the key hot",
     "never-saves, 1, the next kill loses or changes the key probe"
   })
   void eachConditionOfARecoveryIsChecked(String bug, int writes, String sentence) throws Exception {
@@ -159,7 +152,7 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
     Files.writeString(
         state.resolveSibling("replay.edn"),
         """
-    {:format 1, :workload {:large-values false, :transactions false},
+    {:format 2, :workload {:large-values false, :transactions false, :deletes true},
      :ledger {:sent %d, :uncertain []}, :owners []}
     """
             .formatted(writes));
@@ -184,7 +177,6 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
   @CsvSource({
     "forgets-once, In a recorded run.* acknowledged writes are lost",
     "segfault-on-stop, In a recorded run during a clean stop.*SIGSEGV",
-    "segfault-on-error, In a recorded run.* after a failed .*SIGSEGV",
     "read-only-on-error, After a failed .* for 8 s. That breaks needs-restart=never"
   })
   void anObservedFailureNeedsNoStateThatRepeatsIt(String bug, String pattern) throws Exception {

@@ -38,6 +38,9 @@ abstract class CrashTestFixture {
   CommandOutput crashTest(String... options) {
     List<String> words = new ArrayList<>(List.of("crash-test", "--store=" + store));
     words.addAll(List.of(options));
+    if (words.stream().noneMatch(it -> it.startsWith("--workers") || it.equals("--merge"))) {
+      words.add("--workers=1");
+    }
     return CommandOutput.of(words.toArray(String[]::new));
   }
 
@@ -47,19 +50,19 @@ abstract class CrashTestFixture {
    */
   CommandOutput crashTestUntil(int states, String... options) throws Exception {
     String[] all =
-        Stream.concat(Stream.of(options), Stream.of("--time-limit=300")).toArray(String[]::new);
-    return until(states, () -> crashTest(all));
+        Stream.concat(Stream.of(options), Stream.of("--max-states=" + states))
+            .toArray(String[]::new);
+    return untilFinding(() -> crashTest(all));
   }
 
-  <T> T until(int states, Callable<T> crashTest) throws Exception {
+  <T> T untilFinding(Callable<T> crashTest) throws Exception {
     FutureTask<T> test = new FutureTask<>(crashTest);
     Thread.ofPlatform().start(test);
     Optional<Path> report =
         awaitReport(
             test,
             text ->
-                Stream.of(":confirmed", ":seen-in-recording", ":stalls").anyMatch(text::contains)
-                    || judgedStates(text) >= states);
+                Stream.of(":confirmed", ":seen-in-recording", ":stalls").anyMatch(text::contains));
     try {
       if (report.isPresent()) {
         Files.writeString(report.get().resolveSibling("stop"), "");

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** Parses options into a plan, and turns the plan back into a command. */
 final class TestCommandTest {
@@ -77,8 +76,7 @@ final class TestCommandTest {
         for (KnownBug bug : bugs) {
           assertThat(bug.tags().isEmpty()).as(bug.command()).isEqualTo(bug.exitCode() == 0);
           if (bug.isCrashTest()) {
-            new CommandLine(new CrashTestCommand())
-                .parseArgs(OptionWords.split(bug.options()).toArray(String[]::new));
+            assertThat(bug.crashTest(Path.of("s")).maxStates()).isPresent();
             continue;
           }
           assertThat(parse(splitInShell(bug.command())).program().folder()).endsWith(bug.target());

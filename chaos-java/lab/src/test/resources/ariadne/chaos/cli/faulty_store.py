@@ -44,9 +44,7 @@ class Node(BaseHTTPRequestHandler):
             if bug != "never-saves" and not read_only:
                 save(self.path[1:], value)
         except OSError:
-            if bug == "segfault-on-error":
-                segfault()
-            elif bug != "read-only-on-error":
+            if bug != "read-only-on-error":
                 os._exit(1)
             read_only = True
         if not read_only:
@@ -61,6 +59,8 @@ if bug == "exits":
     sys.exit("error: cannot start")
 elif bug == "invents-values":
     values["once1"] = b"77"
+elif bug == "undoes-deletes" and "probe" in values:
+    values.update({f"hot{i}": b"2" for i in range(12)})
 elif bug == "segfault-on-stop":
     signal.signal(signal.SIGTERM, segfault)
 elif bug == "forgets-once" and "once1" in values and not os.path.exists(os.environ["MARK"]):

@@ -78,6 +78,27 @@ public record CrashEvidence(
     SEEN_IN_RECORDING
   }
 
+  /** Whether both follow the same kind of failed call, if any, and the same kind of crash. */
+  public boolean followsSameEvent(CrashEvidence other) {
+    return crash.losesData() == other.crash.losesData()
+        && nodes.size() == other.nodes.size()
+        && error().equals(other.error());
+  }
+
+  private Optional<List<Object>> error() {
+    return fault.map(it -> List.of(it.call.kind(), it.diskFull, it.call.written() > 0));
+  }
+
+  /** Whether a sync that the lab did not see may rule this state out. */
+  public boolean mayLackSync() {
+    return explanation.flatMap(CrashExplanation::unseenSyncs).isPresent();
+  }
+
+  /** Whether it shows neither a bug nor the absence of one. */
+  public boolean isInconclusive() {
+    return confirmation == Confirmation.CONTROL_FAILED || mayLackSync();
+  }
+
   /** The same state after another look at it. */
   public CrashEvidence judgedAgain(CrashSymptom seen, Confirmation result, String keptIn) {
     return new CrashEvidence(

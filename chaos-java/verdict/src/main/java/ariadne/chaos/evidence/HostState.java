@@ -1,5 +1,7 @@
 package ariadne.chaos.evidence;
 
+import java.util.Optional;
+
 /**
  * The machine of the lab at the end of a test.
  *
@@ -7,6 +9,17 @@ package ariadne.chaos.evidence;
  * @param oomKills processes that the kernel's OOM killer ended during the test, of any program
  * @param labFailure why the lab could not finish its work; empty if it could
  * @param labBroken whether that failure may have harmed the nodes, so that nothing can be concluded
+ * @param unseenSyncs why the lab's disks may have missed a sync
  */
 public record HostState(
-    double load, int cores, long oomKills, String labFailure, boolean labBroken) {}
+    double load,
+    int cores,
+    long oomKills,
+    String labFailure,
+    boolean labBroken,
+    Optional<String> unseenSyncs) {
+
+  public HostState(double load, int cores, long oomKills, String labFailure, boolean labBroken) {
+    this(load, cores, oomKills, labFailure, labBroken, Optional.empty());
+  }
+}

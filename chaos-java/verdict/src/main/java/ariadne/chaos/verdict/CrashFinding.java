@@ -35,9 +35,11 @@ public record CrashFinding(Standing standing, CrashCategory category, List<Crash
     return evidence.stream().mapToInt(CrashEvidence::states).sum();
   }
 
-  /** A failed control leaves open what the test shows. Other suspicions do not prevent a pass. */
+  /** Of the suspicions, only a failed control or an unseen sync prevents a pass. */
   @Override
   public boolean affectsVerdict() {
-    return failsTest() || example().confirmation() == CrashEvidence.Confirmation.CONTROL_FAILED;
+    return failsTest()
+        || (standing == Standing.SUSPECTED
+            && evidence.stream().anyMatch(CrashEvidence::isInconclusive));
   }
 }

@@ -68,6 +68,8 @@ public final class CrashJudge {
   private static boolean reproduces(CrashEvidence state, CrashEvidence recorded) {
     return category(recorded) == CrashCategory.RECORDING
         && state.confirmation() == CrashEvidence.Confirmation.CONFIRMED
+        && !state.mayLackSync()
+        && state.followsSameEvent(recorded)
         && sameSymptom(state, recorded);
   }
 
@@ -197,16 +199,19 @@ public final class CrashJudge {
   }
 
   private static Standing standing(CrashEvidence evidence, Contract contract) {
-    return switch (category(evidence)) {
-      case ORDINARY ->
-          switch (evidence.confirmation()) {
-            case CONFIRMED -> Standing.PROVED;
-            case NOT_REPEATED -> ofObservation(evidence, contract);
-            default -> Standing.SUSPECTED;
-          };
-      case STALL, RECORDING -> ofObservation(evidence, contract);
-      default -> Standing.ALLOWED;
-    };
+    Standing standing =
+        switch (category(evidence)) {
+          case ORDINARY ->
+              switch (evidence.confirmation()) {
+                case CONFIRMED -> Standing.PROVED;
+                case NOT_REPEATED -> ofObservation(evidence, contract);
+                default -> Standing.SUSPECTED;
+              };
+          case STALL, RECORDING -> ofObservation(evidence, contract);
+          default -> Standing.ALLOWED;
+        };
+
+    return standing == Standing.PROVED && evidence.mayLackSync() ? Standing.SUSPECTED : standing;
   }
 
   /** Judges a failure that was seen once, by the standards of {@link Judge}. */

@@ -74,7 +74,7 @@ public final class CrashText {
     String control =
         example.fault().isPresent()
             ? "the same run without the failed call"
-            : example.crash() == CrashKind.KILL || example.crash() == CrashKind.ALL_WRITTEN
+            : !example.crash().losesData()
                 ? "an earlier state"
                 : "the same moment with all data written";
     String confirmation =
@@ -90,21 +90,34 @@ public final class CrashText {
           case SEEN_IN_RECORDING ->
               "The state has the files after the failure, and a replay of it may pass.";
         };
-    String others =
-        finding.evidence().stream()
-            .filter(it -> it.fault().isPresent())
-            .map(it -> failure(it.fault().get()))
-            .filter(it -> example.fault().isEmpty() || !it.equals(failure(example.fault().get())))
-            .distinct()
-            .limit(MOST_FILES)
-            .collect(Collectors.joining("; "));
+
     return FindingText.plain(
         example.explanation().map(ExplanationText::of).orElse("")
             + confirmation
             + (finding.states() > 1
                 ? " At least " + finding.states() + " states failed in this way."
                 : "")
-            + (others.isEmpty() ? "" : " Also after: " + others + "."));
+            + otherEvents(finding));
+  }
+
+  /**
+   * A space and a sentence that names each other event that leads to a finding; empty if none does.
+   */
+  public static String otherEvents(CrashFinding finding) {
+    String others =
+        finding.evidence().stream()
+            .filter(it -> !it.isInconclusive() || !finding.failsTest())
+            .map(CrashText::event)
+            .distinct()
+            .skip(1)
+            .sorted()
+            .collect(Collectors.joining("; "));
+    return others.isEmpty() ? "" : " Also after: " + FindingText.plain(others) + ".";
+  }
+
+  private static String event(CrashEvidence evidence) {
+    String then = evidence.crash().losesData() ? ", and then " + crash(evidence) : "";
+    return evidence.fault().map(it -> failure(it) + then).orElse(crash(evidence));
   }
 
   private static String trigger(CrashEvidence evidence) {

@@ -24,15 +24,14 @@ final class ExplanationText {
             "This state is ruled out by ",
             facts.missingSyncs().stream().map(ExplanationText::sync),
             ", and ")
-        + facts
-            .unseenSyncs()
-            .map(
-                it ->
-                    "This is a false positive if the program relies on sync, syncfs or"
-                        + " sync_file_range, which the lab cannot see here ("
-                        + it
-                        + "). ")
-            .orElse("");
+        + facts.unseenSyncs().map(it -> unseenSyncs(it) + " ").orElse("");
+  }
+
+  static String unseenSyncs(String reason) {
+    return "This is a false positive if the program relies on sync, syncfs or sync_file_range,"
+        + " which the lab could not see ("
+        + reason
+        + ").";
   }
 
   private static String sentence(String start, Stream<String> clauses, String separator) {

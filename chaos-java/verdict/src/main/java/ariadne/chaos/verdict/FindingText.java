@@ -28,7 +28,12 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   /** What was observed, and what the contract says or could say about it. */
   public String sentence(TestFinding finding) {
-    return plain(observation(finding) + corruptionRemark(finding) + contractRemark(finding));
+    String syncs =
+        Judge.unseenSyncs(finding, evidence)
+            .map(it -> " " + ExplanationText.unseenSyncs(it))
+            .orElse("");
+    return plain(
+        observation(finding) + syncs + corruptionRemark(finding) + contractRemark(finding));
   }
 
   /** A few words without names of nodes, times or counts. */

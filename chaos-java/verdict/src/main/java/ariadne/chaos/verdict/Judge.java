@@ -74,6 +74,11 @@ public final class Judge {
     return all.stream()
         .map(finding -> underClockSkew(finding, evidence, contract))
         .map(finding -> afterCorruption(finding, evidence, contract))
+        .map(
+            it ->
+                it.standing() == Standing.PROVED && unseenSyncs(it, evidence).isPresent()
+                    ? it.suspected()
+                    : it)
         .sorted(ORDER)
         .toList();
   }
@@ -190,6 +195,14 @@ public final class Judge {
             && followsUnpromisedCorruption(finding, evidence, contract)
         ? finding.suspected()
         : finding;
+  }
+
+  /** Present if an earlier power cut may have dropped data that the node had synced. */
+  static Optional<String> unseenSyncs(TestFinding finding, Evidence evidence) {
+    boolean followsCut =
+        evidence.faults().stream()
+            .anyMatch(it -> it.kind() == FaultKind.POWER && it.startNanos() <= finding.nanos());
+    return evidence.host().unseenSyncs().filter(it -> followsCut);
   }
 
   static boolean followsUnpromisedCorruption(
