@@ -1,6 +1,8 @@
 package ariadne.paxos;
 
+import static ariadne.paxos.ReplicaTestbed.X;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -114,5 +116,29 @@ class ChainTest {
       chain.block(height);
       assertThat(fetched).isEmpty();
     }
+  }
+
+  @Test
+  void heightsOutsideTheChainAndDecidedBlocksAreGuarded() {
+    decided(2, 10);
+    for (Runnable misuse :
+        List.<Runnable>of(
+            () -> chain.block(0),
+            () -> chain.block(3),
+            () -> chain.hashAt(-1),
+            () -> chain.hashAt(3),
+            () -> chain.truncate(1),
+            () -> chain.truncate(3),
+            () -> chain.decide(3),
+            () -> chain.append(X.get(2)))) {
+      assertThatThrownBy(misuse::run).isInstanceOf(BrokenInvariant.class);
+    }
+  }
+
+  @Test
+  void aSnapshotOfAHeldBlockMustHaveItsVoters() {
+    chain.append(X.get(0));
+    assertThatThrownBy(() -> chain.installSnapshot(1, X.get(0).hash(), ReplicaTestbed.FIRST))
+        .isInstanceOf(BrokenInvariant.class);
   }
 }

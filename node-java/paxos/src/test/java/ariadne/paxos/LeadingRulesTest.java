@@ -213,4 +213,64 @@ class LeadingRulesTest {
                 new Message.Accept(B1, 0, Hash.ZERO, List.of(), 0)))
         .noneMatch(Message::requiresForce);
   }
+
+  @Test
+  void aFollowerGetsItsReadIndexFromTheLeader() {
+    ReplicaTestbed testbed = new ReplicaTestbed(3, ModelDisk.EMPTY);
+    testbed.receive(
+        1, new Message.HeartbeatResponse(0, 0, stateOf(ModelDisk.EMPTY), B1, true, true));
+    testbed.step(new Input.Tick()).reports(new ReplicaEvent.LeaderChanged(1));
+    testbed.step(new Input.ReadRequested(7)).answers(1, new Message.ReadIndexRequest(7));
+    testbed
+        .receive(1, new Message.ReadIndexResponse(7, 0))
+        .reports(new ReplicaEvent.ReadReady(7, 0));
+    testbed
+        .receive(1, new Message.ReadIndexResponse(8, -1))
+        .reports(new ReplicaEvent.ReadDropped(8));
+  }
+
+  @Test
+  void lostProbesAreRepeatedWithTheHeartbeat() {
+    ReplicaTestbed testbed = ReplicaTestbed.leader().step(new Input.ReadRequested(7));
+    testbed.step(new Input.Tick()).sends();
+    assertThat(testbed.step(new Input.Tick()).output.messages())
+        .contains(to(2, new Message.ReadIndexProbe(B1, 1)));
+  }
+
+  @Test
+  void leadershipIsReportedByWhicheverInputDecidesTheFirstBlock() {
+    Message answer =
+        new Message.HeartbeatResponse(
+            0, 0, stateOf(disk(B1, X.subList(0, 1), 0)), Ballot.ZERO, true, true);
+    for (ReplicaTestbed testbed :
+        List.of(
+            ReplicaTestbed.leader(),
+            ReplicaTestbed.elected().receive(2, answer).step(new Input.Forced()),
+            ReplicaTestbed.elected().step(new Input.Forced()).receive(2, answer))) {
+      testbed.reports(new ReplicaEvent.LeaderChanged(1), new ReplicaEvent.BecameLeader(B1));
+      testbed.step(new Input.Forced()).reports();
+    }
+  }
+
+  @Test
+  void theSuccessorIsTheConnectedFollowerWithTheMostBlocks() {
+    ReplicaTestbed testbed = ReplicaTestbed.leader().step(new Input.Propose(List.of()));
+    testbed.receive(3, new Message.Accepted(B1, 2, X.get(1).hash()));
+    assertThat(testbed.replica.isConnected(3)).isFalse();
+    assertThat(testbed.replica.successor()).isEqualTo(2);
+    testbed.receive(
+        3, new Message.HeartbeatResponse(0, 0, stateOf(ModelDisk.EMPTY), Ballot.ZERO, true, true));
+    assertThat(testbed.replica.isConnected(3)).isTrue();
+    assertThat(testbed.replica.successor()).isEqualTo(3);
+    assertThat(ReplicaTestbed.elected().replica.successor()).as("none is synced").isZero();
+  }
+
+  @Test
+  void aLeaderWithoutAQuorumStepsDownAfterThePeerTimeout() {
+    ReplicaTestbed testbed = ReplicaTestbed.leader();
+    for (int tick = 1; tick <= 5; tick++) {
+      testbed.step(new Input.Tick()).reports();
+    }
+    assertThat(testbed.step(new Input.Tick()).replica.leadingBallot()).isEqualTo(Ballot.ZERO);
+  }
 }

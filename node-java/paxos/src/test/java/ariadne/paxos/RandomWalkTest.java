@@ -15,8 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Long random walks with all faults at once. {@code -Dseed=N} repeats one, {@code -Dseeds=N} sets
  * how many there are.
  */
-@Tag("slow")
 class RandomWalkTest {
+  @ParameterizedTest
+  @CsvSource({"1, 1", "100000, 2"})
+  void nodesAgreeInOneWalkOfEachKind(long messageBytes, long seed) {
+    assertThat(new RandomWalk(new ReplicaRules(), 3, messageBytes, seed).walk(1000)).isPositive();
+    assertThat(new RandomWalk(messageBytes, seed).walk(1500)).isPositive();
+    recover(new ReplicaRules(), 3, messageBytes, seed);
+  }
+
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"3, 100000", "3, 1", "5, 100000", "5, 1"})
   void nodesAgreeAndGoOnAfterTheFaults(int size, long messageBytes) {
@@ -36,6 +44,7 @@ class RandomWalkTest {
   }
 
   /** Members are added, removed and replaced, tails are lost, blocks and snapshots are fetched. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"100000", "1"})
   void nodesAgreeWhileMembersChangeAndTailsAreLost(long messageBytes) {
@@ -59,6 +68,7 @@ class RandomWalkTest {
   }
 
   /** Short walks in which nodes campaign unheard, and lose the tails of their logs. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"3, 100000", "3, 1", "5, 100000"})
   void nodesRecoverAfterUnheardCampaigns(int size, long messageBytes) {
@@ -81,6 +91,7 @@ class RandomWalkTest {
     randomWalk.loseAnyMinority();
   }
 
+  @Tag("slow")
   @Test
   void aLeaderThatIgnoresRecoveringPeersIsFound() {
     int stuck = 0;
@@ -97,6 +108,7 @@ class RandomWalkTest {
   }
 
   /** The oracle also checks what nodes say of themselves, which no chain shows. */
+  @Tag("slow")
   @Test
   void aClaimThatTheDiskDoesNotHoldIsFound() {
     assertThat(violation(LeaderMutants.sendsBeforeForce(Message.Promise.class)))

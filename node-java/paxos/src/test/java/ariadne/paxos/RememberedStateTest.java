@@ -2,12 +2,16 @@ package ariadne.paxos;
 
 import static ariadne.paxos.ReplicaTestbed.B1;
 import static ariadne.paxos.ReplicaTestbed.B2;
+import static ariadne.paxos.ReplicaTestbed.B3;
 import static ariadne.paxos.ReplicaTestbed.X;
 import static ariadne.paxos.ReplicaTestbed.disk;
+import static ariadne.paxos.ReplicaTestbed.promise;
 import static ariadne.paxos.ReplicaTestbed.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What others remember of a member shows whether its directory is an old copy. */
 class RememberedStateTest {
@@ -89,5 +93,40 @@ class RememberedStateTest {
     testbed.receive(1, new Message.ReadIndexProbe(B1, 1)).sends().changesNothing();
     testbed.step(new Input.DirectoryConfirmed(true));
     testbed.receive(2, new Message.Prepare(B2, 0)).persists(ReplicaTestbed.promised(B2));
+  }
+
+  @Test
+  void lateMessagesNeverLowerWhatIsRemembered() {
+    RememberedState state = remembered(stateOf(disk(B2, X.subList(0, 3), 1)));
+    assertThat(state.merge(new Message.Accepted(B1, 4, Hash.ZERO))).isEqualTo(state);
+    assertThat(state.merge(new Message.Decided(B3, 9))).isSameAs(state);
+    assertThat(state.merge(promise(B2, disk(B2, X.subList(0, 3), 1)))).isSameAs(state);
+    assertThat(state.merge(promise(B2, disk(B2, X.subList(0, 2), 2))))
+        .isEqualTo(new RememberedState(FIRST, B2, B2, 3, 2));
+    assertThat(state.merge(promise(B3, new ModelDisk(B3, B2, X.subList(0, 2), 0))))
+        .isEqualTo(new RememberedState(FIRST, B3, B2, 2, 1));
+  }
+
+  @Test
+  void aLostAcceptedBallotIsStaleButADecidedTipIsNot() {
+    RememberedState state = remembered(stateOf(disk(B2, X, 4)));
+    assertThat(staleReason(state, stateOf(disk(B2, X, 0)))).isEmpty();
+    assertThat(staleReason(state, stateOf(new ModelDisk(B2, B1, X, 0))))
+        .contains("accepted ballot");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, true", "0, 0, false", "1, 7, false"})
+  void onlyLearnedBlocksOrARecoveryExcuseAShorterChain(
+      int decidedByOwnAccepts, int recoveryId, boolean stale) {
+    RememberedState longer = remembered(stateOf(disk(B1, X, 1)));
+    ModelDisk disk =
+        new ModelDisk(B1, B1, null, X.subList(0, 2), 1, decidedByOwnAccepts, recoveryId);
+    Replica replica = new ReplicaTestbed(3, disk).replica;
+    PersistedState.Summary started = disk.persistedState(ReplicaTestbed.FIRST).summary();
+    assertThat(started.acceptorState()).isEqualTo(stateOf(disk));
+    assertThat(replica.staleReason(longer, SECOND, null))
+        .isEqualTo(replica.staleReason(longer, SECOND, started))
+        .isEqualTo(stale ? "its accepted block 4, here is 2" : "");
   }
 }
