@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ final class ContractTest {
           """
           may-lose      | some;all of them; alone;all  together;-1;together
           may-break     | kill;clock,kill
+          may-lag       | -1;1000
           may-exit      | always;disk,;never,disk;Disk
           needs-restart | yes;disk disk
           quorum        | 0;most;-1;2.5
@@ -57,6 +59,9 @@ final class ContractTest {
         .containsExactlyInAnyOrder(FaultKind.DISK, FaultKind.PARTITION);
     assertThat(contract.quorum(5)).hasValue(3);
     assertThat(contract.crash()).isEmpty();
+    assertThat(contract.with(ContractKey.CRASH, "panic").crash().map(Pattern::pattern))
+        .hasValue("panic");
+    assertThat(contract.with(ContractKey.MAY_LAG, "7").mayLagSeconds()).isEqualTo(7);
     assertThat(Contract.NONE.quorum(5)).isEmpty();
   }
 

@@ -148,4 +148,34 @@ final class ExitRulesTest {
     assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n1", 60, 61).exit(1, 50).verdict())
         .isEqualTo("invalid; proved unexplained-exit n1");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PARTITION, 9, 10, unknown",
+    "PARTITION, 18, 19, unknown",
+    "PARTITION, 18.001, 19, invalid",
+    "CORRUPTION, 9, 10, valid"
+  })
+  void anExcuseLastsFromTheStartOfAFaultToThreeSecondsAfterIt(
+      FaultKind kind, double lastWrite, double at, String verdict) {
+    assertThat(new Scenario().fault(kind, "n1", 10, 15).exit(1, -1, lastWrite, at).verdict())
+        .startsWith(verdict);
+  }
+
+  @Test
+  void onlyAnotherNodeThatWentDownEarlierExplainsAnExit() {
+    assertThat(new Scenario().peerDown(10, 20).exit(75, 10).verdict()).startsWith("invalid");
+    assertThat(new Scenario().peerDown(10, 20).exit(75, 23).verdict()).startsWith("unknown");
+    assertThat(new Scenario().exit(SIGKILL, 10).exit(75, 11, 12, 12.1).verdict())
+        .startsWith("invalid");
+  }
+
+  @Test
+  void aDiskErrorOfAnotherNodeIsNoPermissionToExit() {
+    EvidenceFile file = new Scenario().diskError(10, 10.5, 12).running("n2", 11).file();
+    assertThat(
+            FaultWindows.gaveDiskError(
+                file.evidence().faults().getFirst(), file.evidence().runs().getFirst()))
+        .isFalse();
+  }
 }

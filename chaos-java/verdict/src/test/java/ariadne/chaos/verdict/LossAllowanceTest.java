@@ -85,9 +85,43 @@ final class LossAllowanceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n2, 5, 11, allowed", "n2, 5, 8, proved", "n2, 16, 18, proved", "n1, 5, 11, proved"})
+  @CsvSource({"n2, 5, 10, allowed", "n2, 5, 8, proved", "n2, 16, 18, proved", "n1, 5, 11, proved"})
   void onlyOverlappingCutsOfDifferentNodesAddUp(String node, int from, int to, String standing) {
     Scenario twoCuts = cut("9 majority", "n1").fault(FaultKind.POWER, node, from, to);
     assertThat(twoCuts.anomaly(Validity.VALID, 9).verdict()).startsWith("invalid; " + standing);
+  }
+
+  /** The anomaly is at second 50. */
+  @ParameterizedTest
+  @CsvSource({
+    "may-lose, all, POWER, allowed",
+    "may-lose, all, KILL, proved",
+    "may-break, clock, CLOCK, allowed",
+    "may-break, clock, KILL, proved",
+    "survives-corruption, unknown, CORRUPTION, suspected"
+  })
+  void aDeclarationCoversOnlyItsFaultFromItsFirstInstant(
+      String key, String value, FaultKind kind, String standing) {
+    Scenario scenario = new Scenario().declaring(key, value).fault(kind, "n1", 50, 51);
+    assertThat(scenario.anomaly(null, 49).verdict()).contains("; " + standing + " lost-writes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 6.89, proved",
+    "3, 6.9, allowed",
+    "3, 15, allowed",
+    "3, 15.01, proved",
+    "0, 10, proved"
+  })
+  void theWindowIncludesBothEnds(String mayLose, double lost, String standing) {
+    assertThat(cut(mayLose, "n1").anomaly(Validity.VALID, lost).verdict())
+        .startsWith("invalid; " + standing + " lost-writes");
+  }
+
+  @Test
+  void aSecondCheckCountsOnlyIfSomethingMayBeLost() {
+    assertThat(cut("0", "n1").anomaly(Validity.VALID).verdict())
+        .isEqualTo("invalid; proved invalid-history");
   }
 }

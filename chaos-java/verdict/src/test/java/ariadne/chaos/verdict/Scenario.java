@@ -50,6 +50,8 @@ final class Scenario {
   private String afterRestart = "";
   private HistoryEvidence history = history(Validity.VALID, Optional.empty(), List.of());
   private HostState host = new HostState(1, 2, 0, "", false);
+  private final List<Evidence.LoggedCrash> crashes = new ArrayList<>();
+  private Availability availability = new Availability(false, Optional.of(1.0), "");
 
   static long nanos(double seconds) {
     return Math.round(seconds * 1e9);
@@ -167,6 +169,33 @@ final class Scenario {
         Optional.empty());
   }
 
+  Scenario checked(HistoryCheck whole, List<String> brokenInvariants, HistoryCheck... others) {
+    history =
+        new HistoryEvidence(
+            whole,
+            Optional.empty(),
+            history.lost(),
+            0,
+            brokenInvariants,
+            Optional.of(List.of(others)));
+    return this;
+  }
+
+  Scenario loggedCrash(String node) {
+    crashes.add(new Evidence.LoggedCrash(node, "panic"));
+    return this;
+  }
+
+  Scenario available(double share, boolean tooLow) {
+    availability = new Availability(tooLow, Optional.of(share), "");
+    return this;
+  }
+
+  Scenario restartedByOthers() {
+    runs.add(run("n1", -1, 10, 11, RunEnd.RESTARTED_BY_OTHERS, Optional.empty()));
+    return this;
+  }
+
   Scenario on(HostState machine) {
     host = machine;
     return this;
@@ -205,15 +234,7 @@ final class Scenario {
             observations(afterRestart, 220));
     return new EvidenceFile(
         new Evidence(
-            NODES,
-            faults,
-            runs,
-            List.of(),
-            recovery,
-            history,
-            List.of(),
-            new Availability(false, Optional.of(1.0), ""),
-            host),
+            NODES, faults, runs, crashes, recovery, history, List.of(), availability, host),
         Contract.of(contract));
   }
 

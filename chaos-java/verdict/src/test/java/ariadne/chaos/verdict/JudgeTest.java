@@ -1,0 +1,92 @@
+package ariadne.chaos.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
+import ariadne.chaos.evidence.HostState;
+import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.Validity;
+import ariadne.faults.FaultKind;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each kind of evidence reaches the verdict, alone and beside the others. */
+final class JudgeTest {
+  private static HistoryCheck check(Validity validity) {
+    return new HistoryCheck(validity, "stale read", "An anomaly.", Scenario.nanos(50));
+  }
+
+  @Test
+  void noFindingHidesAnother() {
+    Scenario all =
+        new Scenario()
+            .checked(
+                check(Validity.INVALID), List.of("The chains differ."), check(Validity.INVALID))
+            .loggedCrash("n2")
+            .restartedByOthers()
+            .declaring("served", "90")
+            .available(0.5, false);
+    assertThat(all.verdict().split("; proved "))
+        .containsExactly(
+            "invalid",
+            "invalid-history",
+            "invalid-history",
+            "broken-invariant",
+            "logged-crash n2",
+            "outside-restart n1",
+            "low-availability");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "90, 0.9, '', valid",
+    "90, 0.8999, '', invalid; proved low-availability",
+    "90, 0.5, interrupted, valid",
+    "'', 0.5, '', valid"
+  })
+  void availabilityIsJudgedOnlyIfDeclaredAndFullyMeasured(
+      String served, double share, String labFailure, String verdict) {
+    Scenario scenario = new Scenario().declaring("served", served).available(share, false);
+    assertThat(scenario.on(new HostState(1, 2, 0, labFailure, false)).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void weakEvidenceNeitherPassesNorFails() {
+    assertThat(new Scenario().available(0, true).verdict()).isEqualTo("unknown");
+    assertThat(new Scenario().checked(check(Validity.UNKNOWN), List.of()).verdict())
+        .isEqualTo("unknown");
+    HistoryCheck doubted = new HistoryCheck(Validity.INVALID, "", "", 0, Optional.of("a doubt"));
+    assertThat(new Scenario().checked(doubted, List.of()).verdict())
+        .isEqualTo("unknown; suspected invalid-history");
+  }
+
+  @Test
+  void aFindingThatFailsTheTestComesFirstEvenIfAllowed() {
+    Scenario skewed =
+        new Scenario().declaring("may-break", "clock").fault(FaultKind.CLOCK, "n1", 10, 11);
+    assertThat(skewed.exit(137, 5).exit(139, 50).verdict())
+        .isEqualTo("invalid; allowed fatal-signal n1 may-break=clock; suspected outside-kill n1");
+  }
+
+  @Test
+  void aFailedStartCoversNoExitOfAWorkingProcessOrAnotherNode() {
+    assertThat(new Scenario().exit(1, 50).probed("++ ++ ++", "down ++ ++").verdict())
+        .isEqualTo("invalid; proved fails-to-start n1; proved unexplained-exit n1");
+    assertThat(new Scenario().exit(1, 11, -1, 12).probed("++ ++ ++", "++ down ++").verdict())
+        .isEqualTo("invalid; proved fails-to-start n2; proved unexplained-exit n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"++ -- ??, true", "++ ++ deaf, false", "++ ++ __, false"})
+  void aClusterIsStalledOnlyIfNoNodeMayStillBeStarting(String probes, boolean stalled) {
+    RecoveryEvidence recovery =
+        new Scenario().probed("++ ++ ++", probes).file().evidence().recovery();
+    ClusterHealth health =
+        new ClusterHealth(
+            new Baseline(recovery.baseline()), recovery.last(), List.of(), Contract.NONE);
+    assertThat(health.isStalled()).isEqualTo(stalled);
+  }
+}
