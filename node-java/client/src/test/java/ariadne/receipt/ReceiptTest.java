@@ -4,12 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.kv.Bytes;
+import ariadne.kv.Position;
+import ariadne.kv.ResultKind;
+import ariadne.kv.SingleKeyWrite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -142,5 +147,39 @@ class ReceiptTest {
         .hasMessageContaining("not a majority");
     assertThatThrownBy(() -> TrustedKeys.parse(keys.replaceFirst("(key .*\n)key .*\n", "$1$1")))
         .hasMessageContaining("twice");
+  }
+
+  @Test
+  void everyByteOfAValueSurvivesTheText() throws Exception {
+    byte[] value = new byte[256];
+    IntStream.range(0, value.length).forEach(i -> value[i] = (byte) i);
+    String hash = ReceiptStatement.hashOf(new byte[0]);
+    var write = new SingleKeyWrite("put", Bytes.of(" !%~".getBytes(UTF_8)), null, Bytes.of(value));
+    var statement = new ReceiptStatement("c", new Position(1, 0), hash, hash, write, ResultKind.OK);
+    assertThat(statement.text()).contains("key %20!%25~\n", ":e3b0c44298fc1c14");
+    assertThat(ReceiptStatement.parse(statement.text())).isEqualTo(statement);
+    assertThatThrownBy(() -> ReceiptStatement.parse(statement.text().replace("!", "%21")))
+        .hasMessageContaining("edited");
+  }
+
+  @Test
+  void linesBeyondTheLimitsAreNeverIgnored() throws Exception {
+    String note = recorded("receipt");
+    String longest = note + "\n".repeat(10_000 - (int) note.lines().count());
+    assertThat(verify(longest)).hasSize(3);
+    assertThatThrownBy(() -> verify(longest + "\nvalue 9")).hasMessageContaining("more than");
+    assertThatThrownBy(() -> verify(note + "— stranger AAAAAAAA\n".repeat(100)))
+        .hasMessageContaining("edited");
+  }
+
+  @Test
+  void aReceiptNeedsTheKeysOfItsOwnCluster() throws Exception {
+    SigningKey key = SigningKey.generate("other/n1/1");
+    ReceiptStatement statement = Receipt.parse(recorded("receipt")).statement();
+    var signature = new Receipt.NoteSignature(key.verifier(), key.sign(statement.text()));
+    TrustedKeys trusted = new TrustedKeys("other", 0, 1, List.of(key.verifier()));
+    assertThat(key.verifier().member()).isEqualTo("n1/1");
+    assertThatThrownBy(() -> new Receipt(statement, List.of(signature)).verify(trusted))
+        .hasMessageContaining("is from cluster");
   }
 }
