@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.audit.StateFinding.StateVerdict;
 import ariadne.chain.ChainException;
 import ariadne.chain.HeightRange;
 import ariadne.chain.Sha256Hasher;
@@ -26,7 +27,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -166,5 +170,63 @@ class ExportedChainTest {
     head = BlockId.of(restore);
     writeSnapshot();
     assertRejected("does not match block 1");
+  }
+
+  @Test
+  void theRecordedHeadMustBeTheLastBlock() throws Exception {
+    writer.onBlock(nextBlock());
+    nextBlock();
+    assertRejected("not the recorded head");
+  }
+
+  @Test
+  void aSnapshotMustNotHoldALaterState() throws Exception {
+    Block missing = nextBlock();
+    nextBlock();
+    head = BlockId.of(missing);
+    writeSnapshot();
+    assertRejected("the state of a later block");
+  }
+
+  @Test
+  void aChainWithoutAStateAtItsHeadIsNotExported() throws Exception {
+    GeneratedChain chain = new GeneratedChain(1, 3, false, 0, 0);
+    chain.blocks.remove(2);
+    ChainSource source = new ExportedChain(chain.export(dir.resolve("export")));
+    assertThatThrownBy(() -> ChainExport.write(null, source, List.of(), bytes, height -> {}))
+        .hasMessageContaining("a snapshot is missing");
+  }
+
+  @Test
+  void aDamagedSnapshotIsReportedAndNotExported() throws Exception {
+    GeneratedChain chain = new GeneratedChain(1, 2, false, 0, 0);
+    chain.copies.add(new SnapshotCopy("n1", chain.ids.get(1), InputStream::nullInputStream));
+    ChainSource source = new ExportedChain(chain.export(dir.resolve("export")));
+    List<StateFinding> problems = new ArrayList<>();
+    assertThat(ChainExport.newestSnapshots(source, problems::add)).isEmpty();
+    assertThat(problems).extracting(StateFinding::verdict).containsExactly(StateVerdict.DAMAGED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "256, 256, 1, true",
+    "257, 1, 1, false",
+    "1, 257, 1, false",
+    "1, 0, 1, false",
+    "1, 1, 0, false"
+  })
+  void copiesOfSnapshotsHaveLimits(int count, int nameBytes, int height, boolean valid)
+      throws Exception {
+    GeneratedChain chain = new GeneratedChain(1, 2, false, 0, 0);
+    SnapshotCopy copy =
+        new SnapshotCopy(
+            "n".repeat(nameBytes), chain.ids.get(height), InputStream::nullInputStream);
+    chain.copies.addAll(Collections.nCopies(count, copy));
+    ChainSource source = new ExportedChain(chain.export(dir.resolve("export")));
+    if (valid) {
+      assertThat(source.snapshots(problem -> {})).hasSize(count);
+    } else {
+      assertThatThrownBy(source::head).isInstanceOf(ChainException.class);
+    }
   }
 }

@@ -6,21 +6,31 @@ import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpContext;
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
+import com.sun.net.httpserver.HttpsExchange;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests from another machine need a proof, and each proof is valid once. */
 class ConsoleAccessTest {
   private static final ClusterSecret SECRET = new ClusterSecret("0".repeat(32), new byte[32]);
 
-  private final ConsoleAccess access;
+  private final NodeConfig config;
+  private ConsoleAccess access;
 
   ConsoleAccessTest() {
     Properties lines = new Properties();
@@ -38,7 +48,9 @@ class ConsoleAccessTest {
             "db1.example:2",
             "member.n1",
             "10.0.0.1:1"));
-    access = new ConsoleAccess(NodeConfig.of(lines).withSecret(SECRET));
+    lines.putAll(Map.of("administrators", "alice", "tls.cert", "a", "tls.key", "b", "tls.ca", "c"));
+    config = NodeConfig.of(lines).withSecret(SECRET);
+    access = new ConsoleAccess(config);
   }
 
   private static Request from(String machine, String method, String path) {
@@ -95,8 +107,51 @@ class ConsoleAccessTest {
         .isEqualTo(401);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Host, LOCALHOST:2, 200",
+    "Host, 10.0.0.1, 200",
+    "Host, localhost.example, 403",
+    "Host, , 403",
+    "Origin, null, 403",
+    "Sec-Fetch-Site, cross-site, 403",
+    "Sec-Fetch-Site, same-origin, 200",
+    "Ariadne-Console, , 403"
+  })
+  void localWebPagesAreRefused(String header, String value, int status) {
+    Request request = from("127.0.0.1", "POST", "/nominate");
+    request.asked.remove(header);
+    if (value != null) {
+      request.asked.add(header, value);
+    }
+    assertThat(status(request)).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"alice, 200", "bob, 401"})
+  void onlyAnAdministratorNeedsNoProof(String name, int status) {
+    Request request = from("10.0.0.9", "POST", "/nominate");
+    request.certifiedName = name;
+    assertThat(status(request)).isEqualTo(status);
+  }
+
+  @Test
+  void aRestrictedConsoleAcceptsOnlyItsOwnSecret(@TempDir Path dir) throws Exception {
+    access = new ConsoleAccess(config.withData(dir.resolve("data")).withRestricted(true));
+    Request local = from("127.0.0.1", "GET", "/status");
+    assertThat(status(local)).isEqualTo(401);
+    String directory =
+        URLDecoder.decode(
+            local.answered.getFirst(ConsoleAccess.DIRECTORY_HEADER), StandardCharsets.UTF_8);
+    assertThat(Path.of(directory)).isEqualTo(dir);
+    ClusterSecret own = ClusterSecret.readOrCreate(dir.resolve(ConsoleAccess.SECRET_FILE));
+    assertThat(status(proven(own, "GET", "/status"))).isEqualTo(200);
+    assertThat(status(proven(SECRET, "GET", "/status"))).isEqualTo(401);
+  }
+
   /** A request without a socket, so that it can have any address. */
-  private static final class Request extends HttpExchange {
+  private static final class Request extends HttpsExchange {
+    String certifiedName;
     final Headers asked = new Headers();
     final Headers answered = new Headers();
     private final String machine;
@@ -107,6 +162,16 @@ class ConsoleAccessTest {
       this.machine = machine;
       this.method = method;
       this.path = path;
+    }
+
+    @Override
+    public SSLSession getSSLSession() {
+      return (SSLSession)
+          Proxy.newProxyInstance(
+              null,
+              new Class<?>[] {SSLSession.class},
+              (session, called, arguments) ->
+                  certifiedName == null ? null : new X500Principal("CN=" + certifiedName));
     }
 
     @Override
