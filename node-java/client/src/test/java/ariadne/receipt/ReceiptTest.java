@@ -50,7 +50,7 @@ class ReceiptTest {
     Random random = new Random(seed);
     String note = recorded("receipt").substring(0, recorded("receipt").lastIndexOf('—'));
     assertThat(verify(note)).hasSize(2);
-    for (int i = 0; i < note.length(); i++) {
+    for (int i = 0; i < note.length(); i += Integer.getInteger("stride", 1)) {
       char[] edited = note.toCharArray();
       edited[i] ^= (char) random.nextInt(1, 128);
       for (String wrong : List.of(new String(edited), note.substring(0, i))) {

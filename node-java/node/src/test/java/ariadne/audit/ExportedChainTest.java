@@ -123,7 +123,7 @@ class ExportedChainTest {
     System.out.println("ExportedChainTest: replay with -Dariadne.seed=" + seed);
     Random random = new Random(seed);
     byte[] export = recording(format);
-    for (int i = 0; i < export.length; i++) {
+    for (int i = 0; i < export.length; i += Integer.getInteger("stride", 1)) {
       byte[] changed = export.clone();
       changed[i] ^= (byte) random.nextInt(1, 256);
       for (byte[] damaged : List.of(changed, Arrays.copyOf(export, i))) {

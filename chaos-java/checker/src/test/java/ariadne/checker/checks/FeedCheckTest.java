@@ -124,7 +124,8 @@ final class FeedCheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7", "[7]", "[[0 :event 1]]", "[[1 :progress 1]]", "[[0 :progress nil]]"})
+  @ValueSource(
+      strings = {"7", "[7]", "[[0]]", "[[0 :event 1]]", "[[1 :progress 1]]", "[[0 :progress nil]]"})
   void rejectsMalformedMessages(String messages) {
     call("receive", "{:stream 1 :from [1]}", messages);
     assertThatThrownBy(this::anomalies).isInstanceOf(BadHistoryException.class);
@@ -148,5 +149,33 @@ final class FeedCheckTest {
     assertThat(anomalies()).isEmpty();
     call("final-get", "{:key 0}", "{:key 0 :value 30}");
     assertThat(anomalies()).isEqualTo("stale read");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "revision, 5, ''",
+    "revision, 4, revision regression",
+    "change, {:revision 6}, ''",
+    "change, {:revision 5}, revision regression",
+    "change, {:revision 3}, revision regression"
+  })
+  void onlyAChangeNeedsANewRevision(String f, String result, String expected) {
+    call("revision", "nil", "5");
+    call(f, "{:key 0 :value 40}", result);
+    assertThat(anomalies()).isEqualTo(expected);
+  }
+
+  @Test
+  void aChangeThatNeverReturnedMayAppear() {
+    begin("change", "{:key 0 :value 40}");
+    receive("receive", 3, "3 4");
+    assertThat(anomalies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[[0 :progress 0] [0 :progress 1]]", "[[0 :progress 1] [0 :progress 0]]"})
+  void theHighestProgressCounts(String messages) {
+    call("receive", "{:stream 1 :from [1]}", messages);
+    assertThat(new FeedCheck().check(null, History.of(ops).ops())).isPresent();
   }
 }
