@@ -10,9 +10,12 @@ import ariadne.kv.ResultKind;
 import ariadne.kv.SingleKeyWrite;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.SecureRandom;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -181,5 +184,17 @@ class ReceiptTest {
     assertThat(key.verifier().member()).isEqualTo("n1/1");
     assertThatThrownBy(() -> new Receipt(statement, List.of(signature)).verify(trusted))
         .hasMessageContaining("is from cluster");
+  }
+
+  /** Deterministic simulation depends on this. */
+  @Test
+  void aKeyFollowsFromItsRandomSource() throws Exception {
+    Set<String> keys = new HashSet<>();
+    for (long seed : new long[] {1, 1, 2}) {
+      SecureRandom random = SecureRandom.getInstance("SHA1PRNG");
+      random.setSeed(seed);
+      keys.add(SigningKey.generate("c/n1/1", random).secretText());
+    }
+    assertThat(keys).hasSize(2);
   }
 }

@@ -275,4 +275,34 @@ class CrashJudgeTest {
         .containsExactly("proved", "lost-writes", "writing", "failed-fsync")
         .allMatch(FindingTags::exists);
   }
+
+  @Test
+  void onlyAProvedPlainCrashExplainsAFailedControl() {
+    CrashEvidence control =
+        crash("meta", LOST).judgedAgain(exits("bye"), Confirmation.CONTROL_FAILED, "");
+    assertThat(judged(control, crash("log", LOST)))
+        .singleElement()
+        .matches(CrashFinding::affectsVerdict);
+    assertThat(judged(control, failed(CallKind.APPEND, false, LOST))).hasSize(2);
+  }
+
+  @Test
+  void aKillExplainsAFailedCallOfAnotherFileOnlyWithTheSameSymptom() {
+    CrashEvidence kill = crash(RunStage.WRITING, CrashKind.KILL, "log", LOST);
+    assertThat(judged(kill, failed(RunStage.WRITING, CallKind.APPEND, "meta", false, LOST)))
+        .hasSize(1);
+    assertThat(judged(kill, failed(RunStage.WRITING, CallKind.APPEND, "meta", false, exits(""))))
+        .hasSize(2);
+    CrashEvidence inRecovery = crash(RunStage.RECOVERY, CrashKind.KILL, "log", LOST);
+    assertThat(judged(inRecovery, failed(RunStage.RESTART, CallKind.READ, "log", false, LOST)))
+        .hasSize(1);
+  }
+
+  @Test
+  void aCauseGrowsOnlyThroughExamplesWithTheSameTrigger() {
+    CrashEvidence first = crash("log", LOST);
+    CrashEvidence second = crash("log", exits("torn"));
+    assertThat(judged(first, second, crash("meta", exits("torn")))).hasSize(1);
+    assertThat(judged(first, second, failed(CallKind.APPEND, false, exits("torn")))).hasSize(2);
+  }
 }

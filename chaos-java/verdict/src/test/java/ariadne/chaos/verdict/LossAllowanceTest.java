@@ -124,4 +124,10 @@ final class LossAllowanceTest {
     assertThat(cut("0", "n1").anomaly(Validity.VALID).verdict())
         .isEqualTo("invalid; proved invalid-history");
   }
+
+  @ParameterizedTest
+  @CsvSource({"'', 0.9, true", "'', 1, false", "3, 3, true", "3, 3.1, false"})
+  void aFileMayStayUnsyncedForTheWindowOrASecond(String mayLose, double seconds, boolean allowed) {
+    assertThat(LossAllowance.parse(mayLose).allowsUnsynced(seconds)).isEqualTo(allowed);
+  }
 }
