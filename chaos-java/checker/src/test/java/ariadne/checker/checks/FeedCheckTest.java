@@ -36,6 +36,8 @@ final class FeedCheckTest {
           "[0 :event 4 0 40]",
           "progress",
           "[0 :progress 2]",
+          "progress3",
+          "[0 :progress 3]",
           "compacted",
           "[0 :compacted 3]");
   private final List<Op> ops = new ArrayList<>();
@@ -83,6 +85,10 @@ final class FeedCheckTest {
     "receive, 2, 3, missed delete",
     "receive, 2, progress 3, missed delete",
     "receive, 1, 3, missed write",
+    "receive, 1, 3 1, missed write",
+    "receive, 1, 1 progress 2 1, early progress",
+    "receive, 1, 1 2 progress3 compacted, false compaction",
+    "final-receive, 1, 1 progress, missed write",
     "receive, 1, 1 2 1 2, received twice",
     "receive, 9, 3, event before start",
     "receive, 3, 3 4, value from nowhere",

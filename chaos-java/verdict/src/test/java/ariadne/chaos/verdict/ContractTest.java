@@ -25,6 +25,7 @@ final class ContractTest {
           may-lose      | some;all of them; alone;all  together;-1;together
           may-break     | kill;clock,kill
           may-lag       | -1;1000
+          availability  | 2;most
           may-exit      | always;disk,;never,disk;Disk
           needs-restart | yes;disk disk
           quorum        | 0;most;-1;2.5

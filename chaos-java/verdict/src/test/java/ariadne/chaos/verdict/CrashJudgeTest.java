@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.CrashEvidence;
 import ariadne.chaos.evidence.CrashEvidence.Confirmation;
 import ariadne.chaos.evidence.CrashEvidence.FailedCall;
+import ariadne.chaos.evidence.CrashExplanation;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.evidence.RunStage;
@@ -304,5 +305,29 @@ class CrashJudgeTest {
     CrashEvidence second = crash("log", exits("torn"));
     assertThat(judged(first, second, crash("meta", exits("torn")))).hasSize(1);
     assertThat(judged(first, second, failed(CallKind.APPEND, false, exits("torn")))).hasSize(2);
+  }
+
+  @Test
+  void aForeignValueIsAnotherCauseThanALossInTheSameFile() {
+    CrashSymptom foreign = new CrashSymptom(SymptomKind.FOREIGN_VALUE, "hot1", 1);
+    assertThat(judged(crash("log", LOST), crash("log", foreign))).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_REPEATED, ALLOWED", "SEEN_IN_RECORDING, SUSPECTED"})
+  void onlyAStateFollowsAPowerCut(Confirmation once, Standing standing) {
+    List<CrashEvidence> exit = List.of(crash("log", LOST).judgedAgain(exits("bye"), once, ""));
+    assertThat(CrashJudge.findings(exit, Contract.of(Map.of("may-exit", "power"))))
+        .extracting(CrashFinding::standing)
+        .containsExactly(standing);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WRITING, UNKNOWN", "FIRST_START, VALID"})
+  void anUnseenSyncWeakensOnlyAProof(RunStage stage, Validity verdict) {
+    var unseen =
+        new CrashExplanation(false, 1, 1, "", false, List.of(), List.of(), Optional.of("no perl"));
+    CrashEvidence loss = crash(stage, CrashKind.UNSYNCED_LOST, "log", LOST).explainedBy(unseen);
+    assertThat(RunFinding.verdict(judged(loss), true)).isEqualTo(verdict);
   }
 }

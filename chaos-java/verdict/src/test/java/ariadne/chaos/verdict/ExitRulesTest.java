@@ -178,4 +178,19 @@ final class ExitRulesTest {
                 file.evidence().faults().getFirst(), file.evidence().runs().getFirst()))
         .isFalse();
   }
+
+  @Test
+  void aFailedStartSoonAfterADiskFaultIsSuspected() {
+    assertThat(new Scenario().diskError(10, 10.5, 12).exit(1, 14, -1, 14.5).verdict())
+        .startsWith("unknown");
+  }
+
+  @Test
+  void simultaneousEventsProveNothing() {
+    assertThat(new Scenario().diskError(10, 10.5, 12).exit(1, 10.5, 10.6, 10.7).verdict())
+        .startsWith("valid");
+    assertThat(new Scenario().fault(FaultKind.KILL, "n1", 10, 11).exit(1, 10, 12, 12.1).verdict())
+        .startsWith("unknown");
+    assertThat(new Scenario().peerDown(10, 10).exit(75, 24).verdict()).startsWith("unknown");
+  }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each kind of evidence reaches the verdict, alone and beside the others. */
 final class JudgeTest {
@@ -88,5 +89,12 @@ final class JudgeTest {
         new ClusterHealth(
             new Baseline(recovery.baseline()), recovery.last(), List.of(), Contract.NONE);
     assertThat(health.isStalled()).isEqualTo(stalled);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void byDefaultOnlyAProofAffectsTheVerdict(Standing standing) {
+    RunFinding finding = () -> standing;
+    assertThat(finding.affectsVerdict()).isEqualTo(standing == Standing.PROVED);
   }
 }

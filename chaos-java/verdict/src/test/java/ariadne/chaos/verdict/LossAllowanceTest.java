@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.Validity;
 import ariadne.faults.FaultKind;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,5 +130,14 @@ final class LossAllowanceTest {
   @CsvSource({"'', 0.9, true", "'', 1, false", "3, 3, true", "3, 3.1, false"})
   void aFileMayStayUnsyncedForTheWindowOrASecond(String mayLose, double seconds, boolean allowed) {
     assertThat(LossAllowance.parse(mayLose).allowsUnsynced(seconds)).isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "3"})
+  void aLossBeyondTheContractRestsOnTheFailedCheck(String mayLose) {
+    EvidenceFile file = cut(mayLose, "n1").anomaly(Validity.VALID, 20).file();
+    assertThat(Judge.findings(file.evidence(), file.contract()).getFirst().basis())
+        .isEqualTo(
+            new TestFinding.HistoryBasis(file.evidence().history().whole(), Optional.of(1L)));
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.Evidence;
 import ariadne.faults.FaultKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,9 @@ final class RecoveryRulesTest {
           # before | after      | restarted | after that | verdict
           ++ ++ ++ | ++ ++ ++   |    |            | valid
           ++ -- -- | ++ -- --   |    |            | valid
+          ++ ++    | ++ ++ --   |    |            | valid
+          ++ ++ ++ | -+ -+ ++   | n2 | ++ ++ ++   | unknown; suspected needs-restart n2
+          ++ ++ ++ | ++ -+ ++   | n2 | ++ busy ++ | unknown; suspected slow-recovery n2
           ++ -+ -+ | -+ -+ ++   |    |            | valid
           ++ ?+ ?+ | ?+ ++ ?+   |    |            | valid
           -+ -+ -+ | -+ -+ -+   |    |            | valid
@@ -129,5 +133,55 @@ final class RecoveryRulesTest {
         .startsWith("invalid");
     assertThat(failsToStartAfterAPowerCut(137).verdict())
         .startsWith("unknown; suspected outside-kill n1");
+  }
+
+  @Test
+  void aLimitedLossExcusesNoFailedStart() {
+    assertThat(failsToStartAfterAPowerCut(1).declaring("may-lose", "3").verdict())
+        .isEqualTo("invalid; proved fails-to-start n1");
+  }
+
+  @Test
+  void aSlowNodeAndADamagedNodeTogetherCostTheQuorum() {
+    assertThat(withCorruptedNode("-- busy down").declaring("quorum", "majority").verdict())
+        .contains("allowed no-quorum n1");
+  }
+
+  @Test
+  void aStallDuringAFaultOfAnotherNodeIsNotExcusedByAnOlderFault() {
+    Scenario scenario = curedByARestart(40).fault(FaultKind.PAUSE, "n2", 40, 42);
+    assertThat(scenario.declaring("needs-restart", "disk").verdict()).startsWith("unknown");
+  }
+
+  /** The first fault hits n1 and ends at second 11; the second ends at second 21. */
+  @ParameterizedTest
+  @CsvSource({
+    "KILL, POWER, n1, 5, POWER, POWER",
+    "PAUSE, KILL, n1, 5, KILL, KILL",
+    "CLOCK, PAUSE, n1, 5, PAUSE, PAUSE",
+    "CLOCK, PARTITION, n1, 5, PARTITION, PARTITION",
+    "PAUSE, POWER, n2, 5, PAUSE, PAUSE",
+    "POWER, PAUSE, n1, 11, POWER, POWER",
+    "POWER, PAUSE, n1, 15, PAUSE, PAUSE",
+    "POWER, PAUSE, n1, 22, POWER, PAUSE"
+  })
+  void theHardestFaultSinceANodeLastWorkedIsBlamed(
+      FaultKind first,
+      FaultKind second,
+      String node,
+      int lastWrite,
+      FaultKind forRecovery,
+      FaultKind forStall) {
+    Evidence evidence =
+        new Scenario()
+            .fault(first, "n1", 10, 11)
+            .fault(second, node, 20, 21)
+            .running("n1", lastWrite)
+            .file()
+            .evidence();
+    FaultWindows windows = new FaultWindows(evidence.faults());
+    assertThat(windows.lastBlow(evidence.runs()).orElseThrow().kind()).isEqualTo(forRecovery);
+    assertThat(windows.ofStall(evidence.runs().getFirst(), Scenario.nanos(99)).getFirst().kind())
+        .isEqualTo(forStall);
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class UnseenSyncsTest {
   @ParameterizedTest
   @CsvSource({
-    "no perl, POWER, 5, true",
+    "no perl, POWER, 50, true",
     ", POWER, 5, false",
     "no perl, KILL, 5, false",
     "no perl, POWER, 54, false"
