@@ -135,4 +135,15 @@ class AcceptRulesTest {
         .step(new Input.Propose(transactions))
         .reports(new ReplicaEvent.ProposalDropped(transactions, 1, "the window is full"));
   }
+
+  @Test
+  void theLowestHeldBlockIsComparedToo() {
+    Block other = ReplicaTestbed.HASHER.block(1, Hash.ZERO, List.of(new byte[1]));
+    assertThat(other).isNotEqualTo(X.get(0));
+    Message accept = new Message.Accept(B1, 0, Hash.ZERO, List.of(other), 0);
+    new ReplicaTestbed(3, disk(B1, X, 0)).receive(1, accept).conflicts();
+    new ReplicaTestbed(3, disk(B1, X, 1))
+        .receive(1, accept)
+        .answers(1, new Message.SyncRequest(B1, stateOf(disk(B1, X, 1)), 1, 0));
+  }
 }

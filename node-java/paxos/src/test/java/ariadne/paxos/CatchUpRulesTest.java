@@ -106,6 +106,7 @@ class CatchUpRulesTest {
     testbed.step(learned(X.subList(1, 3)));
     Ballot later = new Ballot(0, 1, 2);
     testbed.receive(1, promise(own, new ModelDisk(own, later, Y, 1)));
+    assertThat(testbed.output.events()).contains(new ReplicaEvent.SteppedDown(own, own));
     assertThat(testbed.replica.leadingBallot()).isEqualTo(Ballot.ZERO);
     assertThat(testbed.replica.candidateBallot()).isEqualTo(Ballot.ZERO);
     assertThat(testbed.replica.acceptorState().tipHash()).isEqualTo(X.get(2).hash());
@@ -252,5 +253,51 @@ class CatchUpRulesTest {
     Ballot own = leader.replica.candidateBallot();
     leader.step(new Input.Forced());
     return leader.receive(3, promise(own, new ModelDisk(own, Ballot.ZERO, List.of(), 0)));
+  }
+
+  @Test
+  void aBrokenLinkInsideLearnedBlocksRejectsThemAll() {
+    List<Block> blocks = List.of(X.get(0), X.get(1), Y.get(2));
+    new ReplicaTestbed(3, ModelDisk.EMPTY)
+        .step(new Input.BlocksLearned(1, blocks))
+        .conflicts()
+        .persists();
+  }
+
+  @Test
+  void aSnapshotAtTheDecidedHeightReplacesNothing() {
+    ReplicaTestbed.leader()
+        .step(new Input.SnapshotReceived(1, Hash.ZERO, ModelDisk.FIRST_VOTERS))
+        .changesNothing();
+  }
+
+  @Test
+  void aCandidateLeadsOnceItHasFetchedTheBestChain() {
+    for (Input fetched :
+        List.of(
+            new Input.BlocksLearned(2, X),
+            new Input.SnapshotReceived(4, X.get(3).hash(), ModelDisk.FIRST_VOTERS))) {
+      ReplicaTestbed testbed = new ReplicaTestbed(1, ModelDisk.EMPTY);
+      testbed.campaign();
+      testbed.receive(
+          2, new Message.Promise(B1, stateOf(new ModelDisk(B1, Ballot.ZERO, X, 4)), List.of()));
+      assertThat(testbed.step(fetched).replica.leadingBallot()).isEqualTo(B1);
+    }
+  }
+
+  @Test
+  void aNodeThatRestartsFromASnapshotHoldsNoBlockOfIt() {
+    ModelDisk compacted = ModelDisk.EMPTY.with(new LogRecord.SnapshotInstalled(3, X.get(2).hash()));
+    Replica replica = new ReplicaTestbed(3, compacted).replica;
+    assertThat(replica.firstHeight()).isEqualTo(4);
+    assertThat(replica.hashBelowFirst()).isEqualTo(X.get(2).hash());
+  }
+
+  @Test
+  void aLeaderStaysForLearnedBlocksThatItHoldsOrIgnores() {
+    ReplicaTestbed testbed = ReplicaTestbed.leader().step(new Input.Propose(List.of()));
+    Block ignored = ReplicaTestbed.HASHER.block(1, Hash.ZERO, List.of(new byte[1]));
+    testbed.step(learned(List.of(Y.get(3)))).changesNothing();
+    testbed.step(learned(List.of(ignored, X.get(1)))).decides(X.get(1)).reports();
   }
 }

@@ -104,11 +104,11 @@ class ChainTest {
 
   @Test
   void undecidedBlocksStayInMemory() {
-    decided(1, 20 << 20);
+    decided(1, 1 << 20);
     for (int i = 0; i < 3; i++) {
       chain.append(
           ReplicaTestbed.HASHER.block(
-              chain.tip() + 1, chain.tipHash(), List.of(new byte[20 << 20])));
+              chain.tip() + 1, chain.tipHash(), List.of(new byte[1 << 20])));
       chain.trimMemory();
     }
     for (long height = 2; height <= 4; height++) {
@@ -140,5 +140,10 @@ class ChainTest {
     chain.append(X.get(0));
     assertThatThrownBy(() -> chain.installSnapshot(1, X.get(0).hash(), ReplicaTestbed.FIRST))
         .isInstanceOf(BrokenInvariant.class);
+  }
+
+  @Test
+  void aHashHasSixtyFourDigits() {
+    assertThat(new Hash(1, 2, 3, -1).hex()).matches("0{15}10{15}20{15}3f{16}");
   }
 }

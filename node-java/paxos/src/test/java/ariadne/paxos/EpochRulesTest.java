@@ -3,8 +3,10 @@ package ariadne.paxos;
 import static ariadne.paxos.ReplicaTestbed.B1;
 import static ariadne.paxos.ReplicaTestbed.B2;
 import static ariadne.paxos.ReplicaTestbed.HASHER;
+import static ariadne.paxos.ReplicaTestbed.X;
 import static ariadne.paxos.ReplicaTestbed.to;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -236,5 +238,52 @@ class EpochRulesTest {
     testbed.campaign();
     assertThat(testbed.replica.candidateBallot().epoch()).isEqualTo(1);
     assertThat(testbed.output.messages()).allMatch(e -> e.to() == 1 || e.to() == 4);
+  }
+
+  @Test
+  void aBlockAboveAReconfigurationCanBeLearnedButNotAccepted() {
+    Block change =
+        ReplicaTestbed.HASHER.block(1, Hash.ZERO, List.of(MembershipChanges.to(List.of(2, 3))));
+    Block next = ReplicaTestbed.HASHER.block(2, change.hash(), List.of());
+    ReplicaTestbed testbed =
+        new ReplicaTestbed(
+            3,
+            ModelDisk.EMPTY.persistedState(ModelDisk.FIRST_VOTERS),
+            ModelDisk.EMPTY,
+            new MembershipChanges(),
+            1000);
+    testbed
+        .receive(1, new Message.Sync(B1, 0, Hash.ZERO, List.of(change, next), true, 0, 0))
+        .conflicts();
+    assertThatThrownBy(() -> testbed.replica.acceptor.chain.append(next))
+        .isInstanceOf(BrokenInvariant.class);
+    testbed.step(new Input.BlocksLearned(1, List.of(change, next))).decides(change, next);
+  }
+
+  @Test
+  void aSingleMemberLeadsAtOnceAndStopsWhenItIsRemoved() {
+    ReplicaTestbed testbed =
+        new ReplicaTestbed(
+            1,
+            PersistedState.fresh(Hash.ZERO, List.of(1)),
+            ModelDisk.EMPTY,
+            new MembershipChanges(),
+            1000);
+    assertThat(testbed.step(new Input.Campaign()).replica.leadingBallot()).isEqualTo(B1);
+    assertThat(testbed.replica.canVote()).isTrue();
+    testbed.step(new Input.Propose(List.of(MembershipChanges.to(List.of(2)))));
+    assertThat(testbed.step(new Input.Forced()).replica.leadingBallot()).isEqualTo(Ballot.ZERO);
+    assertThat(testbed.replica.canVote()).isFalse();
+  }
+
+  @Test
+  void aCampaignNeedsAQuorumOfTheNewMembers() {
+    ReplicaTestbed testbed = new ReplicaTestbed(1, ModelDisk.EMPTY);
+    testbed.campaign();
+    VoterSet next = new VoterSet(1, List.of(1, 4, 5), 1);
+    testbed
+        .step(new Input.SnapshotReceived(1, X.get(0).hash(), next))
+        .reports(new ReplicaEvent.NewEpoch(next), new ReplicaEvent.SteppedDown(B1, B1));
+    testbed.step(new Input.Campaign()).persists();
   }
 }

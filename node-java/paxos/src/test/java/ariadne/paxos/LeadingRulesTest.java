@@ -2,6 +2,7 @@ package ariadne.paxos;
 
 import static ariadne.paxos.ReplicaTestbed.B1;
 import static ariadne.paxos.ReplicaTestbed.B2;
+import static ariadne.paxos.ReplicaTestbed.B3;
 import static ariadne.paxos.ReplicaTestbed.X;
 import static ariadne.paxos.ReplicaTestbed.Y;
 import static ariadne.paxos.ReplicaTestbed.accepted;
@@ -16,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Rule 5: what a leader counts, and when it answers reads. Ongaro's thesis, section 6.4, for the
@@ -248,7 +251,7 @@ class LeadingRulesTest {
             ReplicaTestbed.elected().receive(2, answer).step(new Input.Forced()),
             ReplicaTestbed.elected().step(new Input.Forced()).receive(2, answer))) {
       testbed.reports(new ReplicaEvent.LeaderChanged(1), new ReplicaEvent.BecameLeader(B1));
-      testbed.step(new Input.Forced()).reports();
+      testbed.step(new Input.Forced()).changesNothing();
     }
   }
 
@@ -272,5 +275,51 @@ class LeadingRulesTest {
       testbed.step(new Input.Tick()).reports();
     }
     assertThat(testbed.step(new Input.Tick()).replica.leadingBallot()).isEqualTo(Ballot.ZERO);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, 1", "false, false, 1", "false, true, 11"})
+  void anOutbidLeaderYieldsToAHealthyOneAndOtherwiseCampaigns(
+      boolean healthyRival, boolean keepsQuorum, int ticks) {
+    ReplicaTestbed testbed = ReplicaTestbed.leader().step(new Input.Tick());
+    AcceptorState outbid = stateOf(new ModelDisk(B3, Ballot.ZERO, List.of(), 0));
+    for (int tick = 1; tick <= ticks; tick++) {
+      testbed.receive(
+          2, new Message.HeartbeatResponse(tick, 0, outbid, Ballot.ZERO, healthyRival, true));
+      if (keepsQuorum) {
+        testbed.receive(
+            3,
+            new Message.HeartbeatResponse(
+                tick, 0, stateOf(ModelDisk.EMPTY), Ballot.ZERO, true, true));
+      }
+      testbed.step(new Input.Tick());
+    }
+    assertThat(testbed.output.events())
+        .contains(new ReplicaEvent.SteppedDown(B1, healthyRival ? B3 : new Ballot(0, 4, 1)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1"})
+  void aFollowerWithAnotherHashIsNeitherCountedNorSynced(long height) {
+    Hash other = Y.get(1).hash();
+    ReplicaTestbed.elected()
+        .step(new Input.Forced())
+        .receive(2, new Message.Accepted(B1, height, other))
+        .conflicts()
+        .decides();
+    AcceptorState ahead = new AcceptorState(B1, B1, height, other, height);
+    ReplicaTestbed.leader()
+        .receive(3, new Message.SyncRequest(B1, ahead, height, 0))
+        .sends()
+        .reports(new ReplicaEvent.LaggingBehind(3, height));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2", "3"})
+  void aSyncCanBeginAtTheTipButNotAboveIt(int follower) {
+    AcceptorState state = stateOf(disk(B1, X.subList(0, 1), 1));
+    ReplicaTestbed testbed = ReplicaTestbed.leader().step(new Input.Tick()).step(new Input.Tick());
+    testbed.receive(follower, new Message.SyncRequest(B1, state, 2, 0)).conflicts();
+    testbed.receive(follower, new Message.SyncRequest(B1, state, 1, 0)).reports();
   }
 }

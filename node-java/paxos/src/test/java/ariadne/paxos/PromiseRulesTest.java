@@ -306,4 +306,26 @@ class PromiseRulesTest {
     testbed.campaign();
     return testbed;
   }
+
+  @Test
+  void aShorterBestChainTruncatesTheOwn() {
+    ReplicaTestbed testbed = new ReplicaTestbed(1, new ModelDisk(B2, B1, X, 0));
+    testbed.campaign();
+    Ballot own = testbed.replica.candidateBallot();
+    testbed
+        .receive(2, promise(own, new ModelDisk(own, B2, X.subList(0, 2), 0)))
+        .persists(truncated(2), accepted(own), appended(X.get(2)));
+  }
+
+  @Test
+  void aCandidateReportsItsDefeatAndThenOutbidsIt() {
+    for (Message higher : List.of(new Message.Nack(B1, B3), new Message.Prepare(B3, 0))) {
+      ReplicaTestbed testbed = new ReplicaTestbed(1, ModelDisk.EMPTY);
+      testbed.campaign();
+      testbed.receive(3, higher).reports(new ReplicaEvent.SteppedDown(B1, B3));
+      testbed.step(new Input.Campaign()).persists(promised(new Ballot(0, 4, 1)));
+      testbed.receive(3, new Message.Heartbeat(0, 0, new Ballot(0, 8, 3), Ballot.ZERO, false, 0));
+      testbed.step(new Input.Campaign()).persists(promised(new Ballot(0, 9, 1)));
+    }
+  }
 }

@@ -164,4 +164,21 @@ class RecoveryRulesTest {
         .receive(3, new Message.HeartbeatResponse(0, 0, holds, Ballot.ZERO, false, true))
         .decides(X.get(0));
   }
+
+  /** A sync that answers no request has the id 0. */
+  @Test
+  void aRecoveryIdIsNeverZero() {
+    for (int drawn : List.of(0, 1)) {
+      Replica replica =
+          new Replica(
+              new ReplicaSettings(1, 2, 5, 5, 4, 1000, 1000),
+              ModelDisk.EMPTY.persistedState(ModelDisk.FIRST_VOTERS, true),
+              BlockArchive.empty(),
+              ReplicaTestbed.HASHER,
+              Reconfigurations.none(),
+              bound -> drawn);
+      assertThat(replica.acceptor.recoveryId).isPositive();
+      assertThat(replica.firstHeight()).isOne();
+    }
+  }
 }

@@ -147,6 +147,13 @@ final class ReplicaTestbed {
     return this;
   }
 
+  /** Checks that the input was the first to be rejected as a conflict. */
+  ReplicaTestbed conflicts() {
+    assertThat(output.events()).singleElement().isInstanceOf(ReplicaEvent.Conflict.class);
+    assertThat(replica.conflictingMessages()).isOne();
+    return sends();
+  }
+
   /** Checks that there is no effect but messages. */
   ReplicaTestbed changesNothing() {
     return persists().decides().reports();

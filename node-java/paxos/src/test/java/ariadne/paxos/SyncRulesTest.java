@@ -205,4 +205,17 @@ class SyncRulesTest {
                 new Message.Sync(
                     B1, 2, second.hash(), List.of(testbed.replica.block(3)), true, 0, 0)));
   }
+
+  @Test
+  void aSyncMayEndAtTheOwnDecisionsButNotBelowThem() {
+    Message sync = new Message.Sync(B2, 1, X.get(0).hash(), List.of(), true, 1, 0);
+    new ReplicaTestbed(3, new ModelDisk(B1, B1, null, X, 1, 1, 0))
+        .receive(2, sync)
+        .persists(promised(B2), truncated(1), accepted(B2));
+    new ReplicaTestbed(3, new ModelDisk(B1, B1, null, X, 2, 1, 0))
+        .receive(2, sync)
+        .persists(promised(B2))
+        .reports();
+    new ReplicaTestbed(3, new ModelDisk(B1, B1, null, X, 2, 2, 0)).receive(2, sync).conflicts();
+  }
 }
