@@ -347,6 +347,35 @@
       </build>
     </profile>
     <profile>
+      <!-- Writes PIT's class path for .ci/pit, which runs it on the classes that are already built. -->
+      <id>pit</id>
+      <dependencies>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>1.30.2</version><scope>test</scope></dependency>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version><scope>test</scope></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>pit</id>
+                <configuration>
+                  <target>
+                    <pathconvert property="pit.path" refid="maven.test.classpath"/>
+                    <echo file="${project.build.directory}/pit/classpath" message="${pit.path}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>slow</id>
       <activation><property><name>slow</name></property></activation>
       <properties><excluded.tags/><test.compiler/></properties>
