@@ -339,7 +339,7 @@ public final class FeedCheck implements KeyCheck {
     private boolean needsCompacted(FeedMessage end) {
       String text = "was cancelled at " + next + " by a compaction below " + end.revision();
       return next < end.revision()
-          || violation(AnomalyKind.FALSE_COMPACTION, text, end, end.call());
+          || violation(AnomalyKind.WRONG_REFUSAL, text, end, end.call());
     }
 
     private boolean violation(AnomalyKind kind, String text, FeedMessage culprit, Call other) {

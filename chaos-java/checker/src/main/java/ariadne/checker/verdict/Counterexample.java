@@ -64,7 +64,10 @@ public record Counterexample(
     VALUE_FROM_NOWHERE("value from nowhere"),
     /** An operation saw a value before its write began. */
     READ_BEFORE_WRITE("read before write"),
-    /** A compare-and-set failed although the register held the expected value. */
+    /**
+     * A compare-and-set failed although the register held the expected value, or a watch was
+     * cancelled by a compaction that discarded no revision that it needed.
+     */
     WRONG_REFUSAL("wrong refusal"),
     /** Each of several compare-and-sets needs the value that another one wrote. */
     CYCLE("cycle"),
@@ -135,9 +138,7 @@ public record Counterexample(
     /** A watch reported progress past a change that it had not delivered. */
     EARLY_PROGRESS("early progress"),
     /** A revision was reused, or is lower than one that had been returned before. */
-    REVISION_REGRESSION("revision regression"),
-    /** A watch was cancelled by a compaction that discarded no revision that it needed. */
-    FALSE_COMPACTION("false compaction");
+    REVISION_REGRESSION("revision regression");
 
     private final String label;
 

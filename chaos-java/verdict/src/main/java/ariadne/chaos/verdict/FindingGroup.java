@@ -104,8 +104,7 @@ public final class FindingGroup {
       case DUPLICATE, DUPLICATE_ELEMENT -> "duplicates";
       case VALUE_FROM_NOWHERE, READ_BEFORE_WRITE, G1A -> "uncommitted values";
       case OLD_FENCING_NUMBER, TWO_HOLDERS, ENDLESS_LEASE -> "locks";
-      case MISSED_DELETE, EARLY_EVENT, EARLY_PROGRESS, FALSE_COMPACTION, REVISION_REGRESSION ->
-          kind.label();
+      case MISSED_DELETE, EARLY_EVENT, EARLY_PROGRESS, REVISION_REGRESSION -> kind.label();
       default -> "isolation";
     };
   }

@@ -84,7 +84,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case LOST_ELEMENT -> "missing element";
       case LOST_WRITE -> "lost write";
       case DUPLICATE, DUPLICATE_ELEMENT -> "duplicate";
-      case WRONG_REFUSAL -> "false cas mismatch";
+      case WRONG_REFUSAL -> "false rejection";
       case INTERNAL -> "internal inconsistency";
       case G0, G0_PROCESS, G0_REALTIME -> "write cycle";
       case G1A -> "aborted read";
