@@ -76,10 +76,8 @@ final class NodeLaunchers {
               .map(folder -> lib + folder + "/*")
               .collect(Collectors.joining(File.pathSeparator));
     }
-    return Stream.of(NODE_MODULE, module)
-        .distinct()
-        .map(NodeLaunchers::builtJars)
-        .collect(Collectors.joining(File.pathSeparator));
+    String jars = builtJars(module);
+    return module.equals(NODE_MODULE) ? jars : builtJars(NODE_MODULE) + File.pathSeparator + jars;
   }
 
   private static String builtJars(String module) {
