@@ -1,5 +1,6 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.verdict.Standing;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,7 +9,8 @@ import java.util.Map;
 
 /**
  * Orders the workloads of a cluster. Each runs once, strongest first, before any repeats. After
- * that, stronger ones get more rounds.
+ * that, stronger ones get more rounds. Bugs cluster, so each proved cause earns the workload that
+ * found it an extra round, without waiting for the others.
  */
 final class WorkloadOrder {
   private WorkloadOrder() {}
@@ -25,7 +27,11 @@ final class WorkloadOrder {
       boolean alwaysFails =
           causes.stream()
               .anyMatch(it -> it.kinds().isEmpty() && it.first().workload().equals(name));
-      long rounds = record.rounds(name) + Collections.frequency(planned, name);
+      long found =
+          causes.stream()
+              .filter(it -> it.standing() == Standing.PROVED && it.first().workload().equals(name))
+              .count();
+      long rounds = Math.max(0, record.rounds(name) + Collections.frequency(planned, name) - found);
       cost.put(
           name,
           record.supports(name)

@@ -79,7 +79,24 @@ final class HuntDrawTest {
 
   @Test
   void eachWorkloadRunsOnceBeforeTheStrongestRepeats() {
+    assertThat(fourRounds(new HuntRecord())).containsExactly("append", "set", "echo", "append");
+  }
+
+  @Test
+  void aCauseEarnsItsWorkloadOneExtraRoundHoweverOftenItIsSeen() {
     HuntRecord record = new HuntRecord();
+    var failure =
+        HuntLine.of(HuntLine.FAILURE)
+            .with("symptom", "gone")
+            .with("group", "gone")
+            .with("workload", "set")
+            .with("kinds", List.of("kill"));
+    record.add(failure, "");
+    record.add(failure, "");
+    assertThat(fourRounds(record)).containsExactly("append", "set", "set", "echo");
+  }
+
+  private static List<String> fourRounds(HuntRecord record) {
     List<String> used = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       used.add(
@@ -90,6 +107,6 @@ final class HuntDrawTest {
               .with("workloads", List.of("append", "set", "echo")),
           "");
     }
-    assertThat(used).containsExactly("append", "set", "echo", "append");
+    return used;
   }
 }
