@@ -181,7 +181,7 @@ public final class StateAudit implements ChainReplay.ReplayObserver {
   }
 
   /** The next key that is short enough for a request. */
-  private static Bytes keyAfter(Bytes key) {
+  static Bytes keyAfter(Bytes key) {
     return key.length() < WireLimits.STANDARD.keyBytes()
         ? key.next()
         : KeyRange.startingWith(key).end();

@@ -3,6 +3,7 @@ package ariadne.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.audit.StateFinding.StateVerdict;
 import ariadne.chain.ChainStore;
 import ariadne.chain.HeightRange;
 import ariadne.chain.Sha256Hasher;
@@ -31,6 +32,7 @@ import ariadne.wire.WireException;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,9 +115,11 @@ class ClusterChainTest {
     assertThatThrownBy(this::coverage).hasMessageContaining("no snapshot covers it");
     first.snapshot(8);
     second.snapshot(4);
+    second.snapshot(6);
     assertThat(coverage().gaps()).containsExactly(new HeightRange(1, 4));
     assertThat(findings())
-        .containsExactly("n1 3 GAP", "n1 8 MATCHES", "n1 9 MATCHES", "n2 4 GAP", "n2 9 MATCHES");
+        .containsExactly(
+            "n1 3 GAP", "n1 8 MATCHES", "n1 9 MATCHES", "n2 4 GAP", "n2 6 MATCHES", "n2 9 MATCHES");
     assertThat(connections).isZero();
   }
 
@@ -187,6 +191,36 @@ class ClusterChainTest {
     assertThat(coverage().head()).isEqualTo(open(false).head()).isEqualTo(chain.ids.get(9));
     second.applied = 0;
     assertThat(open(false).head()).isEqualTo(chain.ids.get(0));
+  }
+
+  @Test
+  void statesAreComparedInTheOrderOfTheirHeights() throws Exception {
+    first.snapshot(7);
+    second.snapshot(3);
+    second.applied = 5;
+    assertThat(findings())
+        .containsExactly("n1 7 MATCHES", "n1 9 MATCHES", "n2 3 MATCHES", "n2 5 MATCHES");
+  }
+
+  @Test
+  void aDirectoryOffersNoLowerSnapshotAndReportsADamagedOne() throws Exception {
+    first.snapshot(3);
+    Path data = dir.resolve("data3");
+    try (DirectoryChain source = new DirectoryChain(data)) {
+      assertThat(source.snapshotFrom(4)).isNull();
+    }
+    Files.write(data.resolve("0000000000000003.snap"), new byte[9]);
+    try (DirectoryChain source = new DirectoryChain(data)) {
+      assertThat(StateAudit.verify(source, null, height -> {}).has(StateVerdict.DAMAGED)).isTrue();
+    }
+  }
+
+  @Test
+  void aLogMayBeginAboveSnapshot1() throws Exception {
+    first.applied = 0;
+    second.logStart = 2;
+    second.snapshot(1);
+    assertThat(coverage().gaps()).containsExactly(new HeightRange(1, 1));
   }
 
   private record StoredSnapshot(Snapshot snapshot, byte[] file) {

@@ -9,7 +9,9 @@ import ariadne.chain.ChainException;
 import ariadne.chain.HeightRange;
 import ariadne.chain.Sha256Hasher;
 import ariadne.kv.Bytes;
+import ariadne.kv.ClusterConfig;
 import ariadne.kv.Command;
+import ariadne.kv.Member;
 import ariadne.kv.Position;
 import ariadne.kv.SessionLimits;
 import ariadne.kv.SessionOpening;
@@ -25,6 +27,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -228,5 +231,71 @@ class ExportedChainTest {
     } else {
       assertThatThrownBy(source::head).isInstanceOf(ChainException.class);
     }
+  }
+
+  /** Whoever edits an export can make its checksum fit, so records must fail before that check. */
+  @ParameterizedTest
+  @CsvSource({
+    "E, 41, 41, wrong length",
+    "X, 40, 40, unknown type",
+    "S, 40, 45, snapshot is incomplete",
+    "E, 40, 39, truncated"
+  })
+  void aMalformedRecordIsRejected(char type, int length, int present, String message) {
+    byte[] header = (ExportWriter.MAGIC + "1\n" + CLUSTER + "\n" + type).getBytes(UTF_8);
+    ByteBuffer export =
+        ByteBuffer.allocate(header.length + Integer.BYTES + present)
+            .put(header)
+            .putInt(length)
+            .putLong(1);
+    assertThatThrownBy(() -> replay(export.array())).hasMessageContaining(message);
+  }
+
+  @Test
+  void theLargestRecordIsNotTooLong() {
+    aMalformedRecordIsRejected('B', WireLimits.STANDARD.frameBytes(), 8, "truncated");
+  }
+
+  @Test
+  void aCopyCanBeReadByteByByte() throws Exception {
+    GeneratedChain chain = new GeneratedChain(1, 1, false, 0, 0);
+    chain.copies.add(
+        new SnapshotCopy("n1", chain.ids.get(1), () -> new ByteArrayInputStream(new byte[] {-2})));
+    ChainSource source = new ExportedChain(chain.export(dir.resolve("export")));
+    try (InputStream state = source.snapshots(problem -> {}).getFirst().body().open()) {
+      assertThat(List.of(state.read(), state.read(), state.read(new byte[0])))
+          .containsExactly(254, -1, 0);
+    }
+  }
+
+  @Test
+  void aFailureOfTheReaderIsNoDamageOfTheExport() throws Exception {
+    ChainSource source = new ExportedChain(Files.write(dir.resolve("export"), recording(1)));
+    var failing =
+        new ChainReplay.ReplayObserver() {
+          @Override
+          public void onState(BlockId after, Store state) throws IOException {
+            if (after.height() > 0) {
+              throw new IOException("disk full");
+            }
+          }
+        };
+    assertThatThrownBy(() -> ChainReplay.of(source, 9, null, failing, height -> {}))
+        .hasMessage("disk full");
+  }
+
+  @Test
+  void noEpochMayBeSkipped() throws Exception {
+    ClusterConfig third =
+        ClusterConfig.first(List.of(new Member(1, "n1", "a:1")))
+            .withNewId("n1", "")
+            .withNewId("n1", "");
+    byte[] change =
+        new TransactionCodec(WireLimits.STANDARD)
+            .encode(new Transaction(0, 7, 0, new Command.Reconfigure(7, third)));
+    Block block = new Sha256Hasher().block(1, head.hash(), List.of(change));
+    writer.onBlock(block);
+    head = BlockId.of(block);
+    assertRejected("out of order");
   }
 }

@@ -13,6 +13,7 @@ import ariadne.paxos.Hash;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -245,6 +246,53 @@ class GeneratedAuditTest {
         CommandOutput.of("chain", "export", file.toString(), source, "--allow-gaps");
     assertThat(forced.out()).contains("blocks 1 to 3, block 6");
     assertThat(forced.err()).contains("unproved");
+  }
+
+  /** The blocks of a restored cluster, where "-" is missing and "s" has a snapshot after it. */
+  private ChainSource restored(String blocks, int fork) throws Exception {
+    GeneratedChain chain = new GeneratedChain(seed, blocks.length(), true, fork, 0);
+    for (int height = 1; height <= chain.length; height++) {
+      if (blocks.charAt(height - 1) == '-') {
+        chain.blocks.remove(height);
+      } else if (blocks.charAt(height - 1) == 's') {
+        chain.bridges.put(height, ForgedState.encode(chain.images.get(height)));
+      }
+    }
+    return new ExportedChain(chain.export(dir.resolve(blocks)));
+  }
+
+  private ChainExport extend(String old, String next, int fork) throws Exception {
+    return ChainExport.write(
+        restored(old, 0),
+        restored(next, fork),
+        List.of(),
+        new ByteArrayOutputStream(),
+        height -> {});
+  }
+
+  @Test
+  void aFillingMustReachTheEndOfItsGapAndOneCommonBlockShowsAFork() throws Exception {
+    assertThat(extend("---s", "sbb", 0).continuous()).isTrue();
+    assertThat(extend("---s", "sb", 0).continuous()).isFalse();
+    assertThatThrownBy(() -> extend("sbbb", "sbb", 3)).hasMessageContaining("history differs");
+    assertThatThrownBy(() -> extend("sbb", "--b-s", 3)).hasMessageContaining("history differs");
+  }
+
+  @Test
+  void aRestoredStateMustFollowItsBlockEvenBeforeAGap() throws Exception {
+    assertThatThrownBy(() -> restored("b-s", 0).head()).hasMessageContaining("snapshot is missing");
+    var observer = new ChainReplay.ReplayObserver() {};
+    assertThat(ChainReplay.of(restored("sb", 0), 1, null, observer, height -> {}).store())
+        .isNotNull();
+  }
+
+  @Test
+  void theGenesisIsKnownDespiteAGapAndOnlyPresentBlocksAreCounted() throws Exception {
+    List<Long> progress = new ArrayList<>();
+    BlockId genesis = BlockId.genesis(GeneratedChain.CLUSTER);
+    assertThat(ChainAudit.verify(restored("--sb", 0), genesis, progress::add).transactions())
+        .isEqualTo(2);
+    assertThat(progress).containsExactly(3L, 4L);
   }
 
   private static Set<Integer> heights(ChainCoverage coverage) {

@@ -23,6 +23,7 @@ import ariadne.kv.TxnOperation;
 import ariadne.paxos.Hash;
 import ariadne.process.StateFindingText;
 import ariadne.server.RecordedData;
+import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -121,6 +122,7 @@ class StateAuditTest {
   @Test
   void eachPageIsComparedAtItsOwnHeight() throws Exception {
     assertThat(audit(List::of, 6, 7, 8, 9)).containsExactly(StateVerdict.MATCHES);
+    assertThat(audit(List::of, 0)).containsExactly(StateVerdict.MATCHES);
     assertThat(audit(List::of, 9, 2)).containsExactly(StateVerdict.UNAVAILABLE);
     assertThat(audit(List::of, 9)).containsExactly(StateVerdict.UNAVAILABLE);
     chain.blocks.remove(3);
@@ -146,6 +148,10 @@ class StateAuditTest {
     SnapshotCopy newer = chain.copy("n1", 8, chain.images.get(8));
     assertThat(audit(List.of(List.of(gone), List.of(newer)).iterator()::next))
         .containsExactly(StateVerdict.DELETED, StateVerdict.MATCHES);
+    List<SnapshotCopy> unrelated =
+        List.of(chain.copy("n1", 2, chain.images.get(2)), chain.copy("n2", 8, chain.images.get(8)));
+    assertThat(audit(List.of(List.of(gone), unrelated).iterator()::next))
+        .containsExactly(StateVerdict.UNAVAILABLE);
     assertThat(audit(() -> List.of(gone, newer)))
         .containsExactly(StateVerdict.UNAVAILABLE, StateVerdict.MATCHES);
   }
@@ -183,6 +189,13 @@ class StateAuditTest {
         .extracting(StateFinding::verdict)
         .contains(StateVerdict.MATCHES)
         .isSubsetOf(StateVerdict.MATCHES, StateVerdict.GAP);
+  }
+
+  @Test
+  void theNextPageSkipsNoKeyAndFitsARequest() {
+    String prefix = "a".repeat(WireLimits.STANDARD.keyBytes() - 1);
+    assertThat(StateAudit.keyAfter(bytes(prefix))).isEqualTo(bytes(prefix + "\0"));
+    assertThat(StateAudit.keyAfter(bytes(prefix + "a"))).isEqualTo(bytes(prefix + "b"));
   }
 
   private record ScriptedSource(

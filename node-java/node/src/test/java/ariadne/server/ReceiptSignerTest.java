@@ -10,24 +10,33 @@ import ariadne.client.Outcome;
 import ariadne.client.ReceiptedWrite;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
+import ariadne.kv.OperationId;
 import ariadne.kv.Result;
 import ariadne.kv.ResultKind;
 import ariadne.paxos.Hasher;
 import ariadne.receipt.Receipt;
+import ariadne.receipt.SigningKey;
 import ariadne.receipt.TrustedKeys;
 import ariadne.receipt.VerifierKey;
+import ariadne.settings.Environment;
+import ariadne.settings.NodeLimits;
+import ariadne.wire.ClientRequest;
+import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -207,5 +216,101 @@ class ReceiptSignerTest extends ThreeNodeFixture {
     ReceiptedWrite write = cluster.ok(client.writeWithReceipt(PUT));
     assertThat(write.executed().result()).isEqualTo(new Result.Done());
     assertThat(write.whyMissing()).contains("runs an older release");
+  }
+
+  /** A second signer of the leader's writes. Its background work runs only on demand. */
+  private final class StalledSigner {
+    final Deque<Runnable> background = new ArrayDeque<>();
+    final List<ClientResponse> responses = new ArrayList<>();
+    final ReceiptSigner signer;
+
+    StalledSigner(SigningKeySource key) throws Exception {
+      Node node = cluster.nodes.get(cluster.leader());
+      var environment =
+          new Environment(
+              cluster.limits, cluster.network.clock(), null, background::add, () -> {}, null, 1);
+      var blocks = new ChainReader(node.stateMachine, node.chain, null, null, null, environment);
+      signer =
+          new ReceiptSigner(
+              node.config, key, node.stateMachine.store, blocks, environment, Runnable::run);
+    }
+
+    /** Sends a request so many times, and returns the immediate responses. */
+    List<ClientResponse> ask(ClientRequest request, int times) {
+      responses.clear();
+      IntStream.range(0, times).forEach(i -> signer.onRequest(request, responses::add));
+      return responses;
+    }
+
+    int finishJobs() {
+      int jobs = 0;
+      for (; !background.isEmpty(); jobs++) {
+        background.remove().run();
+      }
+      return jobs;
+    }
+  }
+
+  private ClientRequest.Attest attestation(Command command) throws Exception {
+    var written = (Outcome.Ok<?>) cluster.outcome(clientOf(cluster.leader()).write(command));
+    return new ClientRequest.Attest(written.id().orElseThrow());
+  }
+
+  @Test
+  void aFullSignerIsBusyAndRetriesShareOneSignature() throws Exception {
+    ClientRequest attest = attestation(PUT);
+    SigningKey key = SigningKey.generate("c/n1/1");
+    StalledSigner stalled = new StalledSigner(() -> key);
+    assertThat(stalled.ask(new ClientRequest.AskKey(), 257))
+        .singleElement()
+        .asString()
+        .contains("BUSY");
+    assertThat(stalled.ask(attest, 1)).singleElement().asString().contains("BUSY");
+    assertThat(stalled.finishJobs()).isEqualTo(256);
+    assertThat(stalled.ask(attest, 4097)).singleElement().asString().contains("BUSY");
+    assertThat(stalled.finishJobs()).isOne();
+    assertThat(stalled.ask(attest, 1))
+        .singleElement()
+        .isInstanceOf(ClientResponse.Attestation.class);
+  }
+
+  @Test
+  void aRequestThatCannotBeSignedIsRefused() throws Exception {
+    StalledSigner stalled =
+        new StalledSigner(
+            () -> {
+              throw new IllegalStateException("broken");
+            });
+    assertThat(stalled.ask(new ClientRequest.Attest(new OperationId(1, 1)), 1))
+        .asString()
+        .contains("no result");
+    assertThat(stalled.ask(attestation(new Command.GrantLease(5, 10)), 1))
+        .asString()
+        .contains("only put");
+    stalled.ask(attestation(PUT), 1);
+    stalled.finishJobs();
+    assertThat(stalled.responses).asString().contains("signing failed");
+  }
+
+  @Test
+  void onlyBlocksInTheLogAreSigned() throws Exception {
+    cluster.limits = NodeLimits.SHORT_LOG;
+    cluster.settings.putAll(Map.of("log", "drop", "snapshot.blocks", "10"));
+    cluster.restartAll();
+    cluster.rounds(5 * Node.ELECTION_TICKS);
+    var machine = cluster.nodes.get(cluster.leader()).stateMachine;
+    TreeMap<Long, ClientRequest> writes = new TreeMap<>();
+    while (writes.size() < 200 && writes.lowerKey(machine.replica.firstHeight()) == null) {
+      var attest = attestation(new Command.Put(bytes("key"), Bytes.of(new byte[2000])));
+      writes.put(machine.store.lookup(attest.id()).orElseThrow().position().height(), attest);
+    }
+    long first = machine.replica.firstHeight();
+    StalledSigner stalled = new StalledSigner(() -> SigningKey.generate("c/n1/1"));
+    assertThat(stalled.ask(writes.lowerEntry(first).getValue(), 1))
+        .asString()
+        .contains("not in its log");
+    stalled.ask(writes.ceilingEntry(first).getValue(), 1);
+    stalled.finishJobs();
+    assertThat(stalled.responses).singleElement().isInstanceOf(ClientResponse.Attestation.class);
   }
 }
