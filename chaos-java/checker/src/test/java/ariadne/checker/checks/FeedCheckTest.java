@@ -87,7 +87,7 @@ final class FeedCheckTest {
     "receive, 1, 3, missed write",
     "receive, 1, 3 1, missed write",
     "receive, 1, 1 progress 2 1, early progress",
-    "receive, 1, 1 2 progress3 compacted, false compaction",
+    "receive, 1, 1 2 progress3 compacted, wrong refusal",
     "final-receive, 1, 1 progress, missed write",
     "receive, 1, 1 2 1 2, received twice",
     "receive, 9, 3, event before start",
