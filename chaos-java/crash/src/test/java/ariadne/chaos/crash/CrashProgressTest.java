@@ -33,6 +33,19 @@ final class CrashProgressTest {
   }
 
   @Test
+  void theSecondFormatOpensWithAllEventsOfAFinding() throws IOException {
+    String text =
+        Files.readString(Path.of("src/test/resources/ariadne/chaos/crash/progress-2.edn"));
+    CrashProgress progress = CrashProgress.parse(text);
+    assertThat(CrashProgress.parse(progress.text())).isEqualTo(progress);
+    CrashOutcome outcome = CrashOutcome.of(List.of(progress.results()), Contract.NONE);
+    assertThat(outcome.count(Standing.PROVED)).isEqualTo(4);
+    assertThat(outcome.findings())
+        .map(CrashText::support)
+        .anyMatch(it -> it.contains("Also after: a failed append to b (EIO)"));
+  }
+
+  @Test
   void aFindingSaysIfSyncsWereNotSeenAndCannotReverseText() throws IOException {
     String text =
         recording().replace(":unseen-syncs nil", ":unseen-syncs \"no" + (char) 0x202E + "perl\"");
