@@ -32,7 +32,7 @@ class ConsoleAccessTest {
   private final NodeConfig config;
   private ConsoleAccess access;
 
-  ConsoleAccessTest() {
+  ConsoleAccessTest(@TempDir Path parent) {
     Properties lines = new Properties();
     lines.putAll(
         Map.of(
@@ -41,7 +41,7 @@ class ConsoleAccessTest {
             "node",
             "n1",
             "data",
-            "d",
+            parent.resolve("data").toString(),
             "listen",
             "10.0.0.1:1",
             "admin",
