@@ -338,8 +338,7 @@ public final class FeedCheck implements KeyCheck {
     /** A compaction may cancel only a watch that needs a discarded revision. */
     private boolean needsCompacted(FeedMessage end) {
       String text = "was cancelled at " + next + " by a compaction below " + end.revision();
-      return next < end.revision()
-          || violation(AnomalyKind.WRONG_REFUSAL, text, end, end.call());
+      return next < end.revision() || violation(AnomalyKind.WRONG_REFUSAL, text, end, end.call());
     }
 
     private boolean violation(AnomalyKind kind, String text, FeedMessage culprit, Call other) {

@@ -1,6 +1,5 @@
 package ariadne.chaos.report;
 
-
 /**
  * How the charts and the table show a kind of fault.
  *
