@@ -351,6 +351,8 @@ public final class Hunt {
                 case SUSPECTED -> "suspected: ";
                 case ALLOWED -> "allowed by its settings: ";
               }
+              + now.symptom()
+              + ". "
               + now.sentence());
     }
     return journal.record().causes().stream()

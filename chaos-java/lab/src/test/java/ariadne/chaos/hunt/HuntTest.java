@@ -298,8 +298,8 @@ final class HuntTest {
     assertThat(second.numbers().clusters()).isGreaterThan(first.numbers().clusters());
     assertThat(second.causes()).hasSizeGreaterThanOrEqualTo(first.causes().size());
     assertThat(told)
-        .noneMatch(
-            text -> names(first).stream().anyMatch(name -> text.equals("new: Found: " + name)));
+        .filteredOn(text -> text.startsWith("new: "))
+        .noneMatch(text -> names(first).stream().anyMatch(name -> text.endsWith("Found: " + name)));
   }
 
   @Test
