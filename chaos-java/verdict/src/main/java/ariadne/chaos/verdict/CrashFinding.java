@@ -35,7 +35,7 @@ public record CrashFinding(Standing standing, CrashCategory category, List<Crash
     return evidence.stream().mapToInt(CrashEvidence::states).sum();
   }
 
-  /** Of the suspicions, only a failed control or an unseen sync prevents a pass. */
+  /** A suspected finding prevents a pass only after a failed control or an unseen sync. */
   @Override
   public boolean affectsVerdict() {
     return failsTest()
