@@ -131,6 +131,22 @@ final class TestCommandEndToEndTest {
     assertThat(store.resolve("latest")).doesNotExist();
   }
 
+  @Test
+  void sigtermEndsTheTestWithoutAnErrorOrAVerdict() throws Exception {
+    assumeLab("namespaces");
+    Process test = start("namespaces", 60, "partition,pause,clock");
+    try (BufferedReader reader = test.inputReader()) {
+      awaitPause(test, reader);
+      test.toHandle().destroy(); // Process.destroy() would close the reader.
+      assertThat(reader.lines().toList())
+          .noneMatch(line -> line.matches(".*(failed|exited|Exception|ariadne:).*"));
+      assertThat(test.waitFor()).isEqualTo(143);
+    } finally {
+      test.destroyForcibly();
+    }
+    assertThat(store.resolve("latest")).doesNotExist();
+  }
+
   /** Waits until the test pauses a node. Returns all its processes half a second later. */
   private static List<ProcessHandle> awaitPause(Process test, BufferedReader reader)
       throws Exception {

@@ -12,6 +12,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.FaultyDisks;
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.NemesisEvent;
@@ -184,6 +185,7 @@ final class TestRunner {
     attempt(() -> runs.addAll(roundRuns.runs(clock, ops)));
     attempt(() -> unsynced.addAll(unsyncedFiles()));
     boolean sound = isSound();
+    JvmExit.blockIfBegun(); // Nodes that the exit has killed must not get a verdict.
     recorder.requireReadableAnswers();
     List<NemesisEvent> faults = nemesis.occurred();
     int restarts = (int) runs.stream().filter(run -> run.startNanos() > 0).count();
@@ -293,6 +295,7 @@ final class TestRunner {
     try {
       step.run();
     } catch (LabException e) {
+      JvmExit.blockIfBegun();
       event("the lab failed; checking what was recorded: " + e.getMessage());
       failure = failure == null ? e : failure;
     }

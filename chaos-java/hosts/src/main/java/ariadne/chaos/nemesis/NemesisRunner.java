@@ -1,5 +1,6 @@
 package ariadne.chaos.nemesis;
 
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.faults.CorruptionFault;
@@ -567,7 +568,9 @@ public final class NemesisRunner {
 
   private void recordFailure(Throwable thrown) {
     Throwable e = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-    LOG.error("nemesis: {}", e.toString());
+    if (!JvmExit.hasBegun()) {
+      LOG.error("nemesis: {}", e.toString());
+    }
     LOG.debug("nemesis", e);
     if (failure == null) {
       failure = e;

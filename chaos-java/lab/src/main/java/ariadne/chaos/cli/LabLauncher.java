@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.ExternalLab;
 import ariadne.chaos.lab.FaultCapability;
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.local.LocalLabChoice;
@@ -102,6 +103,8 @@ final class LabLauncher {
     } catch (IOException e) { // "No space left on device" does not say on which.
       throw new IOException(
           "the test in " + test.store().toAbsolutePath() + " can't go on: " + e.getMessage(), e);
+    } finally {
+      JvmExit.blockIfBegun();
     }
   }
 
