@@ -42,7 +42,7 @@ public final class FailoverDraw {
   private final Random random;
   private final FaultKind isolating;
 
-  /** All nodes. The one that has been connected for longest comes first: it probably leads. */
+  /** All nodes: the presumed leader, then the others by how long they have been connected. */
   private final List<String> nodes;
 
   private List<String> minority = List.of();
@@ -66,10 +66,17 @@ public final class FailoverDraw {
     return recoveriesUntilCrash <= 1;
   }
 
+  /** Aims the next step at this node, instead of the one that has been connected for longest. */
+  void presumeLeader(String node) {
+    if (nodes.remove(node)) {
+      nodes.addFirst(node);
+    }
+  }
+
   /** A step while the cluster acknowledges writes. A crash tests whether they are durable. */
   FailoverStep afterRecovery(boolean mayCrash, long failoverMillis) {
     List<String> quorum = majority();
-    rotate(nodes.getFirst());
+    rotate(chance(AIM_CHANCE));
     Optional<Fault> crash = Optional.empty();
     boolean crashesQuorum = mayCrash && isQuorumCrashDue();
     recoveriesUntilCrash--;
@@ -79,16 +86,16 @@ public final class FailoverDraw {
     } else if (mayCrash && chance(MINORITY_CRASH_CHANCE)) {
       crash = crash(FaultKind.KILL, minority);
     }
-    return step(crash, failoverMillis);
+    return step(crash, crash.isEmpty(), failoverMillis);
   }
 
   /**
    * A step that interrupts an election. A crash tests whether the voters remember it.
    *
-   * @param isJustWon whether the sender has probably just won, and no other node knows that yet
+   * @param isJustWon whether the leader has probably just won, and no other node knows that yet
    */
-  FailoverStep inElection(String sender, boolean isJustWon, boolean mayCrash, long failoverMillis) {
-    rotate(sender);
+  FailoverStep inElection(boolean isJustWon, boolean mayCrash, long failoverMillis) {
+    rotate(chance(AIM_CHANCE));
     Optional<Fault> crash = Optional.empty();
     if (mayCrash && chance(isJustWon ? VOTER_CRASH_CHANCE : ELECTION_CRASH_CHANCE)) {
       crash =
@@ -96,32 +103,38 @@ public final class FailoverDraw {
               random.nextBoolean() ? FaultKind.KILL : FaultKind.POWER,
               chance(WHOLE_QUORUM_CHANCE) ? majority() : List.of(oneOf(majority())));
     }
-    return step(crash, failoverMillis);
+    return step(crash, crash.isEmpty(), failoverMillis);
   }
 
-  /** A step whose time has come, although no write was acknowledged and no message points to it. */
-  FailoverStep inOutage(boolean mayCrash, long failoverMillis) {
-    return inElection(nodes.getFirst(), false, mayCrash, failoverMillis);
+  /** A step that isolates the presumed leader, and neither crashes nor pauses a node besides. */
+  FailoverStep inDuel(boolean hasRecovered, long failoverMillis) {
+    rotate(true);
+    recoveriesUntilCrash -= hasRecovered ? 1 : 0;
+    return step(Optional.empty(), false, failoverMillis);
   }
 
   private List<String> majority() {
     return nodes.stream().filter(node -> !minority.contains(node)).sorted().toList();
   }
 
-  /** Takes the next minority from the connected nodes, usually with the presumed leader. */
-  private void rotate(String leader) {
+  /** Takes the next minority from the connected nodes, with or without the leader. */
+  private void rotate(boolean isolatesLeader) {
+    String leader = nodes.getFirst();
     List<String> candidates = new ArrayList<>(majority());
     Collections.shuffle(candidates, random);
     candidates.remove(leader);
-    candidates.add(chance(AIM_CHANCE) ? 0 : candidates.size(), leader);
+    candidates.add(isolatesLeader ? 0 : candidates.size(), leader);
     boolean isSingle = hasOnlyShape(isolating, FaultTargets.ONE);
     minority = candidates.stream().limit(isSingle ? 1 : (nodes.size() - 1) / 2).sorted().toList();
     nodes.removeAll(minority);
     nodes.addAll(minority);
   }
 
-  private FailoverStep step(Optional<Fault> crash, long failoverMillis) {
-    CutDirection direction = direction(crash.isEmpty() && chance(ONE_WAY_CHANCE));
+  /**
+   * @param mayVary whether the cut may be one-way, and the minority paused behind it
+   */
+  private FailoverStep step(Optional<Fault> crash, boolean mayVary, long failoverMillis) {
+    CutDirection direction = direction(mayVary && chance(ONE_WAY_CHANCE));
     List<StepFault> faults = new ArrayList<>();
     Fault isolation =
         isolating == FaultKind.PARTITION ? partition(direction) : stop(isolating, minority);
@@ -135,7 +148,7 @@ public final class FailoverDraw {
           isolating == FaultKind.PARTITION ? faults.size() : 0,
           new StepFault(clockStep(failoverMillis), StepFault.WHOLE_STEP));
     }
-    if (crash.isEmpty()
+    if (mayVary
         && isolating == FaultKind.PARTITION
         && shapes.containsKey(FaultKind.PAUSE)
         && chance(PAUSE_CHANCE)) {

@@ -3,8 +3,10 @@ package ariadne.faults;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 
 /**
  * Decides when the failover pace isolates the next minority: soon after the other nodes have
@@ -26,11 +28,16 @@ public final class FailoverPacer {
    */
   private static final List<Integer> TURNS_AFTER_REST = List.of(3, 3, 3, 5);
 
-  /** This share of those elections is exempt from crashes, so that both cases are common. */
-  private static final double SPARE_CHANCE = 0.4;
+  /**
+   * This share of the catch-ups starts a duel: the leader and the next two winners are cut off in
+   * turn. A crash, pause or one-way cut drawn for each step would end nearly all such sequences.
+   */
+  private static final double DUEL_CHANCE = 0.5;
+
+  private static final int DUEL_INTERRUPTS = 2;
 
   /** The next election usually gets this many more turns, so its winner repairs part of a log. */
-  private static final List<Integer> FURTHER_TURNS = List.of(0, 2, 4, 4, 4, 6);
+  private static final List<Integer> FURTHER_TURNS = List.of(0, 2, 4, 4, 6, 6, 8);
 
   private static final double FOLLOW_UP_CHANCE = 0.8;
 
@@ -84,6 +91,9 @@ public final class FailoverPacer {
   private final long timeoutMillis;
   private final Deque<Long> failoverSamples = new ArrayDeque<>();
 
+  /** By connected node, since the recovery. A leader replicates every write, so it sends most. */
+  private final Map<String, Long> sentBytes = new TreeMap<>();
+
   private FailoverStep step = FailoverStep.REST;
   private StepPhase phase = StepPhase.OUTAGE;
   private long beganMillis;
@@ -97,9 +107,9 @@ public final class FailoverPacer {
   private boolean isInterlude;
 
   private boolean followsRest;
+  private boolean isDuel;
   private ElectionDetector election;
   private int turnToInterrupt;
-  private String sender = "";
   private int interruptsInARow;
   private boolean seesTraffic;
 
@@ -138,23 +148,27 @@ public final class FailoverPacer {
     if (step.restartsNodes()) {
       restartMillis += (hasRecovered ? recoveredMillis : nowMillis) - beganMillis;
     }
+    sentBytes.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .ifPresent(busiest -> draw.presumeLeader(busiest.getKey()));
+    sentBytes.clear();
     interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
-    boolean sparesVoters = followsRest && !hasRecovered && random.nextDouble() < SPARE_CHANCE;
-    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis && !sparesVoters;
+    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
     followsRest = isResting();
     isInterlude = false;
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
+      isDuel = false;
+    } else if (isDuel && (followsRest || !hasRecovered)) {
+      step = draw.inDuel(hasRecovered, failoverMillis());
     } else if (hasRecovered) {
       Optional<FailoverStep> interlude = step.resumed().or(() -> catchUp(mayCrash));
       isInterlude = interlude.isPresent();
       step = interlude.orElseGet(() -> draw.afterRecovery(mayCrash, failoverMillis()));
-    } else if (phase == StepPhase.ELECTION) {
-      step =
-          draw.inElection(
-              sender, WINNING_TURNS.contains(turnToInterrupt), mayCrash, failoverMillis());
+      isDuel = isResting() && random.nextDouble() < DUEL_CHANCE;
     } else {
-      step = draw.inOutage(mayCrash, failoverMillis());
+      boolean isJustWon = phase == StepPhase.ELECTION && WINNING_TURNS.contains(turnToInterrupt);
+      step = draw.inElection(isJustWon, mayCrash, failoverMillis());
     }
     phase = StepPhase.CHANGING;
     return Optional.of(step);
@@ -189,7 +203,7 @@ public final class FailoverPacer {
     boolean knowsFailover = !failoverSamples.isEmpty() || recoveries >= MAX_SAMPLES;
     boolean mayInterrupt =
         knowsFailover
-            && interruptsInARow < MAX_INTERRUPTS_IN_A_ROW
+            && interruptsInARow < (isDuel ? DUEL_INTERRUPTS : MAX_INTERRUPTS_IN_A_ROW)
             && availableMillis >= CRITICAL_SHARE * (nowMillis + failoverMillis);
     if (step.isOneWay()) {
       dueMillis = nowMillis + 2 * failoverMillis;
@@ -198,7 +212,7 @@ public final class FailoverPacer {
     // Only a recovery shows the damage of earlier interruptions, so further ones get rarer.
     double chance =
         isFollowUp || followsRest ? FOLLOW_UP_CHANCE : INTERRUPT_CHANCE / (1 + interruptsInARow);
-    if (mayInterrupt && random.nextDouble() < chance) {
+    if (mayInterrupt && (isDuel || random.nextDouble() < chance)) {
       turnToInterrupt =
           isFollowUp
               ? previousTurn + draw.oneOf(FURTHER_TURNS)
@@ -237,7 +251,8 @@ public final class FailoverPacer {
   private double lingerMillis() {
     long scaleMillis = Math.min(failoverMillis(), MAX_LINGER_MILLIS);
     if (isInterlude) {
-      return scaleMillis * INTERLUDE_LENGTH;
+      // A duel needs current logs, and a busy node catches up slowly.
+      return isDuel ? scaleMillis : scaleMillis * INTERLUDE_LENGTH;
     } else if (isResting()) {
       return WARM_UP_MILLIS;
     }
@@ -259,15 +274,19 @@ public final class FailoverPacer {
   /** Data is about to pass a link. Returns whether it must wait for the next step, now due. */
   public boolean onData(DirectedLink link, int bytes, long nowMillis) {
     seesTraffic = true;
+    if (step.minority().contains(link.from()) || step.minority().contains(link.to())) {
+      return false;
+    }
+    if (phase == StepPhase.AVAILABLE) {
+      sentBytes.merge(link.from(), (long) bytes, Long::sum);
+    }
     if (phase != StepPhase.OUTAGE
         || turnToInterrupt == 0
-        || step.minority().contains(link.from())
-        || step.minority().contains(link.to())
         || election.turnOf(link, bytes, nowMillis) != turnToInterrupt) {
       return false;
     }
     phase = StepPhase.ELECTION;
-    sender = link.from();
+    draw.presumeLeader(link.from());
     dueMillis = nowMillis;
     return true;
   }

@@ -41,6 +41,8 @@ final class FailoverPacerTest {
         } else if (connected.contains(leader)) {
           availableMillis += TICK_MILLIS;
           pacer.onWrite(leader, now - 1, now);
+          String follower = connected.get(connected.getFirst().equals(leader) ? 1 : 0);
+          pacer.onData(new DirectedLink(leader, follower), 100, now);
         } else if (now - changedMillis >= timeoutMillis) {
           elections++;
           List<String> before =
@@ -94,6 +96,49 @@ final class FailoverPacerTest {
       assertThat(isolatedShare).as("seed %d", seed).isBetween(0.7, 0.9);
       assertThat(cluster.steps).doesNotContainSequence(FailoverStep.REST, FailoverStep.REST);
     }
+  }
+
+  @Test
+  void theNodeThatSendsMostIsUsuallyIsolated() {
+    for (String leader : THREE) {
+      int hits = 0;
+      for (int seed = 0; seed < 100; seed++) {
+        FailoverPacer pacer = pacer(seed, ALL, THREE, false);
+        DirectedLink link = new DirectedLink(leader, leader.equals("n1") ? "n2" : "n1");
+        pacer.onData(link.reversed(), 10_000, 1); // What a deposed leader had queued.
+        pacer.onWrite("", 1, 2);
+        pacer.onData(link, 200, 3);
+        pacer.onData(link.reversed(), 50, 4);
+        pacer.onData(link.reversed(), 50, 5);
+        hits += pacer.poll(2_000).orElseThrow().minority().contains(leader) ? 1 : 0;
+      }
+      assertThat(hits).as(leader).isBetween(75, 95);
+    }
+  }
+
+  @Test
+  void twoLeadersOftenDuelAfterACatchUp() {
+    int rests = 0;
+    int duels = 0;
+    for (int seed = 0; seed < 30; seed++) {
+      List<FailoverStep> steps = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, 300).steps;
+      for (int i = 0; i + 3 < steps.size(); i++) {
+        if (steps.get(i).equals(FailoverStep.REST)) {
+          rests++;
+          duels += steps.subList(i + 1, i + 4).stream().allMatch(it -> isOnlyACut(it)) ? 1 : 0;
+        }
+      }
+    }
+    assertThat((double) duels / rests).isBetween(0.35, 0.65);
+  }
+
+  private static boolean isOnlyACut(FailoverStep step) {
+    return !step.isOneWay()
+        && step.faults().stream()
+            .map(it -> it.fault().kind())
+            .filter(kind -> kind != FaultKind.CLOCK)
+            .toList()
+            .equals(List.of(FaultKind.PARTITION));
   }
 
   @Test
