@@ -106,6 +106,9 @@ public final class FailoverPacer {
   /** Whether the step only resumes the minority or lets it catch up, and so needs no failover. */
   private boolean isInterlude;
 
+  /** If so, the node that stayed connected leads, whichever sends most. */
+  private boolean missedLeader;
+
   private boolean followsRest;
   private boolean isDuel;
   private ElectionDetector election;
@@ -263,7 +266,8 @@ public final class FailoverPacer {
   private void countRecovery(long outageMillis) {
     recoveries++;
     slowestMillis = Math.max(slowestMillis, outageMillis);
-    if (outageMillis >= MIN_FAILOVER_MILLIS && !step.restartsNodes()) {
+    missedLeader = outageMillis < MIN_FAILOVER_MILLIS;
+    if (!missedLeader && !step.restartsNodes()) {
       failoverSamples.addLast(outageMillis);
       if (failoverSamples.size() > MAX_SAMPLES) {
         failoverSamples.removeFirst();
@@ -277,7 +281,7 @@ public final class FailoverPacer {
     if (step.minority().contains(link.from()) || step.minority().contains(link.to())) {
       return false;
     }
-    if (phase == StepPhase.AVAILABLE) {
+    if (phase == StepPhase.AVAILABLE && !missedLeader) {
       sentBytes.merge(link.from(), (long) bytes, Long::sum);
     }
     if (phase != StepPhase.OUTAGE

@@ -117,6 +117,23 @@ final class FailoverPacerTest {
   }
 
   @Test
+  void aBusyFollowerDoesNotAttractEveryCut() {
+    int hits = 0;
+    for (int seed = 0; seed < 100; seed++) {
+      FailoverPacer pacer = pacer(seed, "partition:symmetric", THREE, false);
+      List<String> minority = List.of();
+      for (int now = 0; now < 10_000 && !minority.contains("n1"); now += 2_000) {
+        pacer.onWrite("n1", now + 1, now + 2);
+        pacer.onData(new DirectedLink(minority.contains("n2") ? "n3" : "n2", "n1"), 100, now + 3);
+        minority = pacer.poll(now + 2_000).orElseThrow().minority();
+        pacer.began(now + 2_000);
+      }
+      hits += minority.contains("n1") ? 1 : 0;
+    }
+    assertThat(hits).isGreaterThan(85);
+  }
+
+  @Test
   void twoLeadersOftenDuelAfterACatchUp() {
     int rests = 0;
     int duels = 0;
