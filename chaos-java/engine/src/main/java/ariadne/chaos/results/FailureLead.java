@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LostWrites;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.report.ReportFormatter;
@@ -12,13 +13,17 @@ import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.checker.history.History;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
+import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
+import ariadne.faults.Grudge;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -89,36 +94,64 @@ public record FailureLead(
     Optional<Call> lost =
         LostWrites.shownBy(found, test.evidence().history().lost())
             .filter(write -> finding.type() == FindingType.LOST_WRITES);
-    List<Call> subjects =
-        lost.or(() -> Optional.ofNullable(found.culprit()))
-            .map(List::of)
-            .orElse(found.operations());
-    List<String> nodes =
-        subjects.stream().flatMap(call -> node(call).stream()).distinct().sorted().toList();
-    if (nodes.isEmpty()) {
+    if (lost.isEmpty()) {
+      return ofCounterexample(
+          found,
+          test.analysis().history(),
+          test.workload().model(),
+          test.recorded().faults(),
+          test.recorded().cutLinks());
+    }
+    List<Call> write = List.of(lost.get());
+    TimeSpan since = new TimeSpan(lost.get().invokedNanos(), span(write, found).endNanos());
+    return ofCalls(test.text().name(finding), write, loss(lost.get()), faultText(test), since);
+  }
+
+  /**
+   * Describes a counterexample of any history; the Jepsen suite calls this, too. Empty if its
+   * operations name no node.
+   *
+   * @param cutLinks of the partitions that did not leak
+   */
+  public static Optional<FailureLead> ofCounterexample(
+      Counterexample found,
+      History history,
+      SequentialModel model,
+      List<InjectedFault> faults,
+      Map<InjectedFault, Grudge> cutLinks) {
+    List<Call> subjects = found.culprit() == null ? found.operations() : List.of(found.culprit());
+    if (nodes(subjects).isEmpty()) {
       return Optional.empty();
     }
     String predicate =
-        lost.map(FailureLead::loss)
-            .or(
-                () ->
-                    new CounterexampleOperations(
-                            found, test.analysis().history(), test.workload().model())
-                        .contradicted()
-                        .flatMap(earlier -> contradiction(found, earlier)))
+        new CounterexampleOperations(found, history, model)
+            .contradicted()
+            .flatMap(earlier -> contradiction(found, earlier))
             .orElseGet(() -> responses(found.kind(), subjects));
-    TimeSpan window = span(Stream.concat(subjects.stream(), found.operations().stream()).toList());
-    TimeSpan at = span(subjects);
+    return ofCalls(
+        FindingText.name(found.kind()),
+        subjects,
+        predicate,
+        new NodeFaultText(faults, cutLinks),
+        span(subjects, found));
+  }
+
+  private static Optional<FailureLead> ofCalls(
+      String anomaly,
+      List<Call> subjects,
+      String predicate,
+      NodeFaultText faults,
+      TimeSpan window) {
+    List<String> nodes = nodes(subjects);
+    if (nodes.isEmpty()) {
+      return Optional.empty();
+    }
     return Optional.of(
         new FailureLead(
-            lost.isPresent() ? test.text().name(finding) : FindingText.name(found.kind()),
+            anomaly,
             nodes,
             FindingText.plain(ReportFormatter.listed(nodes) + " " + predicate + "."),
-            faultText(test)
-                .around(
-                    nodes,
-                    at,
-                    lost.isPresent() ? new TimeSpan(at.startNanos(), window.endNanos()) : window)));
+            faults.around(nodes, span(subjects), window)));
   }
 
   private static String loss(Call write) {
@@ -184,6 +217,14 @@ public record FailureLead(
 
   private static Optional<String> node(Call call) {
     return Optional.ofNullable(call.completion()).map(it -> it.node());
+  }
+
+  private static List<String> nodes(List<Call> calls) {
+    return calls.stream().flatMap(call -> node(call).stream()).distinct().sorted().toList();
+  }
+
+  private static TimeSpan span(List<Call> subjects, Counterexample found) {
+    return span(Stream.concat(subjects.stream(), found.operations().stream()).toList());
   }
 
   private static TimeSpan span(List<Call> calls) {

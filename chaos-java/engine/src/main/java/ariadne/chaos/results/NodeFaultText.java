@@ -130,7 +130,8 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
       case CLOCK -> "had clock skew";
       case DISK -> "had a disk fault";
       case CORRUPTION -> "had its data corrupted";
-      case MEMBERSHIP -> "was replaced";
+      case LOSS -> "had unreliable links";
+      case MEMBERSHIP -> "was in a membership change";
       case LEAD -> "was in forced elections";
       default -> "was " + kind.traits().done();
     };
