@@ -21,7 +21,8 @@
   ;; The build removes the jars of earlier versions from these directories.
   (let [places [["node-java/node/target" #".*(?<!-tests)[.]jar"]
                 ["node-java/node/target/lib" #".*[.]jar"]
-                ["chaos-java/databases/target/lib" #"(ariadne-(checker|faults|report)|d3)-.*"]]]
+                ["chaos-java/databases/target/lib"
+                 #"(ariadne-(checker|faults|report|verdict|engine)|d3)-.*"]]]
     (when (some (comp empty? jars) places)
       (leiningen.core.main/warn "building Ariadne ...")
       (run-program "node-java/archive/deployable"))

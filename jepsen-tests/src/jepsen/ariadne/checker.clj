@@ -156,25 +156,33 @@
        :why (explanation (results k))})))
 
 (defn summary
-  "One line for each verdict."
+  "One line for each verdict. Only the report says how a history was proved valid."
   [results]
   (for [{:keys [title valid? why]} (verdicts results)]
-    (str "  " title ": " (verdict valid?) (some->> why (str ": ")))))
+    (str "  " title ": " (verdict valid?) (when-not (true? valid?) (some->> why (str ": "))))))
 
 (defn- wrapped
   "Breaks a line at spaces to fit 80 columns, and indents what follows a break."
   [line]
   (str/join "\n    " (map second (re-seq #"(?m)(.{1,76}|\S+)(?: |$)" line))))
 
+(defn- brief-lines
+  "Loads the lab's code only now, so that the verdict does not depend on it."
+  [test ops results]
+  (try (some->> (seq ((requiring-resolve 'jepsen.ariadne.brief/lines) test ops results))
+                (into [""]))
+       (catch Throwable e (warn e "can't summarize the verdict"))))
+
 (defn conclusion
   "The verdict for people. `directory` has the results of the test, and `page` is the report's file
   or the exception that prevented it. Paths are never wrapped."
-  [tested results directory page]
+  [{:keys [tested] :as test} ops results directory page]
   (str/join "\n" (concat (map wrapped (concat [(str "Tested: " (deployment/describe tested))]
                                               (coverage/lines results)
-                                              ["Verdicts, side by side:"]
-                                              (summary results)))
-                         [(str "Charts and results:\n    " directory)
+                                              ["" "Verdicts, side by side:"]
+                                              (summary results)
+                                              (brief-lines test ops results)))
+                         [(str "\nCharts and results:\n    " directory)
                           (if (instance? Throwable page)
                             (wrapped (str "The report was not written: " page))
                             (str "Report:\n    " page))])))
@@ -195,5 +203,6 @@
             directory (.getCanonicalPath (store/path test))
             page (try (write-page! directory test history results)
                       (catch Throwable e (warn e "can't write the report") e))]
-        (info (reset! last-conclusion (conclusion (:tested test) results directory page)))
+        (info (reset! last-conclusion
+                      (conclusion test (operations history) results directory page)))
         results))))

@@ -10,6 +10,8 @@
    :bump-clock :clock, :strobe-clock :clock, :drift-clock :clock, :damage :damage
    :replace-member :membership, :remove-member :membership, :add-member :membership})
 
+(def kinds "All kinds of faults." (set (vals kind-started-by)))
+
 (def ^:private kind-stopped-by
   {:stop-partition :partition, :start :kill, :resume :pause, :stop-packet :packet
    :reset-clock :clock})
@@ -49,20 +51,25 @@
 (defn injected-faults
   "As `windows`, but also the faults that are not :observed?."
   [history]
-  (for [[[_ fault] & later] (take-while seq (iterate rest (nemesis-calls history)))
+  (for [[[request fault] & later] (take-while seq (iterate rest (nemesis-calls history)))
         :let [kind (kind-started-by (:f fault))]
-        :when (and kind (injected? fault))]
+        :when (and kind (injected? fault))
+        :let [[end healed] (if (#{:damage :membership} kind)
+                             (repeat (+ (:time fault) aftermath-nanos))
+                             (map :time (or (ending-call kind fault later)
+                                            (repeat (last history)))))]]
     {:kind      kind
      :op        fault
      :observed? (observed? fault later)
+     :requested (:time request)
      :start     (:time fault)
-     :end       (if (#{:damage :membership} kind)
-                  (+ (:time fault) aftermath-nanos)
-                  (:time (or (first (ending-call kind fault later)) (last history))))}))
+     :end       end
+     :healed    healed}))
 
 (defn windows
   "The faults whose effect was observed, as {:kind :op :start :end}, in nanoseconds. A fault is
-  active from :op, the completion of its operation, to the invocation of the one that ends it."
+  active from :op, the completion of its operation, to the invocation of the one that ends it.
+  It may also be active during those two operations: from :requested, and until :healed."
   [history]
   (filter :observed? (injected-faults history)))
 

@@ -7,6 +7,7 @@
             [clojure.tools.logging :refer [warn]]
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.clock :as clock]
+            [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.deployment :as deployment]
@@ -27,7 +28,7 @@
             [jepsen.store :as store]
             [jepsen.util :as util]))
 
-(def faults #{:partition :kill :pause :clock :membership :packet :damage})
+(def faults coverage/kinds)
 (def standard [:partition :kill :pause :clock])
 
 (def bands

@@ -3,13 +3,14 @@
   (:require
    [clojure.java.io :as io]
    [clojure.string :as str]
+   [jepsen.ariadne.brief :as brief]
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page-faults :as page-faults])
   (:import
    (ariadne.chaos.page CounterexampleOperations HistorySpans)
-   (ariadne.chaos.report Exercise FileLink ReportData ReportPage ReportVerdict TestFacts TestRecord TestTitle TimeSpan VerdictKind)
+   (ariadne.chaos.report Exercise FileLink ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief RunReport$CoverageNote TestFacts TestRecord TestTitle TimeSpan VerdictKind)
    (java.time OffsetDateTime)
    (java.util Optional OptionalLong)))
 
@@ -28,13 +29,18 @@
       :else  (str (count failures) " of " checked " keys not linearizable: "
                   (str/join ", " (sort failures)) "."))))
 
-(defn- verdict [test results verdicts]
+(defn- verdict [test history results verdicts]
   (ReportVerdict. (kind (:valid? results))
                   (str/capitalize (word (:valid? results)))
                   (str "Jepsen tested " (deployment/describe (dissoc (:tested test) :sha256)) ".")
                   (for [{:keys [title valid?] :as part} verdicts]
                     (ReportVerdict. (kind valid?) (str title ": " (word valid?))
-                                    (explanation results part)))))
+                                    (explanation results part)))
+                  (ReportVerdict$VerdictBrief.
+                    (vec (brief/failure history results))
+                    (for [[label text] (brief/limits test history results)]
+                      (RunReport$CoverageNote. label text))
+                    "")))
 
 (defn- counterexample [results]
   (let [{found :counterexample, :keys [history model]} (meta (:ariadne results))]
@@ -93,7 +99,7 @@
       (ReportData. (TestTitle. (:name test) (name (:workload test)) (:concurrency test)
                                (OptionalLong/empty) (str (:version (:tested test))))
                    (test-record test history ops)
-                   (verdict test results verdicts)
+                   (verdict test history results verdicts)
                    (counterexample results)
                    (TestFacts. (counts :ok 0) (counts :fail 0) (counts :info 0)
                                TestFacts/NOT_SEARCHED [])

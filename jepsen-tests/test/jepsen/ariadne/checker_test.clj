@@ -26,7 +26,7 @@
 
 (deftest the-summary-has-all-verdicts
   (is (= ["  Knossos: valid"
-          "  Ariadne's checker: valid: the order is a linearization"]
+          "  Ariadne's checker: valid"]
          (ariadne/summary {:valid? true
                            :knossos {:valid? true, :results {}, :failures []}
                            :perf {:valid? true}
@@ -50,8 +50,8 @@
                                      :counterexample {:sentence "Key 3: a read of 5."}}}))))
 
 (deftest a-valid-verdict-quotes-the-step-that-decided
-  (is (= ["  Ariadne's checker: valid: all keys"]
-         (ariadne/summary
+  (is (= ["all keys"]
+         ((comp (partial map :why) ariadne/verdicts)
            {:ariadne {:valid? true
                       :rungs [{:rung "integrity", :outcome :passed, :words "the chains agree"}
                               {:rung "witness", :outcome :failed, :words "not a linearization"}

@@ -47,8 +47,9 @@
 (def ^:private rejected {:valid? false, :results {7 {}, 8 {}}, :failures [7]})
 
 (deftest shows-verdicts-then-counterexample-charts-and-files
-  (let [html (page-of (apply history (conj writes [:ok :read [7 1]])) false rejected)]
-    (is (nil? (missing html "<h1>Invalid</h1>" "Knossos: invalid" "1 of 2 keys" "Ours: invalid"
+  (let [html (page-of (apply history (conj writes [:ok :read [7 1] {:node "n3"}])) false rejected)]
+    (is (nil? (missing html "<h1>Invalid</h1>" "Stale read: n3 returned 1"
+                       "Knossos: invalid" "1 of 2 keys" "Ours: invalid"
                        ">Counterexample</h2>" "all on key 7" "id=\"charts\"" "\"./results.edn"
                        "\"./independent/7/linear.svg" "\"./rate.png" "\"allPoints\":3")))
     (doseq [unknown ["clock-skew.png" "<li>seed" "of the time available" "node restart"]]

@@ -5,8 +5,8 @@
             [clojure.string :as str]
             [clojure.test :as test]))
 
-(def without-jepsen '[anomalies conversions coverage database deployment effects grudge inventory
-                      logs operations own-checker page targets])
+(def without-jepsen '[anomalies brief conversions coverage database deployment effects grudge
+                      inventory logs operations own-checker page targets])
 (def with-jepsen '[checker client clock generator knossos last-reads members nemesis options outside
                    preflight transactions])
 
