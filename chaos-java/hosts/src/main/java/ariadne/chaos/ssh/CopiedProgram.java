@@ -223,6 +223,11 @@ record CopiedProgram(
   }
 
   @Override
+  public String restoration() {
+    return "the disk space of the test";
+  }
+
+  @Override
   public void release() {
     removeAll(machine);
   }

@@ -2,32 +2,47 @@ package ariadne.chaos.ssh;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.command.ShellQuotes;
+import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * Ariadne's node as Ansible installed it. A test deletes its data, and leaves it running.
+ * Ariadne's node as Ansible installed it. During a test, a drop-in in /run makes its unit run with
+ * another config, secret, data directory and log, as in the Jepsen suite. The deployed files stay
+ * as they are.
  *
- * <p>During a test systemd does not restart the node: a drop-in file in /run sets {@code
- * Restart=no}. So the lab sees every crash, and a killed node stays down until the lab starts it.
+ * <p>The drop-in also sets {@code Restart=no}, so that the lab sees every crash, and a killed node
+ * stays down until the lab starts it.
  */
 final class DeployedProgram implements RemoteProgram {
   private static final String DROP_INS = "/run/systemd/system/" + Deployment.UNIT + ".d";
   private static final String DROP_IN = DROP_INS + "/90-ariadne-lab.conf";
-  private static final String ENVIRONMENT = "/etc/ariadne/lab.env";
-  // The last value of a setting counts. So the lab appends its settings below this marker, and
-  // later removes the marker with everything after it.
-  private static final String LAB_SETTINGS_MARKER = "# For a test that runs; it takes this away.";
-  private static final String REMOVE_LAB_SETTINGS =
-      "sed -i '/^" + LAB_SETTINGS_MARKER + "$/,$d' " + Deployment.CONFIG;
+  private static final String JEPSEN_DROP_IN = DROP_INS + "/jepsen.conf";
+  private static final String BACKUP_UNIT = "ariadne-backup.service";
+  private static final String BACKUP_DROP_INS = "/run/systemd/system/" + BACKUP_UNIT + ".d";
+
+  /** Written first and removed last: it marks the directory and the log as those of a test. */
+  private static final String CONFIG = "/etc/ariadne/lab.properties";
+
+  private static final String HOME = "/var/lib/ariadne/lab";
+  private static final String LOG = "/var/log/ariadne/lab.log";
+
+  /** Releases before 0.6.0 appended their settings to the deployed config, below this line. */
+  private static final String OLD_MARKER = "^# For a test that runs; it takes this away.$";
+
   private static final long FORMAT_TIMEOUT_MILLIS = 60_000;
 
   private final SshMachine machine;
   private final Deployment deployment;
-  private final int snapshotBlocks;
+  private final TestClusterSettings settings;
 
   /** The program without symbolic links. Its path contains the version. */
   private final String release;
@@ -35,26 +50,43 @@ final class DeployedProgram implements RemoteProgram {
   private boolean formatted;
 
   /**
-   * @param snapshotBlocks how many blocks the node applies between two snapshots; 0 for the value
-   *     in its config file
+   * The settings that all nodes of a test share.
+   *
+   * @param secret differs from the deployed one, so that nodes of the two clusters never connect
+   * @param snapshotBlocks blocks between two snapshots; 0 for the deployed value
    */
-  DeployedProgram(SshMachine machine, Deployment deployment, int snapshotBlocks) {
+  record TestClusterSettings(String name, String secret, int snapshotBlocks) {}
+
+  DeployedProgram(SshMachine machine, Deployment deployment, TestClusterSettings settings) {
     this.machine = machine;
     this.deployment = deployment;
-    this.snapshotBlocks = snapshotBlocks;
+    this.settings = settings;
     release = machine.run("readlink -f " + ShellQuotes.quote(deployment.program()));
   }
 
   /**
    * Finds the node on each machine.
    *
+   * @param keepsName whether the test's cluster gets the deployed name, which the health checks of
+   *     upgrade.yml send. Under another name, it rejects the clients of the deployment
    * @throws LabException unless they form one cluster
    */
-  static List<RemoteProgram> on(List<SshMachine> machines, int snapshotBlocks) {
+  static List<RemoteProgram> on(List<SshMachine> machines, int snapshotBlocks, boolean keepsName) {
     List<String> nodes = machines.stream().map(SshMachine::name).toList();
     List<RemoteProgram> programs = new ArrayList<>();
+    List<Deployment> deployments = machines.stream().map(Deployment::readFrom).toList();
+    String clusterId = deployments.getFirst().clusterId();
+    TestClusterSettings settings =
+        new TestClusterSettings(
+            keepsName ? clusterId : "lab-" + randomHex(4),
+            "id=" + randomHex(16) + "\nkey=" + randomHex(32) + "\n",
+            snapshotBlocks);
     for (SshMachine machine : machines) {
-      Deployment deployment = Deployment.readFrom(machine);
+      Deployment deployment = deployments.get(machines.indexOf(machine));
+      if (machine.attempt("[ ! -e " + HOME + " ]").exitCode() != 0) {
+        throw new LabException(
+            machine.host() + ": the test needs " + HOME + ", which no test created; move it away");
+      }
       if (!deployment.members().keySet().equals(Set.copyOf(nodes))) {
         throw new LabException(
             "%s: %s names the members %s, the inventory %s"
@@ -64,8 +96,7 @@ final class DeployedProgram implements RemoteProgram {
                     String.join(", ", deployment.members().keySet()),
                     String.join(", ", nodes)));
       }
-      programs.add(new DeployedProgram(machine, deployment, snapshotBlocks));
-      String clusterId = programs.getFirst().clusterId();
+      programs.add(new DeployedProgram(machine, deployment, settings));
       if (!deployment.clusterId().equals(clusterId)) {
         throw new LabException(
             "%s belongs to the cluster \"%s\", %s to \"%s\"; deploy them all, by %s"
@@ -80,6 +111,12 @@ final class DeployedProgram implements RemoteProgram {
     return programs;
   }
 
+  private static String randomHex(int bytes) {
+    byte[] random = new byte[bytes];
+    new SecureRandom().nextBytes(random);
+    return HexFormat.of().formatHex(random);
+  }
+
   @Override
   public String unit() {
     return Deployment.UNIT;
@@ -87,7 +124,7 @@ final class DeployedProgram implements RemoteProgram {
 
   @Override
   public String log() {
-    return Deployment.LOG;
+    return LOG;
   }
 
   @Override
@@ -97,7 +134,7 @@ final class DeployedProgram implements RemoteProgram {
 
   @Override
   public String clusterId() {
-    return deployment.clusterId();
+    return settings.name();
   }
 
   @Override
@@ -122,24 +159,67 @@ final class DeployedProgram implements RemoteProgram {
 
   @Override
   public void prepare(Map<String, String> clockVariables) {
+    machine.run("umask 022 && " + SshMachine.replaceFile(CONFIG, config()) + " && : >" + LOG);
     machine.run(
-        """
-        mkdir -p %s
-        printf '[Unit]\\nStartLimitIntervalSec=0\\n[Service]\\nRestart=no\\n' >%s
-        systemctl daemon-reload\
-        """
-            .formatted(DROP_INS, DROP_IN));
-    machine.run("rm -rf " + deployment.data());
+        "mkdir -p %s %s && %s && %s && systemctl daemon-reload"
+            .formatted(
+                DROP_INS,
+                BACKUP_DROP_INS,
+                SshMachine.replaceFile(DROP_IN, dropIn(clockVariables)),
+                SshMachine.replaceFile(
+                    BACKUP_DROP_INS + "/90-ariadne-lab.conf",
+                    "[Unit]\nConditionPathExists=!" + DROP_IN + "\n")));
+    if (machine
+            .attempt("systemctl show -p ExecStart " + unit() + " | grep -qF " + CONFIG)
+            .exitCode()
+        != 0) {
+      throw new LabException(
+          machine.host()
+              + ": another drop-in overrides ExecStart, so the test would use the deployed data;"
+              + " see systemctl cat "
+              + unit());
+    }
+    // A running backup retries, and could export the chain of the test.
     machine.run(
-        REMOVE_LAB_SETTINGS
-            + (snapshotBlocks == 0
-                ? ""
-                : " && printf '%%s\\n' '%s' snapshot.blocks=%s >>%s"
-                    .formatted(LAB_SETTINGS_MARKER, snapshotBlocks, Deployment.CONFIG)));
-    StringBuilder lines = new StringBuilder();
-    clockVariables.forEach((name, value) -> lines.append(name + "=" + value + "\n"));
-    machine.run(SshMachine.replaceFile(ENVIRONMENT, lines.toString()));
+        "systemctl stop " + BACKUP_UNIT + " || [ $? = 5 ]", SystemdUnit.STOP_TIMEOUT_MILLIS);
+    // The secret goes to the command's input, because errors quote commands.
+    machine.stream(
+        "umask 077 && mkdir %1$s && cat >%1$s/cluster.secret && chown -hR %2$s: %1$s"
+            .formatted(HOME, ShellQuotes.quote(deployment.user())),
+        new ByteArrayInputStream(settings.secret().getBytes(StandardCharsets.UTF_8)),
+        OutputStream.nullOutputStream());
     formatted = false;
+  }
+
+  /** The etcd port stays closed, because its clients could not tell the two clusters apart. */
+  private String config() {
+    Map<String, String> config = new TreeMap<>(deployment.config());
+    config.keySet().removeIf(key -> key.matches("secret|id|known|client\\.urls|etcd\\..*"));
+    config.put("cluster", settings.name());
+    config.put("data", HOME + "/data");
+    if (settings.snapshotBlocks() != 0) {
+      config.put("snapshot.blocks", Integer.toString(settings.snapshotBlocks()));
+    }
+    StringBuilder text = new StringBuilder();
+    config.forEach((key, value) -> text.append(key + "=" + value.replace("\\", "\\\\") + "\n"));
+    return text.toString();
+  }
+
+  private String dropIn(Map<String, String> variables) {
+    StringBuilder text =
+        new StringBuilder(
+            """
+        [Unit]
+        StartLimitIntervalSec=0
+        [Service]
+        Restart=no
+        StandardOutput=append:%s
+        ExecStart=
+        ExecStart=%s
+        """
+                .formatted(LOG, deployment.command().replace(Deployment.CONFIG, CONFIG)));
+    variables.forEach((name, value) -> text.append("Environment=" + name + "=" + value + "\n"));
+    return text.toString();
   }
 
   @Override
@@ -157,7 +237,7 @@ final class DeployedProgram implements RemoteProgram {
     RootShell.CommandResult result =
         machine.attempt(
             "runuser -u %s -- %s format --config %s"
-                .formatted(deployment.user(), deployment.program(), Deployment.CONFIG),
+                .formatted(deployment.user(), deployment.program(), CONFIG),
             FORMAT_TIMEOUT_MILLIS);
     if (result.exitCode() != 0) {
       throw new LabException(
@@ -168,17 +248,76 @@ final class DeployedProgram implements RemoteProgram {
 
   @Override
   public void fetch(Path directory) {
-    machine.fetchTail(Deployment.CONFIG, 0, directory.resolve("node.properties"));
-    machine.fetch(deployment.data(), directory.resolve("data"));
+    machine.fetchTail(CONFIG, 0, directory.resolve("node.properties"));
+    if (formatted) {
+      machine.fetch(HOME + "/data", directory.resolve("data"));
+    }
   }
 
-  /** Starts the node with its own settings, and lets systemd restart it again. */
+  @Override
+  public String restoration() {
+    return unit() + " with its own data";
+  }
+
   @Override
   public void release() {
-    machine.run(REMOVE_LAB_SETTINGS);
-    machine.run(
-        "rm -f %s %s; rmdir --ignore-fail-on-non-empty %s; systemctl daemon-reload"
-            .formatted(ENVIRONMENT, DROP_IN, DROP_INS));
-    machine.run("systemctl start " + unit(), SystemdUnit.START_TIMEOUT_MILLIS);
+    restore(machine, true);
+  }
+
+  /**
+   * Stops the node that a killed lab or Jepsen test has left, and removes Jepsen's netem queues.
+   *
+   * @return whether there was such a test
+   */
+  static boolean stopAbandonedTest(SshMachine machine) {
+    return machine
+        .run(
+            """
+        [ -e %1$s ] || [ -e %2$s ] || exit 0
+        [ ! -e %2$s ] || for dev in $(ls /sys/class/net); do
+          if tc qdisc show dev $dev | grep -q 'netem 40: parent 1:4'; then
+            tc qdisc del dev $dev root
+          fi
+        done
+        systemctl kill --signal=CONT %3$s
+        %4$s && echo stopped\
+        """
+                .formatted(
+                    DROP_IN,
+                    JEPSEN_DROP_IN,
+                    Deployment.UNIT,
+                    SystemdUnit.stopCommand(Deployment.UNIT)),
+            SystemdUnit.STOP_TIMEOUT_MILLIS)
+        .endsWith("stopped");
+  }
+
+  /**
+   * Removes the files of the lab and of the Jepsen suite. It is one command, which the machine
+   * completes even if the lab dies.
+   *
+   * @param starts whether a test has stopped the deployed node
+   */
+  static void restore(SshMachine machine, boolean starts) {
+    String removeFiles =
+        """
+        for test in lab jepsen; do
+          [ -e /etc/ariadne/$test.properties ] || [ -e %1$s/$test.conf ] || continue
+          rm -rf --one-file-system /var/lib/ariadne/$test /var/log/ariadne/$test.log &&
+            rm -f /etc/ariadne/$test.properties
+        done
+        rm -f /etc/ariadne/lab.env
+        ! grep -qs '%2$s' %3$s || sed -i '/%2$s/,$d' %3$s
+        """
+            .formatted(DROP_INS, OLD_MARKER, Deployment.CONFIG);
+    String start =
+        """
+        for directory in %s %s; do
+          rm -f $directory/90-ariadne-lab.conf $directory/jepsen.conf
+          rmdir $directory 2>/dev/null
+        done
+        systemctl daemon-reload && systemctl restart %s\
+        """
+            .formatted(DROP_INS, BACKUP_DROP_INS, Deployment.UNIT);
+    machine.run(removeFiles + (starts ? start : ""), SystemdUnit.STOP_TIMEOUT_MILLIS);
   }
 }

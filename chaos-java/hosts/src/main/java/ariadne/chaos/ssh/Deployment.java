@@ -13,15 +13,22 @@ import java.util.stream.Collectors;
  *
  * @param program the program of the node
  * @param user the user that runs it
- * @param clusterId from the config file
- * @param data the data directory
+ * @param command the command line of the unit, which may select a mutant
+ * @param config the settings in the config file
  * @param members the hosts of all nodes by name, as this machine reaches them
  */
 record Deployment(
-    String program, String user, String clusterId, String data, Map<String, String> members) {
+    String program,
+    String user,
+    String command,
+    Map<String, String> config,
+    Map<String, String> members) {
   static final String UNIT = "ariadne.service";
   static final String CONFIG = "/etc/ariadne/node.properties";
-  static final String LOG = "/var/log/ariadne/node.log";
+
+  String clusterId() {
+    return config.getOrDefault("cluster", "");
+  }
 
   /**
    * Reads what is installed on a machine.
@@ -42,8 +49,9 @@ record Deployment(
     }
     String execStart = properties.getOrDefault("ExecStart", "");
     String program = execStart.replaceAll("(?s).*?path=([^ ;]+).*", "$1");
+    String command = execStart.replaceAll("(?s).*?argv\\[]=(.*?) [;}].*", "$1");
     RootShell.CommandResult config = machine.attempt("cat " + CONFIG);
-    if (config.exitCode() != 0 || program.equals(execStart)) {
+    if (config.exitCode() != 0 || program.equals(execStart) || !command.contains(CONFIG)) {
       throw new LabException(
           machine.host()
               + ": "
@@ -51,11 +59,12 @@ record Deployment(
                   ? SshMachine.oneLine(config.output())
                   : UNIT + " starts \"" + execStart + "\""));
     }
-    return parseConfig(machine, program, properties.getOrDefault("User", ""), config.output());
+    return parseConfig(
+        machine, program, command, properties.getOrDefault("User", ""), config.output());
   }
 
   private static Deployment parseConfig(
-      SshMachine machine, String program, String user, String config) {
+      SshMachine machine, String program, String command, String user, String config) {
     Properties properties = new Properties();
     try {
       properties.load(new StringReader(config));
@@ -76,7 +85,6 @@ record Deployment(
             properties.getProperty(key).strip().replaceAll(":\\d+$", ""));
       }
     }
-    String data = properties.getProperty("data", "").strip();
     String name = properties.getProperty("node", "").strip();
     if (!name.equals(machine.name())) {
       throw new LabException(
@@ -88,21 +96,12 @@ record Deployment(
               + " in its "
               + CONFIG);
     }
-    // The lab deletes this directory before a test. A wrong path must not delete other files.
-    if (!data.matches("(/[\\w.-]+){3,}") || data.contains("/..")) {
-      throw new LabException(
-          machine.host()
-              + ": data="
-              + data
-              + " in "
-              + CONFIG
-              + ": this lab only deletes directories that are at least three levels deep");
-    }
     return new Deployment(
         program,
         user.isEmpty() ? "root" : user,
-        properties.getProperty("cluster", "").strip(),
-        data,
+        command,
+        properties.stringPropertyNames().stream()
+            .collect(Collectors.toMap(key -> key, key -> properties.getProperty(key).strip())),
         members);
   }
 

@@ -21,7 +21,8 @@ final class MachineClock {
   private static final String TRUE_TIME_FILE = DIRECTORY + "/anchor";
 
   private static final String TIME_SERVICES =
-      "systemd-timesyncd chrony chronyd ntp ntpd ntpsec openntpd";
+      "systemd-timesyncd chrony chronyd ntp ntpd ntpsec ntpd-rs openntpd"
+          + " vboxadd-service virtualbox-guest-utils open-vm-tools vmtoolsd";
 
   /** These are the numbers of the kernel's first namespaces. Containers have others. */
   private static final String IS_NOT_IN_CONTAINER =
@@ -159,7 +160,7 @@ final class MachineClock {
           """
           for s in %s; do
             if systemctl is-active --quiet $s; then
-              systemctl stop $s && echo $s >>%s/stopped
+              echo $s >>%s/stopped && systemctl stop $s
             fi
           done
           [ -s %3$s ] || python3 -c '%4$s' >%3$s\

@@ -29,6 +29,7 @@ final class RemoteNode {
 
   private final Map<FaultKind, FaultCapability> capabilities;
   private long logOffset;
+  private boolean prepared;
 
   RemoteNode(SshMachine machine, RemoteProgram program, boolean expectRestarts) {
     this.machine = machine;
@@ -78,11 +79,21 @@ final class RemoteNode {
     return addresses;
   }
 
-  /** Ends the faults of a killed lab on a machine that gets no node in this test. */
-  static void endFaults(SshMachine machine) {
-    new Firewall(machine, Map.of()).remove();
-    new TrafficControl(machine, Map.of()).remove();
-    new MachineClock(machine, MachineClock.ClockFileUse.NONE).release();
+  /**
+   * Removes what a killed lab or Jepsen test has left on a locked machine.
+   *
+   * @return whether that test had replaced the deployed node, which now runs again
+   */
+  static boolean removeLeftovers(SshMachine machine) {
+    CopiedProgram.removeAll(machine);
+    boolean wasReplaced = DeployedProgram.stopAbandonedTest(machine);
+    LabException.attemptAll(
+        List.of(
+            () -> new Firewall(machine, Map.of()).remove(),
+            () -> new TrafficControl(machine, Map.of()).remove(),
+            () -> new MachineClock(machine, MachineClock.ClockFileUse.NONE).release(),
+            () -> DeployedProgram.restore(machine, wasReplaced)));
+    return wasReplaced;
   }
 
   InventoryHost host() {
@@ -120,6 +131,7 @@ final class RemoteNode {
    * @param movesClocks whether the test has clock faults
    */
   void prepare(boolean movesClocks) {
+    prepared = true;
     firewall.clear();
     traffic.remove();
     unit.prepare();
@@ -197,6 +209,9 @@ final class RemoteNode {
 
   /** Ends all faults, fetches log, config and data, and releases the program. */
   void release(Path directory) {
+    if (!prepared) {
+      return;
+    }
     try {
       LabException.attemptAll(
           List.of(
@@ -209,7 +224,11 @@ final class RemoteNode {
               program::release));
     } catch (RuntimeException failure) {
       throw new LabException(
-          "not everything on " + host().name() + " was healed or fetched: " + failure.getMessage(),
+          "not everything on "
+              + host().name()
+              + " was healed or fetched: "
+              + failure.getMessage()
+              + "; the next test or site.yml removes what is left",
           failure);
     }
   }

@@ -40,6 +40,9 @@ interface RemoteProgram {
   /** Downloads the configuration and data of the stopped node. */
   void fetch(Path directory);
 
+  /** Names what {@link #release} restores, for the terminal. */
+  String restoration();
+
   /** Undoes what {@link #prepare} did, even if that failed halfway. */
   void release();
 }

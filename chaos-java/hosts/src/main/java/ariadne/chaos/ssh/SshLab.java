@@ -15,6 +15,7 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -28,12 +29,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /** Nodes on several machines, controlled over SSH. A test starts with empty nodes. */
 public final class SshLab implements Lab, FaultWitness {
-  private static final Logger LOG = LogManager.getLogger(SshLab.class);
+  /** A second Ctrl-C silences System.out, but the user must still learn what is restored. */
+  private final PrintStream terminal = System.out;
 
   private final Inventory inventory;
   private final List<String> nodes;
@@ -57,7 +57,7 @@ public final class SshLab implements Lab, FaultWitness {
                 directory,
                 expectRestarts,
                 SshMachine::new,
-                machines -> DeployedProgram.on(machines, snapshotBlocks)));
+                machines -> DeployedProgram.on(machines, snapshotBlocks, expectRestarts)));
   }
 
   /**
@@ -110,11 +110,23 @@ public final class SshLab implements Lab, FaultWitness {
     this.nodes = nodes;
     this.directory = directory.toAbsolutePath().normalize();
     machines = inventory.hosts().stream().map(machineOf).toList();
+    open(programsOn, expectRestarts);
+  }
+
+  /** Holds the lock of {@link #close}, so that an exit waits until the probes are removed. */
+  private synchronized void open(
+      Function<List<SshMachine>, List<RemoteProgram>> programsOn, boolean expectRestarts) {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnExit, "heal the machines"));
     try {
       List<String> all = inventory.nodes();
       ParallelTasks.forEach(all, node -> machines.get(all.indexOf(node)).reserve());
-      machines.forEach(CopiedProgram::removeAll);
-      machines.subList(nodes.size(), machines.size()).forEach(RemoteNode::endFaults);
+      ParallelTasks.forEach(
+          machines,
+          machine -> {
+            if (RemoteNode.removeLeftovers(machine)) {
+              terminal.println(machine.name() + ": removed the leftovers of an earlier test");
+            }
+          });
       List<RemoteProgram> programs = programsOn.apply(machines.subList(0, nodes.size()));
       ParallelTasks.forEach(
           nodes(),
@@ -123,7 +135,6 @@ public final class SshLab implements Lab, FaultWitness {
             remotes.put(
                 node, new RemoteNode(machines.get(index), programs.get(index), expectRestarts));
           });
-      Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnExit, "heal the machines"));
     } catch (RuntimeException e) {
       machines.forEach(SshMachine::close);
       throw e;
@@ -180,9 +191,7 @@ public final class SshLab implements Lab, FaultWitness {
     movesClocks = kinds.contains(FaultKind.CLOCK);
   }
 
-  /**
-   * Deletes the data of all nodes before the first one starts. No empty node may meet an old one.
-   */
+  /** Prepares all machines before the first node starts. */
   @Override
   public void startAll(long timeoutMillis, List<String> first) {
     for (String node : nodes()) {
@@ -380,18 +389,21 @@ public final class SshLab implements Lab, FaultWitness {
     try {
       close();
     } catch (RuntimeException e) {
-      LOG.error("{}", e.getMessage());
+      terminal.println("error: " + e.getMessage());
     }
   }
 
+  /** Blocks while another thread closes the lab: the JVM must not exit halfway through. */
   @Override
-  public void close() {
+  public synchronized void close() {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
     try {
       if (prepared) {
-        LOG.info("healing the machines, fetching logs and data");
+        terminal.println(
+            "fetching logs and data; restoring the network, clocks, time services, and "
+                + remote(nodes.getFirst()).program().restoration());
         ParallelTasks.forEach(
             nodes(),
             node -> {
@@ -400,6 +412,7 @@ public final class SshLab implements Lab, FaultWitness {
                 remote.release(directory.resolve(node));
               }
             });
+        terminal.println("restored " + String.join(", ", nodes));
       }
     } finally {
       machines.forEach(SshMachine::close);

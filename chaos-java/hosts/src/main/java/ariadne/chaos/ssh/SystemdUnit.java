@@ -23,7 +23,7 @@ final class SystemdUnit {
 
   static final long START_TIMEOUT_MILLIS = 60_000;
   // After 90 s systemd itself kills a process that does not stop.
-  private static final long STOP_TIMEOUT_MILLIS = 120_000;
+  static final long STOP_TIMEOUT_MILLIS = 120_000;
   private static final int KILLED_BY_SIGNAL = 2;
   // Of the log, where the last words of a process are.
   private static final int END_BYTES = 100_000;

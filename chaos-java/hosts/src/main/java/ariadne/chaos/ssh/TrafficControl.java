@@ -35,6 +35,17 @@ final class TrafficControl {
     if (peer == null) {
       return new FaultCapability.Unavailable("a single node has no links");
     }
+    for (String node : nodes) {
+      // The kernel's default queues have the handle 0, and return when the lab deletes its own.
+      String queue =
+          node.equals(machine.name())
+              ? ""
+              : machine.attempt(onLink(node, "tc qdisc show dev $dev root")).output();
+      if (queue.lines().anyMatch(line -> line.matches("qdisc \\S+ (?!0:)\\S+ root.*"))) {
+        return new FaultCapability.Unavailable(
+            machine.host() + " has a root qdisc of its own, which a delay would replace");
+      }
+    }
     RootShell.CommandResult result = machine.attempt(root(peer) + " && " + queue(peer, 0));
     remove();
     return result.exitCode() == 0

@@ -1,5 +1,7 @@
 package ariadne.chaos.ssh;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,9 @@ class FakeSystemdMachine extends SshMachine {
 
   @Override
   void reserve() {}
+
+  @Override
+  void stream(String command, InputStream input, OutputStream output) {}
 
   @Override
   RootShell.CommandResult attempt(String command, long timeoutMillis) {

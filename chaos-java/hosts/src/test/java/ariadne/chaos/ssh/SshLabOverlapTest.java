@@ -2,10 +2,12 @@ package ariadne.chaos.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.nemesis.OverlapCheck;
 import ariadne.chaos.nemesis.OverlapCheck.LinkState;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,9 +29,11 @@ class SshLabOverlapTest {
       List.of("cut", "cut", "delay 100ms", "delay 300ms", "loss 20%", "loss 50%", "kill");
 
   @TempDir Path directory;
+  private String rootQueue = "qdisc fq_codel 0: root refcnt 2";
+  private Runnable onFetch = () -> {};
 
   /** A machine with a deployed node, and the packet rules of the lab. */
-  private static final class DeployedMachine extends FakeSystemdMachine {
+  private final class DeployedMachine extends FakeSystemdMachine {
     final FakePacketRules rules = new FakePacketRules();
     private final int nodes;
 
@@ -39,14 +44,21 @@ class SshLabOverlapTest {
 
     @Override
     RootShell.CommandResult attempt(String command, long timeoutMillis) {
-      if (command.startsWith("iptables ")
+      if (command.contains("jepsen.conf")) {
+        return new RootShell.CommandResult(0, "");
+      } else if (command.endsWith("tc qdisc show dev $dev root")) {
+        return new RootShell.CommandResult(0, rootQueue);
+      } else if (command.startsWith("iptables ")
           || command.startsWith("! iptables ")
           || command.contains("| iptables-restore ")
           || command.contains("tc qdisc ")) {
         return new RootShell.CommandResult(rules.execute(command), "");
       } else if (command.contains("-p ExecStart")) {
         return new RootShell.CommandResult(
-            0, "LoadState=loaded\nExecStart={ path=/opt/node ; argv[]=/opt/node }\n");
+            0,
+            "LoadState=loaded\nExecStart={ path=/opt/node ; argv[]=/opt/node "
+                + Deployment.CONFIG
+                + " }\n");
       } else if (command.startsWith("cat ")) {
         StringBuilder config =
             new StringBuilder("cluster=c\ndata=/var/lib/ariadne/data\nnode=" + name() + "\n");
@@ -61,7 +73,9 @@ class SshLabOverlapTest {
     }
 
     @Override
-    void fetch(String source, Path target) {}
+    void fetch(String source, Path target) {
+      onFetch.run();
+    }
 
     @Override
     void fetchTail(String source, long bytes, Path target) {}
@@ -99,7 +113,7 @@ class SshLabOverlapTest {
               directory,
               false,
               host -> machines.get(host.name()),
-              all -> DeployedProgram.on(all, 0))) {
+              all -> DeployedProgram.on(all, 0, false))) {
         lab.startAll(5_000);
         action.accept(lab, machines);
       }
@@ -163,5 +177,32 @@ class SshLabOverlapTest {
       schedules[seed] = OverlapCheck.draw(random, 2 + seed / 30, 2 + random.nextInt(2), KINDS);
     }
     check(3, schedules);
+  }
+
+  @Test
+  void theOwnersQueueIsNotReplaced() throws IOException {
+    rootQueue = "qdisc htb 1: root refcnt 2";
+    withLab(
+        2,
+        (lab, machines) ->
+            assertThat(lab.capabilities().get(FaultKind.DELAY))
+                .isInstanceOf(FaultCapability.Unavailable.class));
+  }
+
+  @Test
+  void aSignalDuringTheRestorationWaitsForItsEnd() throws IOException {
+    CompletableFuture<Thread.State> state = new CompletableFuture<>();
+    withLab(
+        1,
+        (lab, machines) ->
+            onFetch =
+                () -> {
+                  Thread hook = Thread.ofPlatform().start(lab::close);
+                  while (hook.getState() == Thread.State.RUNNABLE) {
+                    Thread.onSpinWait();
+                  }
+                  state.complete(hook.getState());
+                });
+    assertThat(state).isCompletedWithValue(Thread.State.BLOCKED);
   }
 }

@@ -4,30 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.verdict.FindingText;
-import ariadne.command.ShellQuotes;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Feeds a unit with the output of systemctl and journalctl. */
 final class SystemdUnitTest {
   private final FakeSystemdMachine machine = new FakeSystemdMachine("n1", 7001);
 
-  private DeployedProgram program(int snapshotBlocks) {
+  private DeployedProgram program() {
     return new DeployedProgram(
         machine,
         new Deployment(
-            "/opt/node", "ariadne", "c", "/var/lib/ariadne/data", Map.of("n1", "10.0.0.1")),
-        snapshotBlocks);
+            "/opt/node", "ariadne", "/opt/node server", Map.of(), Map.of("n1", "10.0.0.1")),
+        new DeployedProgram.TestClusterSettings("c", "", 0));
   }
 
   private SystemdUnit unit(boolean expectRestarts) {
-    SystemdUnit unit = new SystemdUnit(machine, program(0), expectRestarts);
+    SystemdUnit unit = new SystemdUnit(machine, program(), expectRestarts);
     unit.start();
     return unit;
   }
@@ -85,7 +79,7 @@ final class SystemdUnitTest {
 
   @Test
   void theNodeIsFormattedOncePerTest() {
-    DeployedProgram program = program(0);
+    DeployedProgram program = program();
     SystemdUnit unit = new SystemdUnit(machine, program, false);
     unit.start();
     unit.kill();
@@ -93,47 +87,11 @@ final class SystemdUnitTest {
     assertThat(machine.commands)
         .filteredOn(command -> command.contains(" format "))
         .containsExactly(
-            "runuser -u ariadne -- /opt/node format --config " + "/etc/ariadne/node.properties");
+            "runuser -u ariadne -- /opt/node format --config /etc/ariadne/lab.properties");
     unit.prepare();
     program.prepare(Map.of());
     unit.start();
     assertThat(machine.commands).filteredOn(command -> command.contains(" format ")).hasSize(2);
-  }
-
-  /** Runs the real commands, on a local file. */
-  @Test
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "runs commands for Linux machines: GNU sed")
-  void theLabsSnapshotSettingIsRemovedAfterTheTest(@TempDir Path dir) throws Exception {
-    Path config = Files.writeString(dir.resolve("config"), "node=n1\nsnapshot.blocks=9\n");
-    for (int blocks : new int[] {200, 200, 0, 200}) {
-      program(blocks).prepare(Map.of());
-      runSedCommandsOn(config);
-      assertThat(Files.readString(config)).startsWith("node=n1\nsnapshot.blocks=9\n");
-      assertThat(Files.readAllLines(config))
-          .hasSize(blocks == 0 ? 2 : 4)
-          .last()
-          .isEqualTo("snapshot.blocks=" + (blocks == 0 ? 9 : blocks));
-    }
-    program(0).release();
-    runSedCommandsOn(config);
-    assertThat(config).hasContent("node=n1\nsnapshot.blocks=9\n");
-  }
-
-  private void runSedCommandsOn(Path config) throws Exception {
-    for (String command : machine.commands) {
-      if (command.startsWith("sed ")) {
-        assertThat(
-                new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        command.replace(Deployment.CONFIG, ShellQuotes.quote(config.toString())))
-                    .inheritIO()
-                    .start()
-                    .waitFor())
-            .isZero();
-      }
-    }
-    machine.commands.clear();
   }
 
   @Test

@@ -174,7 +174,7 @@ public final class TestOptions {
       description =
           "With --lab ssh: an Ansible inventory (INI) whose group [nodes] lists the machines. The"
               + " lab copies a database of --target or --start there. Without those, it tests the"
-              + " deployed nodes of Ariadne and deletes their data.")
+              + " deployed nodes of Ariadne in a scratch directory.")
   private Path inventory;
 
   @Option(
