@@ -107,6 +107,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 21
+      - if: runner.os == 'macOS' # Resolving the runner's own name takes half a minute.
+        run: sudo scutil --set HostName localhost
       - run: /bin/bash ariadne --version && /bin/bash ariadne help
       - run: ./ariadne test
       - if: ${{ !cancelled() }}

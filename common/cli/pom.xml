@@ -16,5 +16,6 @@
   <description>The one entry point: finds the commands on the class path and runs one.</description>
   <dependencies>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><optional>true</optional></dependency>
   </dependencies>
 </project>

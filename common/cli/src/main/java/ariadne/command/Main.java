@@ -44,6 +44,9 @@ public final class Main {
 
   /** Runs one command and exits. */
   public static void main(String[] args) {
+    // By name, since some commands run without Log4j.
+    System.getProperties()
+        .putIfAbsent("log4j2.configurationFactory", "ariadne.command.LogConfigurationFactory");
     System.exit(run(args));
   }
 

@@ -20,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 
 /**
  * One network namespace per node, connected by a bridge. To cut a link, the sender gets a wrong
@@ -152,15 +153,25 @@ public final class NamespaceNetwork implements LocalNetwork {
   // Somebody may have set the environment variable by hand. The host's network must stay as it is.
   private static void requireOwnNetwork() {
     List<String> foreignLinks =
-        SystemTool.run("ip", "-o", "link")
-            .lines()
-            .map(line -> line.split(": ", 3)[1])
-            .filter(link -> !link.equals("lo"))
-            .toList();
+        usedLinks(SystemTool.run("ip", "-o", "link"), SystemTool.run("ip", "-o", "addr"));
     if (!foreignLinks.isEmpty()) {
       throw new LabException(
           "this network namespace is not the lab's own: it has " + String.join(", ", foreignLinks));
     }
+  }
+
+  /**
+   * The interfaces besides lo that are up or have an address, from the output of {@code ip -o}.
+   * Linux adds an idle tunl0, sit0 or gre0 to every namespace once their module is loaded.
+   */
+  static List<String> usedLinks(String links, String addresses) {
+    return Stream.concat(
+            links.lines().filter(line -> line.matches(".*[<,]UP[,>].*")), addresses.lines())
+        .filter(line -> line.matches("\\d+: .*"))
+        .map(line -> line.split("[:@ ]+", 3)[1])
+        .filter(link -> !link.equals("lo"))
+        .distinct()
+        .toList();
   }
 
   private static void connect(String node, String address) {

@@ -21,8 +21,17 @@ public final class NetworkNamespaces {
   /** Set to 1 in the environment of a process in such namespaces. */
   public static final String INSIDE = "ARIADNE_LAB_INSIDE";
 
+  /** A node that arms a watchdog and is then killed or paused would reset the host. */
+  private static final String HIDE_WATCHDOGS =
+      """
+      for device in /dev/watchdog*; do
+        [ ! -e "$device" ] || [ -d "$device" ] || mount --bind /dev/null "$device" || exit
+      done
+      """;
+
   // ip keeps the names of namespaces in /run, where ordinary users can't write.
-  private static final String SETUP = "mount -t tmpfs tmpfs /run && ip link set lo up && ";
+  private static final String SETUP =
+      HIDE_WATCHDOGS + "mount -t tmpfs tmpfs /run && ip link set lo up && ";
   private static final String PROBE =
       SETUP
           + """
