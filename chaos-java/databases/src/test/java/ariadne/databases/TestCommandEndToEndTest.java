@@ -128,7 +128,7 @@ final class TestCommandEndToEndTest {
     } finally {
       test.destroyForcibly();
     }
-    assertThat(store.resolve("latest")).doesNotExist();
+    assertThat(store.resolve("latest/results.json")).content().contains("\"unknown\"", "a signal");
   }
 
   @Test
@@ -144,7 +144,7 @@ final class TestCommandEndToEndTest {
     } finally {
       test.destroyForcibly();
     }
-    assertThat(store.resolve("latest")).doesNotExist();
+    assertThat(store.resolve("latest/results.json")).content().contains("\"unknown\"", "a signal");
   }
 
   /** Waits until the test pauses a node. Returns all its processes half a second later. */

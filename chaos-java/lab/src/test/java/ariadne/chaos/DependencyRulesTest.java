@@ -12,6 +12,7 @@ import ariadne.command.Launcher;
 import ariadne.command.ProcessTrees;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
+import ariadne.command.Warnings;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -48,7 +49,8 @@ final class DependencyRulesTest {
           Launcher.class.getName(),
           ProcessTrees.class.getName(),
           ShellQuotes.class.getName(),
-          TextFile.class.getName());
+          TextFile.class.getName(),
+          Warnings.class.getName());
 
   /** A package, and what it may import besides itself, the JDK and those. */
   private static final Map<String, List<String>> ALLOWED =
@@ -61,7 +63,7 @@ final class DependencyRulesTest {
           entry("evidence", List.of(EDN, FAULTS, DISK, "ariadne.command")),
           entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
           entry("logs", List.of(IO)),
-          entry("terminal", uses("report")),
+          entry("terminal", uses("evidence report")),
           entry("shrink", uses("evidence results verdict", FAULTS)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
@@ -102,6 +104,8 @@ final class DependencyRulesTest {
               "results",
               uses(
                   "analysis evidence json lab logs page plan report terminal verdict workload",
+                  IO,
+                  "ariadne.command",
                   CHECKER,
                   FAULTS,
                   DISK)),
@@ -114,6 +118,7 @@ final class DependencyRulesTest {
                   CHECKER,
                   FAULTS,
                   DISK,
+                  IO,
                   LOG)),
           entry(
               "maelstrom",
@@ -141,12 +146,13 @@ final class DependencyRulesTest {
               "cli",
               uses(
                   "analysis clients cluster crash evidence hunt lab local maelstrom"
-                      + " network page plan process results runner shrink ssh targets terminal"
-                      + " verdict workload",
+                      + " network page plan process report results runner shrink ssh targets"
+                      + " terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   "picocli..",
                   IO,
+                  LOG,
                   "javax.tools",
                   "com.sun.management",
                   "javax.xml.stream",

@@ -86,6 +86,7 @@ public final class Main {
   }
 
   private static int run(CommandLine commandLine, String... args) {
+    Warnings.clear();
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false); // An argument @x is a plain text, not a file of arguments.
     commandLine.setParameterExceptionHandler(

@@ -145,9 +145,10 @@ public final class TextFile {
           } else if (!wholeValues.test(name.toString(), text)) {
             return text.substring(0, comment.start());
           }
-          System.err.printf(
-              "ariadne: warning: %s: the value of %s includes a #; a comment needs its own line%n",
-              file, name); // The value may be a secret.
+          // The value may be a secret.
+          Warnings.print(
+              "%s: the value of %s includes a #; a comment needs its own line"
+                  .formatted(file, name));
           return text;
         });
     return properties;

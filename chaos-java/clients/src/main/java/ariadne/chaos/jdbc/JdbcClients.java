@@ -6,6 +6,7 @@ import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.command.BadInput;
+import ariadne.command.Warnings;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -183,10 +184,12 @@ final class JdbcClients implements ClientFactory {
         }
       } catch (SQLException | InterruptedException e) {
         System.err.println(
-            "ariadne: the table "
-                + setup.name()
-                + " is left; drop it yourself: "
-                + SqlSession.reason(e));
+            "ariadne: "
+                + Warnings.add(
+                    "the table "
+                        + setup.name()
+                        + " is left; drop it yourself: "
+                        + SqlSession.reason(e)));
       }
       keeper = null;
     }

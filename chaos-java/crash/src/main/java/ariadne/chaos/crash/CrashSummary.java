@@ -2,6 +2,7 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.evidence.CrashEvidence;
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.CallTimeline;
@@ -14,6 +15,7 @@ import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.CrashFinding;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.FindingTags;
@@ -49,7 +51,7 @@ record CrashSummary(
 
   private static final int LAST_CALLS = 8;
 
-  private static final long FORMAT = 1;
+  static final long FORMAT = 1;
 
   /** The name of the folder of a finding, which is counted from 0. */
   static String folder(int finding) {
@@ -319,7 +321,7 @@ record CrashSummary(
         .toList();
   }
 
-  void writeResults() throws IOException {
+  void writeResults(RunCaveats caveats) throws IOException {
     Map<Keyword, Object> results = new LinkedHashMap<>();
     results.put(Keyword.of("format"), FORMAT);
     results.put(Keyword.of("valid?"), validity().toEdn());
@@ -351,7 +353,9 @@ record CrashSummary(
     }
     results.put(Keyword.of("coverage"), counts);
     results.put(Keyword.of("files"), outcome.files());
-    Files.writeString(directory.resolve(RunResult.CRASH_TEST_FILE), Edn.pretty(results) + "\n");
+    Files.writeString(
+        directory.resolve(RunResult.CRASH_TEST_FILE),
+        Edn.pretty(caveats.addTo(new EdnMap(results)).map()) + "\n");
     Files.writeString(
         directory.resolve(CrashProgress.FILE),
         new CrashProgress(CrashProgress.FORMAT, scope, (long) (seconds * 1000), outcome.toStore())

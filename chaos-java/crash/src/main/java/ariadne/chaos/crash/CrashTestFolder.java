@@ -1,10 +1,13 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.report.RunReport;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
+import ariadne.chaos.results.UnfinishedRun;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
 import java.io.IOException;
@@ -70,14 +73,26 @@ public final class CrashTestFolder {
     FileTrees.delete(shared);
     CrashSummary summary =
         new CrashSummary(scope, isMerged, minCoveragePercent, outcome, stored.path(), seconds);
-    summary.writeResults();
     RunReport report = summary.report();
-    report.write(stored.path());
+    RunReport page = output.caveats().addTo(report);
+    summary.writeResults(RunCaveats.of(page.coverage()));
+    page.write(stored.path());
     RunResult result = RunResult.read(stored.path());
     JsonResult.of("crash-test", result, CrashSummary::folder).write(stored.path());
     stored.publish();
     output.print(report, stored.path());
     output.print(report.verdict());
     return result;
+  }
+
+  /** Stores an unknown verdict for a test that ended before its report. */
+  void abort(String reason, boolean isResumed, TestOutput output) throws IOException {
+    EdnMap results = UnfinishedRun.write("crash-test", stored.path(), reason, output.caveats());
+    Files.writeString(
+        stored.path().resolve(RunResult.CRASH_TEST_FILE),
+        results.with("format", CrashSummary.FORMAT) + "\n");
+    if (!isResumed) { // Else the same --resume store/latest must work again.
+      stored.publish();
+    }
   }
 }

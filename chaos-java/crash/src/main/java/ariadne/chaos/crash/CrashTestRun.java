@@ -10,6 +10,7 @@ import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
 import ariadne.command.BadInput;
@@ -78,6 +79,16 @@ public final class CrashTestRun {
       throws IOException, InterruptedException {
     Optional<CrashProgress> earlier = resume.map(this::resumable);
     CrashTestFolder folder = new CrashTestFolder(store, scope, /* isMerged= */ false);
+    return new UnfinishedRun(reason -> folder.abort(reason, resume.isPresent(), output))
+        .guard(() -> runIn(folder, fixedWorkers, resume, earlier));
+  }
+
+  private RunResult runIn(
+      CrashTestFolder folder,
+      Optional<Integer> fixedWorkers,
+      Optional<Path> resume,
+      Optional<CrashProgress> earlier)
+      throws IOException, InterruptedException {
     shared = folder.shared;
     if (earlier.isPresent()) {
       resumed = earlier.get().copyFindings(resume.get(), shared).withoutMoments();

@@ -16,6 +16,9 @@ import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.chaos.workload.Workload;
+import ariadne.checker.CheckerReport;
+import ariadne.checker.OperationCounts;
+import ariadne.checker.history.History;
 import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
@@ -31,6 +34,7 @@ import java.util.Optional;
  * @param analysis the check of the whole history
  * @param counterexample that the first finding rests on, if the checker made one
  * @param directory of all files
+ * @param abort why the test cannot pass although its evidence is complete
  */
 public record JudgedTest(
     TestSpec plan,
@@ -40,7 +44,8 @@ public record JudgedTest(
     Evidence evidence,
     List<TestFinding> findings,
     Optional<Counterexample> counterexample,
-    Path directory) {
+    Path directory,
+    Optional<String> abort) {
 
   /** Checks the history, completes the evidence, and has it judged. */
   public static JudgedTest of(
@@ -89,7 +94,15 @@ public record JudgedTest(
     Optional<Counterexample> counterexample =
         loss.or(() -> first.flatMap(checks::counterexampleOf));
     return new JudgedTest(
-        plan, recorded, workload, checks.whole(), evidence, findings, counterexample, directory);
+        plan,
+        recorded,
+        workload,
+        checks.whole(),
+        evidence,
+        findings,
+        counterexample,
+        directory,
+        Optional.empty());
   }
 
   private static List<LoggedCrash> loggedCrashes(
@@ -110,7 +123,43 @@ public record JudgedTest(
   }
 
   public Validity validity() {
-    return Judge.validity(evidence, findings);
+    Validity validity = Judge.validity(evidence, findings);
+    return validity == Validity.VALID && abort.isPresent() ? Validity.UNKNOWN : validity;
+  }
+
+  public JudgedTest abortedBy(String reason) {
+    return new JudgedTest(
+        plan,
+        recorded,
+        workload,
+        analysis,
+        evidence,
+        findings,
+        counterexample,
+        directory,
+        Optional.of(reason));
+  }
+
+  /** The history with the responses that {@code may-lag} hides from the checker. */
+  public History observed() {
+    return plan.contract().mayLagSeconds() == 0 ? analysis.history() : History.of(recorded.ops());
+  }
+
+  /** The checker's report, with the counts of the {@link #observed} history. */
+  public CheckerReport report() {
+    CheckerReport it = analysis.report();
+    return plan.contract().mayLagSeconds() == 0
+        ? it
+        : new CheckerReport(
+            it.verdict(),
+            it.linearizability(),
+            it.checks(),
+            it.failures(),
+            it.findings(),
+            it.lostWrites(),
+            OperationCounts.of(observed()),
+            it.keyCount(),
+            it.orders());
   }
 
   /** The finding that the verdict is about; empty if none made it invalid or unknown. */

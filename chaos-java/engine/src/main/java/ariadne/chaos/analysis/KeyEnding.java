@@ -16,8 +16,13 @@ public final class KeyEnding {
 
   private KeyEnding() {}
 
-  /** The last acknowledged write, and each node's last read. Empty if nobody read the key. */
-  public static List<String> lines(List<Op> ops, Object key, List<String> nodes) {
+  /**
+   * The last acknowledged write, and each node's final read. For a key without final reads, the
+   * last reads of the workload are listed as such. Empty if nobody read the key.
+   */
+  public static List<String> lines(
+      List<Op> ops, Object key, List<String> nodes, long finalReadsNanos) {
+    boolean hasFinalRead = false;
     String write = "none";
     Map<String, String> reads = new HashMap<>();
     for (Op op : ops) {
@@ -26,6 +31,10 @@ public final class KeyEnding {
       }
       String time = String.format(Locale.ROOT, " at %.1f s", op.timeNanos() / 1e9);
       if (op.f().equals("read")) {
+        if (!hasFinalRead && op.timeNanos() >= finalReadsNanos) {
+          hasFinalRead = true;
+          reads.clear();
+        }
         reads.put(op.node(), CallFormatter.value(op.value()) + time);
       } else if (WRITES.contains(op.f())) {
         write = CallFormatter.value(LostWrites.written(op)) + " through " + op.node() + time;
@@ -37,6 +46,10 @@ public final class KeyEnding {
             "last acknowledged write: " + write,
             nodes.stream()
                 .map(node -> node + " " + reads.getOrDefault(node, "none"))
-                .collect(Collectors.joining("; ", "final reads: ", "")));
+                .collect(
+                    Collectors.joining(
+                        "; ",
+                        hasFinalRead ? "final reads: " : "last reads during the workload: ",
+                        "")));
   }
 }

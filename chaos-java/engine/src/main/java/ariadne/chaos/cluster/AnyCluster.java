@@ -14,6 +14,7 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.command.ProcessTrees;
+import ariadne.command.Warnings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -118,7 +119,7 @@ public final class AnyCluster implements ClusterUnderTest {
   /** Many clients meet the same thing, often with other numbers in it. */
   private void remark(String text) {
     if (remarks.size() < MAX_REMARKS && remarks.add(text.replaceAll("\\d+", "1"))) {
-      eventListener.accept(FindingText.plain(text));
+      eventListener.accept(Warnings.assume(FindingText.plain(text)));
     }
   }
 

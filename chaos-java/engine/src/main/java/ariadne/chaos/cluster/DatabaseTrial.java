@@ -94,6 +94,8 @@ public final class DatabaseTrial {
       lab.startAll(patience.listenSeconds() * 1000L, program.startOrder());
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
+      ReplicationCheck replication =
+          new ReplicationCheck(lab.nodes(), cluster::connect, new RoundClock(), 0);
       int node = 0;
       Database client = cluster.connect(lab.nodes().getFirst());
       try {
@@ -109,6 +111,9 @@ public final class DatabaseTrial {
             client.close();
             node = (node + 1) % nodes;
             client = cluster.connect(lab.nodes().get(node));
+          }
+          if (usable.contains(operation)) {
+            replication.after(operation).ifPresent(text -> output.print("warning", text));
           }
         }
       } finally {

@@ -6,6 +6,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
+import ariadne.command.Warnings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,10 +88,11 @@ final class ServingCheck implements AutoCloseable {
               || isFailure(reply) && clockNanos.getAsLong() > deadline;
       if (operation.isOptional() && isGivenUp) {
         eventListener.accept(
-            "testing without "
-                + operation.function()
-                + ": "
-                + FindingText.plain("" + reply.reason()));
+            Warnings.add(
+                "testing without "
+                    + operation.function()
+                    + ": "
+                    + FindingText.plain("" + reply.reason())));
         return false;
       } else if (reply.status() == ReplyStatus.UNSUPPORTED) {
         return false;
@@ -100,7 +102,8 @@ final class ServingCheck implements AutoCloseable {
       }
       String problem = sentence(name, operation, client, reply, missing);
       if (!served.isEmpty() && isFailure(reply) && clockNanos.getAsLong() > deadline) {
-        eventListener.accept("no node is available for " + operation.function() + ": " + problem);
+        eventListener.accept(
+            Warnings.add("no node is available for " + operation.function() + ": " + problem));
         return true;
       }
       await(name, since, deadline, problem);

@@ -41,6 +41,7 @@ public final class ServingCluster {
   private List<NodeProbe> probes = List.of();
   private List<NodeObservation> probed = List.of();
   private NodeProber prober;
+  private ReplicationCheck replication;
 
   public ServingCluster(TestSpec plan, Lab lab, ClusterUnderTest cluster, TestOutput output) {
     this.plan = plan;
@@ -63,6 +64,12 @@ public final class ServingCluster {
       lab.startAll(plan.startSeconds() * 1000L, plan.program().startOrder());
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.startSeconds());
       cluster.awaitServing(plan.startSeconds() * 1000L);
+      replication =
+          new ReplicationCheck(
+              lab.nodes(),
+              node -> cluster.open(spareProcess(node)),
+              clock,
+              plan.contract().mayLagSeconds());
       workloads = chooseFrom(plan.workloads());
       calibrate(clock, deadlineNanos);
       cluster.prepareClients();
@@ -84,6 +91,10 @@ public final class ServingCluster {
   private boolean has(TrialOperation operation) {
     if (!served.contains(operation) && !refused.contains(operation)) {
       (cluster.has(operation) ? served : refused).add(operation);
+      // Other clusters are not sent the trial operations.
+      if (cluster instanceof AnyCluster && served.contains(operation)) {
+        replication.after(operation).ifPresent(text -> output.print("warning", text));
+      }
     }
     return served.contains(operation);
   }

@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.json.JsonValues;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,11 @@ import java.util.function.IntFunction;
  * @param command {@code test}, {@code hunt}, {@code recheck} or {@code crash-test}
  */
 public record JsonResult(
-    String command, Validity verdict, String summary, List<JsonFinding> findings) {
+    String command,
+    Validity verdict,
+    String summary,
+    List<JsonFinding> findings,
+    RunCaveats caveats) {
   public static final String FILE = "results.json";
   private static final long FORMAT = 1;
 
@@ -66,7 +71,7 @@ public record JsonResult(
               finding.sentence(),
               directories.apply(findings.size())));
     }
-    return new JsonResult(command, result.validity(), result.summary(), findings);
+    return new JsonResult(command, result.validity(), result.summary(), findings, result.caveats());
   }
 
   /** Writes {@link #FILE} into the directory of the run. */
@@ -77,6 +82,8 @@ public record JsonResult(
     json.put("verdict", EdnRecords.keyword(verdict).name());
     json.put("summary", summary);
     json.put("findings", findings.stream().map(JsonResult::json).toList());
+    json.put("warnings", caveats.warnings());
+    json.put("assumptions", caveats.assumptions());
     Files.writeString(directory.resolve(FILE), JsonValues.print(json) + "\n");
   }
 

@@ -16,6 +16,7 @@ import ariadne.chaos.report.ReportPage;
 import ariadne.chaos.report.TestFacts;
 import ariadne.chaos.report.TestTitle;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
@@ -61,8 +62,8 @@ final class ReportBuilder {
     return build.getProperty("version", "");
   }
 
-  void write() throws IOException {
-    List<OperationSpan> operations = HistorySpans.of(result.analysis().history());
+  void write(RunCaveats caveats) throws IOException {
+    List<OperationSpan> operations = HistorySpans.of(result.observed());
     ReportPage.write(
         result.directory().resolve("index.html"),
         new ReportData(
@@ -73,7 +74,7 @@ final class ReportBuilder {
                 OptionalLong.of(plan.seed()),
                 version()),
             result.test(),
-            summary.verdict(),
+            summary.verdict(caveats),
             counterexample(operations.size()),
             facts(),
             operations,
@@ -136,7 +137,7 @@ final class ReportBuilder {
                     new TestFacts.CheckFact(
                         check.name(), outcome(check), check.elapsedNanos() / 1e9, check.summary()))
             .toList();
-    var all = result.analysis().report().stats().all();
+    var all = result.report().stats().all();
     return new TestFacts(
         all.ok(),
         all.fail(),
@@ -162,9 +163,7 @@ final class ReportBuilder {
     summary.keyEnding().forEach(line -> findings.add("Key " + line));
     findings.addAll(result.analysis().anomalies());
     findings.addAll(summary.unforced());
-    findings.addAll(result.recorded().missedEvents());
     new EventCoverage(result.recorded().events()).sentence().ifPresent(findings::add);
-    summary.assumptions().forEach(assumption -> findings.add("Assumed: " + assumption));
     return findings;
   }
 

@@ -32,8 +32,7 @@ final class ResultsMap {
   }
 
   Map<Keyword, Object> results() {
-    Map<Keyword, Object> map =
-        new LinkedHashMap<>(ResultsFormatter.map(judged.analysis().report()));
+    Map<Keyword, Object> map = new LinkedHashMap<>(ResultsFormatter.map(judged.report()));
     map.put(Keyword.of("valid?"), judged.validity().toEdn());
     if (judged.validity() == Validity.INVALID) {
       map.put(Keyword.of("counterexample"), counterexample(judged.decisive().orElseThrow()));
@@ -46,7 +45,6 @@ final class ResultsMap {
         .decisive()
         .filter(TestFinding::failsTest)
         .ifPresent(it -> map.put(Keyword.of("cause"), cause(it)));
-    map.put(Keyword.of("assumed"), summary.assumptions());
     map.put(Keyword.of("exercised"), exercise(judged.test().exercise()));
     map.put(
         Keyword.of("crashes"),

@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
 import ariadne.command.BadInput;
@@ -28,7 +29,8 @@ public record RunResult(
     String summary,
     String reason,
     List<StoredFinding> findings,
-    TestCoverage coverage) {
+    TestCoverage coverage,
+    RunCaveats caveats) {
   public static final String TEST_FILE = "results.edn";
   public static final String CRASH_TEST_FILE = "crash-test.edn";
 
@@ -109,7 +111,8 @@ public record RunResult(
             results.texts("missed-events").size(),
             results.nested("stats").number("ok-count"),
             exercised.decimal("served-share"),
-            exercised.text("words")));
+            exercised.text("words")),
+        RunCaveats.read(results));
   }
 
   private static StoredFinding finding(EdnMap map, boolean isDecisive, Path file) {

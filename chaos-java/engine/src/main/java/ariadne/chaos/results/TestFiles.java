@@ -3,9 +3,11 @@ package ariadne.chaos.results;
 import ariadne.chaos.analysis.ChainDump;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.checker.CheckSettings;
@@ -75,15 +77,16 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     }
   }
 
-  /** Writes what was found, and the page. */
-  public void write(JudgedTest judged) throws IOException {
+  /** Writes what was found, and the page, with the caveats that were printed before the verdict. */
+  public void write(JudgedTest judged, RunCaveats printed) throws IOException {
+    RunCaveats caveats = printed.plus(new TestSummary(judged).caveats());
+    EdnMap results = caveats.addTo(new EdnMap(new ResultsMap(judged).results()));
     if (judged.analysis().indeterminateInChain() > 0) { // Now they have positions.
       HistoryWriter.write(judged.analysis().history(), store.file("history.edn"));
     }
     Files.writeString(
         store.file(EvidenceFile.NAME), new EvidenceFile(judged.evidence(), plan.contract()).text());
-    Files.writeString(
-        store.file(RunResult.TEST_FILE), Edn.pretty(new ResultsMap(judged).results()) + "\n");
+    Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
     JsonResult.of("test", RunResult.read(store.path()), finding -> ".").write(store.path());
     for (NodeChain chain : judged.recorded().chains()) {
       ChainDump.write(chain, store.file(chain.node()));
@@ -91,14 +94,26 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     if (CheckFile.isPromised()) {
       writeCheckPage(judged);
     }
-    new ReportBuilder(judged).write();
+    new ReportBuilder(judged).write(caveats);
+  }
+
+  /** Writes the results of a test that ended before its verdict. */
+  public void writeUnfinished(String reason, RunCaveats caveats) throws IOException {
+    EdnMap results = UnfinishedRun.write("test", store.path(), reason, caveats);
+    Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
   }
 
   /** Adds a line about a round to {@link #ROUNDS}. */
-  public void addRound(JudgedTest judged, List<String> workloads) throws IOException {
+  public void addRound(JudgedTest judged, List<String> workloads, RunCaveats printed)
+      throws IOException {
+    // A hunt reads these lines, and many of the triggers that it draws never occur.
+    RunCaveats caveats =
+        printed
+            .plus(new TestSummary(judged).caveats())
+            .without(new RunCaveats(judged.recorded().missedEvents(), List.of()));
     Files.writeString(
         store.file(ROUNDS),
-        Edn.print(new ResultsMap(judged).round(workloads)) + "\n",
+        caveats.addTo(new EdnMap(new ResultsMap(judged).round(workloads))) + "\n",
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }

@@ -4,11 +4,13 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.KeyEnding;
 import ariadne.chaos.analysis.SeparateNodes;
 import ariadne.chaos.analysis.SlowRestart;
+import ariadne.chaos.analysis.StaleReads;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
@@ -16,7 +18,9 @@ import ariadne.chaos.report.ReportVerdict.VerdictBrief;
 import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
@@ -35,6 +39,8 @@ import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultKind;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -64,12 +70,14 @@ public final class TestSummary {
   private final Workload workload;
   private final SequentialModel model;
   private final Optional<FailureLead> lead;
+  private final OperationCounts.Count counts;
 
   public TestSummary(JudgedTest result) {
     this.plan = result.plan();
     this.result = result;
     this.workload = result.workload();
     this.model = workload.model();
+    this.counts = result.report().stats().all();
     this.lead = FailureLead.of(result);
   }
 
@@ -91,7 +99,14 @@ public final class TestSummary {
     return ResultText.headline(verdict, seen, model, plan.level());
   }
 
-  ReportVerdict verdict() {
+  /** The caveats that {@link #print} shows. They are stored before they are printed. */
+  public RunCaveats caveats() {
+    TestOutput discarded = TestOutput.plain(new PrintStream(OutputStream.nullOutputStream()));
+    print(discarded);
+    return discarded.caveats();
+  }
+
+  ReportVerdict verdict(RunCaveats caveats) {
     boolean isPartial = result.validity() == Validity.VALID && errors().areMajority();
     VerdictKind kind =
         isPartial ? VerdictKind.PARTIAL : VerdictKind.valueOf(result.validity().name());
@@ -100,7 +115,7 @@ public final class TestSummary {
         headline(),
         body(),
         List.of(),
-        new VerdictBrief(leadLines(), limits(), nextCommand()));
+        new VerdictBrief(leadLines(), caveats.addTo(limits()), nextCommand()));
   }
 
   /** The lead of the verdict, if it is about this finding. */
@@ -109,7 +124,32 @@ public final class TestSummary {
   }
 
   private List<String> leadLines() {
+    long excused = stats().ok() - result.analysis().report().stats().all().ok();
+    if (result.validity() == Validity.VALID && excused > 0) {
+      return List.of(
+          ("But --may-lag excused %s during the workload, which may have been stale."
+                  + " Only the final reads had to be up to date.")
+              .formatted(ReportFormatter.counted(excused, "read")));
+    }
     return lead.map(FailureLead::lines).orElse(List.of());
+  }
+
+  /** Whether {@code --may-lag} could excuse the anomaly. */
+  private boolean mayBeLag(TestFinding finding) {
+    return !plan.isOwnDatabase()
+        && !(plan.target() instanceof Target.MaelstromTarget)
+        && plan.contract().mayLagSeconds() == 0
+        && StaleReads.areExcusedIn(model)
+        && finding.type() == FindingType.INVALID_HISTORY
+        && FindingTags.of(finding).contains("stale-read");
+  }
+
+  /** Why the lab did not finish its work. */
+  private Optional<String> unfinished() {
+    return Optional.of(result.evidence().host().labFailure())
+        .filter(it -> !it.isEmpty())
+        .map(it -> "the lab failed: " + it)
+        .or(result::abort);
   }
 
   /** The verdict after its headline, as one paragraph. */
@@ -160,6 +200,11 @@ public final class TestSummary {
   private List<CoverageNote> limits() {
     List<CoverageNote> notes = new ArrayList<>();
     if (result.decisive().isPresent()) {
+      unfinished().ifPresent(text -> notes.add(new CoverageNote("warning", text)));
+      if (mayBeLag(result.decisive().orElseThrow())) {
+        notes.add(
+            new CoverageNote("hint", "if reads may be stale by design, add --may-lag SECONDS"));
+      }
       return notes;
     }
     boolean passed = result.validity() == Validity.VALID;
@@ -206,10 +251,14 @@ public final class TestSummary {
     return result
         .decisive()
         .map(this::sentence)
+        .or(this::unfinished)
         .orElse(check.validity() == Validity.UNKNOWN ? check.explanation() : TOO_LITTLE);
   }
 
   private String undecided() {
+    if (unfinished().isPresent() && !result.evidence().host().labBroken()) {
+      return "No anomaly was found, but " + why() + ".";
+    }
     return result.evidence().host().labBroken()
             || result.evidence().history().whole().validity() == Validity.UNKNOWN
         ? "The checker could not decide: " + why() + "."
@@ -313,7 +362,11 @@ public final class TestSummary {
     return result.counterexample().map(Counterexample::key).stream()
         .flatMap(
             key ->
-                KeyEnding.lines(result.analysis().history().ops(), key, result.test().nodes())
+                KeyEnding.lines(
+                        result.observed().ops(),
+                        key,
+                        result.test().nodes(),
+                        result.recorded().finalReads().startNanos())
                     .stream()
                     .map(line -> FindingText.plain(CallFormatter.value(key) + ", " + line)))
         .toList();
@@ -373,13 +426,13 @@ public final class TestSummary {
   }
 
   private OperationCounts.Count stats() {
-    return result.analysis().report().stats().all();
+    return counts;
   }
 
   private String operations() {
     OperationCounts.Count all = stats();
     long mismatches =
-        result.analysis().history().ops().stream()
+        result.observed().ops().stream()
             .filter(op -> op.type() == OpType.FAIL && op.f().equals("cas") && op.error() == null)
             .count();
     return String.format(
@@ -429,7 +482,7 @@ public final class TestSummary {
 
   /** Prints the verdict and the summary. */
   public void print(TestOutput output) {
-    ReportVerdict verdict = verdict();
+    ReportVerdict verdict = verdict(RunCaveats.NONE);
     output.print(verdict);
     output.out().println();
     printEvidence(output);

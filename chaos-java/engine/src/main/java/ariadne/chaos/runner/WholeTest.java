@@ -6,15 +6,18 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.StoredTests;
 import ariadne.chaos.results.TestFiles;
 import ariadne.chaos.results.TestSummary;
+import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.checker.history.OpType;
@@ -28,18 +31,31 @@ import java.time.LocalDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.commons.io.function.IOConsumer;
 
 /** A whole test: it runs the cluster, checks the history, and writes everything to the store. */
 public final class WholeTest {
 
   private final TestSpec plan;
   private final TestOutput output;
+  private final IOConsumer<Path> listener;
 
   /** Of the files; null before they are complete. */
   private Path directory;
 
+  /** The last round, once its history is stored. */
+  private TestRounds.RoundRecord last;
+
   /** A test that prints its progress and its verdict to {@code output}. */
   public WholeTest(TestSpec plan, TestOutput output) {
+    this(plan, output, directory -> {});
+  }
+
+  /**
+   * @param listener gets the directory when it has results, even those of a failure
+   */
+  public WholeTest(TestSpec plan, TestOutput output, IOConsumer<Path> listener) {
+    this.listener = listener;
     this.plan = plan;
     this.output = output;
   }
@@ -53,32 +69,74 @@ public final class WholeTest {
       throws IOException, InterruptedException {
     LocalDateTime now = LocalDateTime.now();
     StoreDirectory store = createStore(now);
-    printPlan(labFactory);
-    new TestFiles(plan, store).write(now, labFactory);
-    TestRounds.RoundRecord last = runInLab(labFactory, connector, store);
+    UnfinishedRun run =
+        new UnfinishedRun(
+            reason -> {
+              new TestFiles(plan, store).writeUnfinished(reason, output.caveats());
+              publish(store);
+            });
+    return run.guard(
+        () -> {
+          printPlan(labFactory);
+          new TestFiles(plan, store).write(now, labFactory);
+          LabException closeFailure = null;
+          try {
+            runInLab(labFactory, connector, store);
+          } catch (LabException e) {
+            if (last == null) {
+              throw e;
+            }
+            closeFailure = e;
+          }
+          if (!last.plan().equals(plan)) {
+            new TestFiles(last.plan(), store).write(now, labFactory);
+          }
+          return conclude(store, run, closeFailure);
+        });
+  }
+
+  /** Judges the last round, and stores and prints the verdict. The failure may be null. */
+  private Validity conclude(StoreDirectory store, UnfinishedRun run, LabException closeFailure)
+      throws IOException, InterruptedException {
     RecordedTest recorded = last.recorded();
     TestFiles files = new TestFiles(last.plan(), store);
-    if (!last.plan().equals(plan)) {
-      files.write(now, labFactory);
-    }
     output.status(
         "checking "
             + ReportFormatter.counted(
                 recorded.ops().stream().filter(op -> op.type() == OpType.INVOKE).count(),
                 "operation"));
-    JudgedTest judged = judge(last, store.path());
-    files.write(judged);
-    files.addRound(judged, last.workloads());
-    store.publish();
-    directory = store.path();
+    JudgedTest checked = judge(last, store.path());
+    JudgedTest judged =
+        closeFailure != null
+            ? checked.abortedBy("the lab failed: " + closeFailure.getMessage())
+            : InterruptHandler.wasCancelled()
+                ? checked.abortedBy("the test was interrupted")
+                : checked;
+    if (closeFailure != null && recorded.failure() != null) {
+      output.print(
+          "warning", closeFailure.getMessage()); // The verdict names only the first failure.
+    }
+    run.finish(
+        () -> {
+          files.write(judged, output.caveats());
+          files.addRound(judged, last.workloads(), output.caveats());
+          publish(store);
+        });
     writeIndex();
     output.clear();
     new TestSummary(judged).print(output);
     // What was found is true. What was not found may be due to a lab that failed.
-    if (recorded.failure() != null && judged.validity() != Validity.INVALID) {
-      throw recorded.failure();
+    LabException failure = recorded.failure() != null ? recorded.failure() : closeFailure;
+    if (failure != null && judged.validity() != Validity.INVALID) {
+      throw failure;
     }
     return judged.validity();
+  }
+
+  private void publish(StoreDirectory store) throws IOException {
+    store.publish();
+    directory = store.path();
+    listener.accept(directory);
   }
 
   /** The folder of its files; null before they are complete. */
@@ -142,7 +200,7 @@ public final class WholeTest {
     }
   }
 
-  private TestRounds.RoundRecord runInLab(
+  private void runInLab(
       LabFactory labFactory, ClusterUnderTest.Connector connector, StoreDirectory store)
       throws IOException, InterruptedException {
     try (Lab lab =
@@ -165,11 +223,9 @@ public final class WholeTest {
           && schedule.faults().stream().anyMatch(ScheduledFault::holdsData)) {
         traffic.interceptTraffic();
       }
-      TestRounds.RoundRecord last =
-          new TestRounds(supported, lab, connector, output).run(round -> mayGoOn(round, store));
+      last = new TestRounds(supported, lab, connector, output).run(round -> mayGoOn(round, store));
       // Now, so that nothing is lost if the lab can't be closed or the check fails.
       new TestFiles(last.plan(), store).write(last.recorded());
-      return last;
     }
   }
 
@@ -201,10 +257,14 @@ public final class WholeTest {
     if (judged.validity() != Validity.VALID || hasLostANode) {
       return false;
     }
-    new TestFiles(round.plan(), store).addRound(judged, round.workloads());
+    new TestFiles(round.plan(), store).addRound(judged, round.workloads(), output.caveats());
     output.print(
         "round " + (round.number() + 1),
         new TestSummary(judged).headline() + ": " + judged.test().exercise().sentence());
+    new TestSummary(judged)
+        .caveats().without(output.caveats()).warnings().stream()
+            .filter(it -> !judged.recorded().missedEvents().contains(it))
+            .forEach(it -> output.print("warning", it));
     return true;
   }
 }

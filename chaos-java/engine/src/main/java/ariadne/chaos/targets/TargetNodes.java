@@ -24,6 +24,7 @@ import ariadne.chaos.ssh.CopiedFiles;
 import ariadne.chaos.ssh.Inventory;
 import ariadne.chaos.ssh.SshLab;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.command.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,9 @@ public record TargetNodes(Target target) {
       IMAGES.fetch(image.image(), System.err::println);
       String remark = "The image has no volume, so %s is assumed to hold its data (see --volume).";
       ImageProgram.assumedVolume(IMAGES.open(image.image()), image.volumes())
-          .ifPresent(folder -> System.err.println(remark.formatted(FindingText.plain(folder))));
+          .ifPresent(
+              folder ->
+                  System.err.println(Warnings.add(remark.formatted(FindingText.plain(folder)))));
     }
     TestedProgram program = target.program();
     String fetch = target.folder().program("fetch");

@@ -21,6 +21,7 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
+import ariadne.command.Warnings;
 import ariadne.faults.FaultTiming;
 import java.io.File;
 import java.io.IOException;
@@ -185,7 +186,9 @@ public final class TargetOptions {
   public void warnAboutFaultSeconds() {
     if (faultSeconds != null && !NetworkNamespaces.isInside()) {
       System.err.println(
-          "ariadne: --fault-seconds has no effect on " + spec.commandLine().getCommandName());
+          "ariadne: "
+              + Warnings.add(
+                  "--fault-seconds has no effect on " + spec.commandLine().getCommandName()));
     }
   }
 
@@ -251,10 +254,10 @@ public final class TargetOptions {
   private void warnAboutRepeatedKey(String key) {
     String what = target.resolve("target.properties") + ": the key " + key;
     if (!NetworkNamespaces.isInside() && WARNED.add(what)) {
-      System.err.printf(
-          "ariadne: warning: %s is repeated, and only its last line counts;"
-              + " join patterns by |, and headers or variables by \\n%n",
-          what);
+      Warnings.print(
+          what
+              + " is repeated, and only its last line counts;"
+              + " join patterns by |, and headers or variables by \\n");
     }
   }
 

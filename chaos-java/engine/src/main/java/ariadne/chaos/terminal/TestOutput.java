@@ -5,11 +5,13 @@ import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.RunReport.CoverageNote;
+import ariadne.command.Warnings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
@@ -55,6 +57,8 @@ public final class TestOutput implements AutoCloseable {
   private String status = "";
   private boolean midLine;
   private boolean closed;
+  private boolean isOfSystem;
+  private RunCaveats caveats = RunCaveats.NONE;
 
   private TestOutput(PrintStream terminal, boolean live, boolean coloured, IntSupplier columns) {
     this.terminal = terminal;
@@ -84,9 +88,12 @@ public final class TestOutput implements AutoCloseable {
    * the status line from now on.
    */
   public static TestOutput ofSystem() {
-    if (!isTerminal()) {
-      return plain(System.out);
-    }
+    TestOutput output = isTerminal() ? ofSystemTerminal() : plain(System.out);
+    output.isOfSystem = true;
+    return output;
+  }
+
+  private static TestOutput ofSystemTerminal() {
     String noColour = System.getenv("NO_COLOR");
     TestOutput output =
         terminal(System.out, noColour == null || noColour.isEmpty(), TestOutput::terminalColumns);
@@ -173,11 +180,13 @@ public final class TestOutput implements AutoCloseable {
 
   /** Prints a label, and a path or command that people copy: it never wraps. */
   public void printWhole(String label, String text) {
+    record(label, text);
     out.println(String.format("%-" + LABEL_COLUMNS + "s", label) + text);
   }
 
   /** Prints a label and a text. The text wraps between words, and its lines are indented. */
   public void print(String label, String text) {
+    record(label, text);
     String indent = " ".repeat(label.isEmpty() ? 0 : LABEL_COLUMNS);
     int room = width - indent.length();
     StringBuilder line = new StringBuilder();
@@ -191,6 +200,24 @@ public final class TestOutput implements AutoCloseable {
       line.append(line.isEmpty() ? "" : " ").append(word);
     }
     out.println(prefix + line);
+  }
+
+  /** Prints the caveats of another run that are new here, and so adopts them. */
+  public void print(RunCaveats others) {
+    others.without(caveats()).notes().forEach(note -> print(note.label(), note.sentence()));
+  }
+
+  private synchronized void record(String label, String text) {
+    caveats = caveats.plus(RunCaveats.of(List.of(new CoverageNote(label, text))));
+  }
+
+  /** The caveats that were printed so far. The output of the process includes {@link Warnings}. */
+  public RunCaveats caveats() {
+    RunCaveats ofProcess =
+        isOfSystem ? new RunCaveats(Warnings.all(), Warnings.assumptions()) : RunCaveats.NONE;
+    synchronized (this) {
+      return ofProcess.plus(caveats);
+    }
   }
 
   /** Prints a line, in colour if colours are on. */

@@ -134,9 +134,13 @@ final class HistoryChecksTest {
     ops.addAll(List.of(read, read.ok(null, read.timeNanos() + 1).withNode("n2")));
     read(4, 2);
     assertThat(check(SequentialModel.CAS_REGISTER).whole().explanation()).contains("had written 2");
-    assertThat(KeyEnding.lines(ops, 7L, List.of("n1", "n2", "n3")))
+    assertThat(KeyEnding.lines(ops, 7L, List.of("n1", "n2", "n3"), 0))
         .containsExactly(
             "last acknowledged write: 2 through n1 at 2.0 s",
             "final reads: n1 2 at 4.0 s; n2 nil at 3.0 s; n3 none");
+    assertThat(KeyEnding.lines(ops, 7L, List.of("n1", "n2"), 4 * TestFixture.SECOND))
+        .endsWith("final reads: n1 2 at 4.0 s; n2 none");
+    assertThat(KeyEnding.lines(ops, 7L, List.of("n1", "n2"), 5 * TestFixture.SECOND))
+        .endsWith("last reads during the workload: n1 2 at 4.0 s; n2 nil at 3.0 s");
   }
 }

@@ -255,6 +255,12 @@ public final class TestFixture {
     return this;
   }
 
+  public TestFixture withFinalRead(long second, long value) {
+    read(1, second, value, value);
+    finalReadsNanos = second * SECOND;
+    return this;
+  }
+
   public TestFixture endedAfter(long seconds) {
     workedNanos = seconds * SECOND;
     return this;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -68,7 +69,9 @@ final class ServedDemandTest {
       Files.createDirectories(directory.file(node));
     }
     new TestFiles(plan(served), directory)
-        .write(TestFixture.valid().thatWasSilent(0.08).result(directory.path(), plan(served)));
+        .write(
+            TestFixture.valid().thatWasSilent(0.08).result(directory.path(), plan(served)),
+            RunCaveats.NONE);
     Map<?, ?> results = (Map<?, ?>) Edn.parse(Files.readString(directory.file("results.edn")));
     assertThat(results.get(Keyword.of("valid?"))).isEqualTo(false);
     Map<?, ?> exercised = (Map<?, ?>) results.get(Keyword.of("exercised"));

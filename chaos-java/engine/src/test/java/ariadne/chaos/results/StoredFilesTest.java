@@ -12,6 +12,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.CounterexampleDrawing.Arrow;
 import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.runner.WholeTest;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.EvidenceFile;
@@ -315,7 +316,7 @@ final class StoredFilesTest {
     files.write(now, LocalLabChoice.of("proxy").factory(null));
     JudgedTest judged = run.result(directory.path());
     files.write(judged.recorded());
-    files.write(judged);
+    files.write(judged, RunCaveats.NONE);
     return directory.path();
   }
 

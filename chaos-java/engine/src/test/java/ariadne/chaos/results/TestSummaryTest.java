@@ -2,11 +2,13 @@ package ariadne.chaos.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.Contract;
 import ariadne.checker.history.Op;
 import ariadne.disk.UnforcedFile;
 import ariadne.disk.UnforcedFile.LaterUse;
@@ -277,5 +279,25 @@ final class TestSummaryTest {
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     summary(run).print(coloured ? TestOutput.terminal(out, true, () -> 80) : TestOutput.plain(out));
     return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void excusedReadsFollowTheHeadlineAndAreNotFailures() {
+    TestSpec plan =
+        TestFixture.plan(
+            "register",
+            3,
+            10,
+            100,
+            2,
+            List.of(),
+            DIRECTORY,
+            Contract.NONE.with(Contract.ContractKey.MAY_LAG, "1"));
+    TestFixture run = TestFixture.stale().withFinalRead(9, 2);
+    JudgedTest strict = run.result(DIRECTORY);
+    JudgedTest lenient = run.result(DIRECTORY, plan);
+    assertThat(new TestSummary(lenient).headline()).isEqualTo("Linearizable");
+    assertThat(new TestSummary(lenient).sentence()).startsWith("But --may-lag excused 1 read ");
+    assertThat(lenient.report().stats()).isEqualTo(strict.report().stats());
   }
 }

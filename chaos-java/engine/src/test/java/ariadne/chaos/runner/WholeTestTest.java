@@ -88,6 +88,9 @@ final class WholeTestTest {
                         (opened, asked, events) -> new EmptyCluster()))
         .isInstanceOf(LabException.class)
         .hasMessage("no network left");
+    assertThat(store.resolve("latest/results.json"))
+        .content()
+        .contains("\"verdict\":\"unknown\"", "no network left");
     try (Stream<Path> files = Files.walk(store)) {
       assertThat(files.filter(file -> file.endsWith("history.edn")))
           .singleElement()

@@ -13,7 +13,25 @@ public final class InterruptHandler {
   /** timeout(1) signals a process and then its group. Those two count as one interrupt. */
   private static final long ECHO_NANOS = 250_000_000;
 
+  private static volatile boolean hasCaller;
+  private static volatile boolean wasCancelled;
+
   private InterruptHandler() {}
+
+  /**
+   * Declares that another command runs this process. A Ctrl-C may then arrive twice, from the
+   * terminal and from that command, so only its SIGTERM ends this process.
+   */
+  public static void deferToCaller() {
+    hasCaller = true;
+  }
+
+  /**
+   * Whether SIGINT has cut short the work for another command, which must not count it as a pass.
+   */
+  public static boolean wasCancelled() {
+    return wasCancelled;
+  }
 
   /** The first SIGINT runs {@code action}. The second one closes all labs and exits. */
   public static void onFirst(Runnable action) {
@@ -21,8 +39,9 @@ public final class InterruptHandler {
     onEach(
         () -> {
           if (firstNanos.compareAndSet(null, System.nanoTime())) {
+            wasCancelled = hasCaller;
             action.run();
-          } else if (System.nanoTime() - firstNanos.get() > ECHO_NANOS) {
+          } else if (!hasCaller && System.nanoTime() - firstNanos.get() > ECHO_NANOS) {
             // What fails from now on fails because of the exit. Nobody needs to read it.
             PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
             System.setOut(discarded);
@@ -30,6 +49,9 @@ public final class InterruptHandler {
             System.exit(EXIT_CODE);
           }
         });
+    if (wasCancelled) { // The signal came between two rounds.
+      action.run();
+    }
   }
 
   /** SIGTERM runs {@code action}, and no longer ends this process. A pod gets it before its end. */

@@ -12,7 +12,6 @@ import ariadne.chaos.crash.CrashWorker;
 import ariadne.chaos.crash.KeptState;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.lab.LabException;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
@@ -242,9 +241,15 @@ public final class CrashTestCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    return new JunitReport(worker == null && replay == null ? junitXml : null, "crash-test")
+        .run(this::execute);
+  }
+
+  private int execute(JunitReport report) throws Exception {
     checkOptions();
     if (merge != null) {
-      return reported("merged", output -> CrashTestFolder.merge(merge, store, minCoverage, output));
+      return reported(
+          report, "merged", output -> CrashTestFolder.merge(merge, store, minCoverage, output));
     }
     CrashTestSpec test = resolve();
     if (worker == null) {
@@ -252,11 +257,7 @@ public final class CrashTestCommand implements Subcommand {
     }
     Optional<String> obstacle = NetworkNamespaces.unavailableReason();
     if (obstacle.isPresent()) {
-      return reported(
-          "unavailable",
-          output -> {
-            throw new BadInput("crash-test needs Linux namespaces: " + obstacle.get());
-          });
+      throw new BadInput("crash-test needs Linux namespaces: " + obstacle.get());
     }
     CrashPlan plan = test.plan();
     if (worker != null) {
@@ -271,7 +272,7 @@ public final class CrashTestCommand implements Subcommand {
     }
     TestProcess.endWithCaller();
     return replay == null
-        ? test(test, plan)
+        ? test(test, plan, report)
         : LabLauncher.runInNamespaces(
             test.database().orElse(null), test.arguments(), () -> recover(plan));
   }
@@ -352,12 +353,14 @@ public final class CrashTestCommand implements Subcommand {
         OptionWords.of(spec, CrashTestSpec.OWN_OPTIONS));
   }
 
-  private int test(CrashTestSpec test, CrashPlan plan) throws IOException, InterruptedException {
+  private int test(CrashTestSpec test, CrashPlan plan, JunitReport report)
+      throws IOException, InterruptedException {
     CrashScope scope =
         CrashScope.of(
             plan, Launcher.named("./ariadne crash-test"), OptionWords.of(spec, NOT_FOR_REPLAY));
     boolean usesImage = test.database().orElse(null) instanceof ImageTarget;
     return reported(
+        report,
         plan.name(),
         output ->
             new CrashTestRun(plan, scope, test::workerCommand, usesImage, output)
@@ -368,11 +371,12 @@ public final class CrashTestCommand implements Subcommand {
     RunResult run(TestOutput output) throws IOException, InterruptedException;
   }
 
-  /** Returns the exit code of the work, and writes its result or failure for a CI server. */
-  private int reported(String name, CrashTestWork work) throws IOException, InterruptedException {
-    JunitReport report = new JunitReport(junitXml, "crash-test-" + name);
+  /** Returns the exit code of the work, and adds its result to the report. */
+  private int reported(JunitReport report, String name, CrashTestWork work)
+      throws IOException, InterruptedException {
     long began = System.nanoTime();
     try (TestOutput output = TestOutput.ofSystem()) {
+      report.begin("crash-test-" + name, output);
       RunResult result = work.run(output);
       int exitCode = result.validity().exitCode();
       report.add(
@@ -381,15 +385,10 @@ public final class CrashTestCommand implements Subcommand {
               exitCode,
               result.summary(),
               TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
-              result.directory().resolve("index.html").toString()));
+              result.directory().resolve("index.html").toString(),
+              result.caveats()));
       TestProcess.tell(result.directory());
       return exitCode;
-    } catch (LabException | BadInput e) {
-      int exitCode = e instanceof BadInput ? Main.BAD_INPUT : Main.FAILED;
-      report.add(new JunitReport.JunitCase("part " + part, exitCode, e.getMessage(), 0, ""));
-      throw e;
-    } finally {
-      report.write();
     }
   }
 

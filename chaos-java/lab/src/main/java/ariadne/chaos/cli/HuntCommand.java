@@ -4,6 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.hunt.Hunt;
 import ariadne.chaos.hunt.HuntLab;
+import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.hunt.HuntMerge;
 import ariadne.chaos.hunt.HuntNumbers;
 import ariadne.chaos.hunt.HuntRecheck;
@@ -17,11 +18,11 @@ import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.results.JsonResult;
+import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
-import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
@@ -154,6 +155,10 @@ public final class HuntCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    return new JunitReport(fetchOnly ? null : junitXml, "hunt").run(this::execute);
+  }
+
+  private int execute(JunitReport report) throws Exception {
     require(tries == null || recheck, "--tries belongs to --recheck");
     require(tries == null || tries >= 1, "--tries " + tries + ": at least 1");
     if (merged != null) {
@@ -161,7 +166,8 @@ public final class HuntCommand implements Subcommand {
           others.isEmpty() && !recheck,
           "--merge accepts no other option than --store DIR and --junit-xml FILE");
       Path folder = store.resolve("hunts");
-      return reported("hunts", folder, output -> new HuntMerge(merged).write(folder, output));
+      return reported(
+          report, "hunts", folder, output -> new HuntMerge(merged).write(folder, output));
     }
     require(hours > 0 && hours <= 10_000, "--hours " + hours + ": above 0, at most 10000");
     require(clusters >= 0 && clusters <= 1000, "--clusters " + clusters + ": at most 1000");
@@ -179,11 +185,13 @@ public final class HuntCommand implements Subcommand {
       RoundReplayer lab =
           new RoundReplayer(() -> options(asked.target().folder()), TestProcess::run);
       return reported(
+          report,
           "recheck-" + database,
           folder.resolve(HuntRecheck.FOLDER),
           output -> new HuntRecheck(folder, lab, output).run(Optional.ofNullable(tries)));
     }
     return reported(
+        report,
         "hunt-" + database,
         folder,
         output -> hunt(widened(asked), database, folder, share, output));
@@ -194,18 +202,14 @@ public final class HuntCommand implements Subcommand {
     JsonResult run(TestOutput output) throws Exception;
   }
 
-  /** Returns the exit code of the work, and writes its result or failure for a CI server. */
-  private int reported(String suite, Path folder, HuntWork work) throws Exception {
-    JunitReport report = new JunitReport(junitXml, suite);
+  /** Returns the exit code of the work, and adds its result to the report. */
+  private int reported(JunitReport report, String suite, Path folder, HuntWork work)
+      throws Exception {
     try (TestOutput output = TestOutput.ofSystem()) {
+      report.begin(suite, output);
       JsonResult result = work.run(output);
       report.add(result, folder);
       return result.verdict().exitCode();
-    } catch (IOException | RuntimeException e) {
-      report.add(new JunitReport.JunitCase(suite, Main.FAILED, Main.message(e), 0, ""));
-      throw e;
-    } finally {
-      report.write();
     }
   }
 
@@ -236,13 +240,21 @@ public final class HuntCommand implements Subcommand {
                 variety(plan, failover)),
             new TestLab(plan, failover),
             new HuntOutput(output));
+    Runnable stop =
+        () -> {
+          output.print("ended early", "a signal stopped the hunt");
+          hunt.stop();
+        };
     InterruptHandler.onFirst(
         () -> {
           output.print("", "Ctrl-C: stopping all clusters; press it again to quit");
-          hunt.stop();
+          stop.run();
         });
-    InterruptHandler.onTermination(hunt::stop);
-    HuntRecord record = hunt.run(Math.round(hours * 3600));
+    InterruptHandler.onTermination(stop);
+    HuntRecord record =
+        new UnfinishedRun(
+                reason -> HuntSummary.writeUnfinished(hunt.record(), folder, reason, output))
+            .guard(() -> hunt.run(Math.round(hours * 3600)));
     output.clear();
     return HuntSummary.write(record, folder, output);
   }

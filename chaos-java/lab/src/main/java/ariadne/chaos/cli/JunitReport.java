@@ -1,34 +1,51 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.JsonResult.FindingStatus;
+import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
+import ariadne.command.Warnings;
 import java.io.IOException;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** The file of {@code --junit-xml}. */
+/**
+ * The file of {@code --junit-xml}. Until the run has finished, its last case is an error that says
+ * so, in case the process is killed.
+ */
 final class JunitReport {
   private final Path file;
-  private final String suite;
+  private String suite;
   private final List<JunitCase> results = new ArrayList<>();
+  private Supplier<RunCaveats> caveats = () -> new RunCaveats(Warnings.all(), List.of());
 
   /**
    * A test of the report.
    *
    * @param place of its page; empty if there is none
    */
-  record JunitCase(String name, int exitCode, String sentence, long seconds, String place) {}
+  record JunitCase(
+      String name, int exitCode, String sentence, long seconds, String place, RunCaveats caveats) {}
+
+  /** Adds its cases to a report, and returns an exit code. */
+  interface ReportedWork {
+    int run(JunitReport report) throws Exception;
+  }
 
   /**
-   * Checks now that the file can be written, not after the tests have run. It empties an old
+   * Checks now that the file can be written, not after the tests have run. It replaces an old
    * report, so that nobody takes that for the new one.
    *
    * @param file null if no report is wanted
@@ -40,10 +57,40 @@ final class JunitReport {
       if (file != null) {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, "");
+        writeUnfinished();
       }
     } catch (IOException e) {
       throw new BadInput("--junit-xml " + file + " can't be written: " + Main.message(e));
     }
+  }
+
+  /**
+   * Runs the work, and writes its cases. A failure becomes an error, unless the last case is one.
+   */
+  int run(ReportedWork work) throws Exception {
+    try {
+      return work.run(this);
+    } catch (Throwable e) {
+      if (results.isEmpty() || results.getLast().exitCode() != Main.FAILED) {
+        results.add(error(e instanceof Exception failure ? Main.message(failure) : e.toString()));
+      }
+      throw e;
+    } finally {
+      if (!JvmExit.hasBegun()) { // The exit could leave half a file.
+        write();
+      }
+    }
+  }
+
+  /** Names the suite, and the output whose caveats accompany an error. */
+  void begin(String name, TestOutput output) throws IOException {
+    suite = name;
+    caveats = output::caveats;
+    writeUnfinished();
+  }
+
+  JunitCase error(String message) {
+    return new JunitCase(suite, Main.FAILED, message, 0, "", caveats.get());
   }
 
   void add(JunitCase result) {
@@ -68,13 +115,19 @@ final class JunitReport {
                 exitCode,
                 finding.description(),
                 0,
-                page(folder.resolve(finding.directory()))));
+                page(folder.resolve(finding.directory())),
+                result.caveats()));
       }
     }
     if (number == 0) {
       add(
           new JunitCase(
-              result.command(), result.verdict().exitCode(), result.summary(), 0, page(folder)));
+              result.command(),
+              result.verdict().exitCode(),
+              result.summary(),
+              0,
+              page(folder),
+              result.caveats()));
     }
   }
 
@@ -82,18 +135,34 @@ final class JunitReport {
     return directory.resolve("index.html").normalize().toString();
   }
 
-  void write() throws IOException {
-    if (file == null || results.isEmpty()) {
-      return;
-    }
-    try (Writer writer = Files.newBufferedWriter(file)) {
-      write(XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(writer));
-    } catch (XMLStreamException e) {
-      throw new IOException("can't write " + file, e);
+  /** Saves the cases so far. A pipe gets only the final report. */
+  void writeUnfinished() throws IOException {
+    if (file != null && Files.isRegularFile(file)) {
+      write(
+          Stream.concat(
+                  results.stream(),
+                  Stream.of(error("a signal ended the run, or it is still running")))
+              .toList());
     }
   }
 
-  private void write(XMLStreamWriter xml) throws XMLStreamException {
+  void write() throws IOException {
+    if (file != null) {
+      write(results);
+    }
+  }
+
+  private void write(List<JunitCase> cases) throws IOException {
+    StringWriter text = new StringWriter();
+    try {
+      write(XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text), cases);
+    } catch (XMLStreamException e) {
+      throw new IOException("can't write " + file, e);
+    }
+    Files.writeString(file, text.toString());
+  }
+
+  private void write(XMLStreamWriter xml, List<JunitCase> results) throws XMLStreamException {
     long failures = results.stream().filter(each -> each.exitCode() == Main.NOT_DONE).count();
     long passed = results.stream().filter(each -> each.exitCode() == Main.DONE).count();
     xml.writeStartDocument("UTF-8", "1.0");
@@ -102,7 +171,12 @@ final class JunitReport {
     xml.writeAttribute("tests", Integer.toString(results.size()));
     xml.writeAttribute("failures", Long.toString(failures));
     xml.writeAttribute("errors", Long.toString(results.size() - failures - passed));
+    xml.writeAttribute("time", Long.toString(results.stream().mapToLong(JunitCase::seconds).sum()));
     for (JunitCase each : results) {
+      String notes =
+          each.caveats().notes().stream()
+              .map(it -> "\n" + it.label() + ": " + it.sentence())
+              .collect(Collectors.joining());
       xml.writeStartElement("testcase");
       xml.writeAttribute("classname", suite);
       xml.writeAttribute("name", each.name());
@@ -111,10 +185,10 @@ final class JunitReport {
         xml.writeStartElement(each.exitCode() == Main.NOT_DONE ? "failure" : "error");
         xml.writeAttribute("message", readable(each.sentence()));
         // GitLab shows only the body.
-        xml.writeCharacters(readable(each.sentence() + "\n" + each.place()));
+        xml.writeCharacters(readable(each.sentence() + notes + "\n" + each.place()));
       } else {
         xml.writeStartElement("system-out");
-        xml.writeCharacters(readable(each.sentence()));
+        xml.writeCharacters(readable(each.sentence() + notes));
       }
       xml.writeEndElement();
       xml.writeEndElement();

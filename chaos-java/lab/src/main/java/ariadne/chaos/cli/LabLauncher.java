@@ -22,6 +22,7 @@ import ariadne.chaos.runner.WholeTest;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.Main;
+import ariadne.command.Warnings;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -43,6 +44,9 @@ import org.apache.commons.io.function.IOConsumer;
  */
 final class LabLauncher {
   private static final long MIN_CHILD_HEAP_BYTES = 1L << 30;
+
+  /** In the environment of a JVM in namespaces: the warnings of its parent, a line each. */
+  private static final String WARNINGS = "ARIADNE_WARNINGS";
 
   private LabLauncher() {}
 
@@ -94,7 +98,8 @@ final class LabLauncher {
   private static int runIn(LabFactory labs, TestSpec test, IOConsumer<Path> listener)
       throws IOException, InterruptedException {
     try (TestOutput output = TestOutput.ofSystem()) {
-      WholeTest whole = new WholeTest(test, output);
+      LoggedWarnings.install();
+      WholeTest whole = new WholeTest(test, output, TestProcess::tell);
       Validity validity = whole.run(labs, new TargetNodes(test.target()).connector());
       listener.accept(whole.directory());
       return validity.exitCode();
@@ -140,6 +145,7 @@ final class LabLauncher {
       return NetworkNamespaces.reexec(childInNamespaces(target, arguments));
     }
     NetworkNamespaces.endWithParent();
+    System.getenv().getOrDefault(WARNINGS, "").lines().forEach(Warnings::add);
     return work.call();
   }
 
@@ -167,6 +173,7 @@ final class LabLauncher {
   /** A JVM with the options of this one, in new namespaces. The target may be null. */
   static ProcessBuilder childInNamespaces(Target target, List<String> arguments) {
     ProcessBuilder child = jvm(ManagementFactory.getRuntimeMXBean().getInputArguments(), arguments);
+    child.environment().put(WARNINGS, String.join("\n", Warnings.all()));
     return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
   }
 

@@ -9,6 +9,7 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
+import ariadne.command.Warnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -215,7 +216,9 @@ public final class MaelstromCommand implements Subcommand {
               + " result");
     }
     withoutEffect()
-        .forEach((option, reason) -> System.out.println(option + " has no effect here: " + reason));
+        .forEach(
+            (option, reason) ->
+                System.out.println(Warnings.add(option + " has no effect here: " + reason)));
     printWeakerLevels();
     int exitCode = Main.DONE;
     for (int i = 0; i < tests && exitCode == Main.DONE; i++) {
@@ -234,10 +237,11 @@ public final class MaelstromCommand implements Subcommand {
       String judged = judgedFor(name).label();
       if (IsolationLevel.isJudgedAsWeaker(name)) {
         System.out.println(
-            name
-                + " is checked as "
-                + judged
-                + ", the next weaker isolation level that is supported");
+            Warnings.add(
+                name
+                    + " is checked as "
+                    + judged
+                    + ", the next weaker isolation level that is supported"));
       }
     }
   }

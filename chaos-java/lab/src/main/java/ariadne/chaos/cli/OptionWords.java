@@ -52,7 +52,7 @@ final class OptionWords {
     };
   }
 
-  /** Lets a shell split and expand options that a user wrote or a test stored. */
+  /** Lets a shell split and expand options that a user wrote. Never use it for stored options. */
   static List<String> split(String text) {
     SystemTool.ToolResult shell =
         SystemTool.attempt(List.of("/bin/sh", "-c", "printf '%s\\0' - " + text));

@@ -2,11 +2,14 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.hunt.RoundReplay;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoredRounds;
 import ariadne.chaos.results.StoredSettings;
+import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultPace;
@@ -17,8 +20,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Repeats the load and the faults of a stored round. The database comes from today's options, as a
@@ -28,19 +33,23 @@ record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starte
     implements HuntRecheck.ReplayLab {
 
   @Override
-  public RoundReplay replay(Path round, Optional<String> minimal, Path store)
+  public RoundReplay replay(
+      Path round, Optional<String> minimal, boolean withEarlierRounds, Path store)
       throws IOException, InterruptedException {
     StoredTest stored = StoredTest.read(round);
     TestSpec base =
         today
             .get()
-            .loadOf(TestOptions.parse(stored.options()))
+            .loadOf(TestOptions.parse(ShellQuotes.split(stored.options())))
             .replaceNemeses(List.of("none"))
             .seed(stored.seed())
             .resolve();
     require(
         !stored.asksForServed() || base.contract().minAvailablePercent().isPresent(),
         "the hunt ran with --served; give that option again");
+    if (withEarlierRounds) {
+      return replayCluster(stored, base, store);
+    }
     Optional<FaultSchedule> fewest = minimal.map(lines -> parse(lines, stored));
     // In a replay other nodes lead, so faults at the stored times would miss the failovers.
     boolean isPaced = fewest.isEmpty() && base.pace() == FaultPace.FAILOVER;
@@ -57,14 +66,57 @@ record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starte
               it.schedule = isPaced ? "" : file.toString();
               it.sparesMajority &= isPaced;
               it.timeLimitSeconds =
-                  fewest
-                      .filter(schedule -> !schedule.faults().isEmpty())
-                      .map(schedule -> ShrunkTest.seconds(stored, schedule))
-                      .orElse(stored.seconds());
+                  fewest.map(schedule -> seconds(stored, schedule)).orElse(stored.seconds());
             });
     RunResult result = RunResult.read(starter.run(test).directory());
     return new RoundReplay(
-        stored.result(), result, fewest, isPaced, changes(stored.options(), test.options()));
+        stored.result(),
+        result,
+        fewest,
+        isPaced,
+        List.of(),
+        changes(stored.options(), test.options()));
+  }
+
+  /** Without faults, the shrinker has seen the failure at one of two lengths. */
+  private static int seconds(StoredTest stored, FaultSchedule minimal) {
+    return Math.max(
+        ShrunkTest.seconds(stored, minimal), minimal.faults().isEmpty() ? stored.seconds() : 0);
+  }
+
+  /**
+   * Repeats all rounds from their seeds. One more follows, because a replay may reach the same
+   * amount of data a little later.
+   */
+  private RoundReplay replayCluster(StoredTest stored, TestSpec base, Path store)
+      throws IOException, InterruptedException {
+    List<EdnMap> rounds = StoredRounds.read(stored.result().directory());
+    List<String> nemeses = StoredSettings.read(stored.result().directory()).nemeses();
+    List<String> workloads =
+        Stream.concat(rounds.stream(), Stream.of(rounds.getLast()))
+            .map(it -> it.text("workload"))
+            .toList();
+    Files.createDirectories(store);
+    TestSpec test =
+        base.with(
+            it -> {
+              it.store = store;
+              it.nemeses = nemeses;
+              it.seed = rounds.getFirst().number("seed");
+              it.rounds = workloads.size();
+              it.timeLimitSeconds = stored.seconds();
+              if (Set.copyOf(workloads).size() > 1) {
+                it.workload = Workloads.EACH + String.join(",", workloads);
+              }
+            });
+    RunResult result = RunResult.read(starter.run(test).directory());
+    return new RoundReplay(
+        stored.result(),
+        result,
+        Optional.empty(),
+        test.pacesFailovers(),
+        rounds,
+        changes(stored.options(), base.options()));
   }
 
   private static FaultSchedule parse(String lines, StoredTest stored) {
@@ -90,7 +142,7 @@ record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starte
   /** Each option with its value. */
   private static List<String> options(String text) {
     List<String> options = new ArrayList<>();
-    for (String word : OptionWords.split(text)) {
+    for (String word : ShellQuotes.split(text)) {
       String name = word.startsWith("--") || options.isEmpty() ? "" : options.removeLast();
       options.add(name + " " + ShellQuotes.quote(word));
     }

@@ -82,7 +82,7 @@ final class ShrunkTest {
       int finding) {
     this.test = test;
     this.spec =
-        TestOptions.parse(test.options())
+        TestOptions.parse(ShellQuotes.split(test.options()))
             .target(test.target())
             .nemesis("none")
             .seed(test.seed())
@@ -249,7 +249,9 @@ final class ShrunkTest {
                     ? ShellQuotes.quote(Path.of("").toAbsolutePath().toString())
                     : "\"$dir\"",
                 launcher,
-                folder.isEmpty() ? "" : " --target " + (ownFolder ? "target" : folder),
+                folder.isEmpty()
+                    ? ""
+                    : " --target " + (ownFolder ? "target" : ShellQuotes.quote(folder)),
                 options(seconds)));
     if (!run.toFile().setExecutable(true)) {
       throw new IOException(run + " can't be made executable");
@@ -258,6 +260,6 @@ final class ShrunkTest {
 
   /** A text as lines of a script that no shell executes. */
   static String comment(String text) {
-    return text.replaceAll("(.{1,96})(?: |$)|(.{96})", "# $1$2\n");
+    return text.replaceAll("\\R", " ").replaceAll("(.{1,96})(?: |$)|(.{96})", "# $1$2\n");
   }
 }

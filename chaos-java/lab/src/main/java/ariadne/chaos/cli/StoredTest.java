@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
+import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,12 +30,15 @@ record StoredTest(
   static StoredTest read(Path directory) throws IOException {
     RunResult result = RunResult.read(directory);
     StoredSettings test = StoredSettings.read(directory);
+    BadInput.require(
+        Files.exists(directory.resolve("schedule.txt")),
+        "the test in " + directory + " did not finish, so it can't be repeated");
     try {
       int seconds = Math.toIntExact(test.seconds());
       return new StoredTest(
           result,
           test.target(),
-          test.options(),
+          ShellQuotes.words(ShellQuotes.split(test.options())), // A script will contain them.
           test.asksForServed(),
           test.seed(),
           seconds,

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.process.InterruptHandler;
 import ariadne.command.Subcommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -36,6 +37,10 @@ public final class TestCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    return new JunitReport(fetchOnly ? null : junitXml, "test").run(this::test);
+  }
+
+  private int test(JunitReport report) throws Exception {
     TestSpec test = options.resolve();
     require(budget == null || budget >= 1, "--budget " + budget + ": at least 1");
     require(
@@ -46,8 +51,10 @@ public final class TestCommand implements Subcommand {
       return LabLauncher.fetch(test);
     }
     if (budget != null || junitXml != null) {
-      return new RepeatedTest(test, TestProcess::run).run(budget == null ? 0 : budget, junitXml);
+      RepeatedTest repeated = new RepeatedTest(test, TestProcess::runReporting);
+      InterruptHandler.onFirst(repeated::interrupt);
+      return repeated.run(budget == null ? 0 : budget, report);
     }
-    return LabLauncher.run(test, TestProcess::tell);
+    return LabLauncher.run(test, directory -> {});
   }
 }

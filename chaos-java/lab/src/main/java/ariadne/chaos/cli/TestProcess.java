@@ -1,8 +1,11 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.results.RunResult;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
@@ -10,23 +13,54 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/**
- * Runs tests in processes of their own: each may have to start itself again in new namespaces.
- * Ctrl-C ends them without a verdict.
- */
+/** Runs tests in processes of their own: each may have to start itself again in new namespaces. */
 public final class TestProcess {
+  /** How long an exit waits for tests to restore their machines and store their results. */
+  static final long STOP_SECONDS = 60;
+
+  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+
   static {
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+    Runtime.getRuntime().addShutdownHook(new Thread(TestProcess::stopAll, "stop the tests"));
   }
 
   /** In the environment of a test: the file into which it writes the name of its folder. */
   private static final String RESULT = "ARIADNE_RESULT";
 
   private TestProcess() {}
+
+  private static void stopAll() {
+    ProcessHandle.current().children().forEach(ProcessHandle::destroy);
+    CompletableFuture.allOf(
+            RUNNING.stream().map(Process::onExit).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS)
+        .join();
+  }
+
+  /** Sends SIGINT to the running tests, which then check what they have recorded. */
+  static void interruptAll() {
+    RUNNING.forEach(
+        test -> SystemTool.attempt(List.of("/bin/sh", "-c", "kill -INT " + test.pid())));
+  }
+
+  /**
+   * Runs a test as {@link #run(TestSpec)} does, but also returns while this JVM exits.
+   *
+   * @param listener gets the stored result, even if the test then fails
+   */
+  static TestResult runReporting(TestSpec test, Consumer<RunResult> listener)
+      throws IOException, InterruptedException {
+    return run(
+        LabLauncher.child(LabLauncher.arguments(test)), test.command(), test.store(), listener);
+  }
 
   /** Runs a test and blocks until it has ended, as {@link #run(TestSpec)} does. */
   interface TestStarter {
@@ -68,6 +102,17 @@ public final class TestProcess {
 
   private static TestResult run(ProcessBuilder builder, String description, Path store)
       throws IOException, InterruptedException {
+    JvmExit.blockIfBegun();
+    try {
+      return run(builder, description, store, result -> {});
+    } finally {
+      JvmExit.blockIfBegun(); // A test that the exit has ended says nothing about the database.
+    }
+  }
+
+  private static TestResult run(
+      ProcessBuilder builder, String description, Path store, Consumer<RunResult> listener)
+      throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     Files.createDirectories(store);
     Path log = Files.createTempFile(store, "test", ".log");
@@ -75,17 +120,22 @@ public final class TestProcess {
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().put(RESULT, result.toAbsolutePath().toString());
     Process process = builder.start();
+    RUNNING.add(process);
     int exitCode;
     try {
       exitCode = process.waitFor();
     } finally {
       process.destroy();
       process.onExit().join(); // Its nodes write to the store until then.
+      RUNNING.remove(process);
     }
     String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
     String directory = Files.readString(result);
     Files.delete(log);
     Files.delete(result);
+    Optional<RunResult> stored =
+        directory.isEmpty() ? Optional.empty() : Optional.of(RunResult.read(Path.of(directory)));
+    stored.ifPresent(listener);
     String lastLine = output.lines().reduce("", (first, second) -> second);
     if (exitCode == Main.BAD_INPUT) {
       System.err.print(output.substring(0, output.lastIndexOf(lastLine))); // Who fetches says why.
@@ -103,13 +153,16 @@ public final class TestProcess {
     }
     return new TestResult(
         exitCode,
-        RunResult.read(Path.of(directory)).sentence(),
+        stored.orElseThrow().sentence(),
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos),
         Path.of(directory));
   }
 
   /** If another command runs this test, ends it when that command dies, even by SIGKILL. */
   static void endWithCaller() {
+    if (System.getenv(RESULT) != null) {
+      InterruptHandler.deferToCaller();
+    }
     if (System.getenv(RESULT) != null && !NetworkNamespaces.isInside()) {
       NetworkNamespaces.endWithParent();
     }

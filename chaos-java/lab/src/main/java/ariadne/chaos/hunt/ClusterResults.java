@@ -4,11 +4,10 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.StoredRounds;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.verdict.Standing;
-import ariadne.checker.edn.Edn;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,11 +31,9 @@ record ClusterResults(Path folder, RoundLoads loads) {
     }
     try (Stream<Path> files = Files.find(store, 3, (file, of) -> file.endsWith("rounds.edn"))) {
       for (Path file : files.toList()) {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        // The last line may still be being written.
-        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+        for (EdnMap line : StoredRounds.read(file.getParent())) {
           Map<Object, Object> round = new LinkedHashMap<>(HuntLine.of(HuntLine.ROUND).map());
-          round.putAll((Map<?, ?>) Edn.parse(line));
+          round.putAll(line.map());
           rounds.add(byWorkload(new EdnMap(round)).with("cluster", cluster));
         }
       }
@@ -81,6 +78,14 @@ record ClusterResults(Path folder, RoundLoads loads) {
               .with("finding", (long) result.failures().indexOf(finding)));
     }
     return List.copyOf(lines.values());
+  }
+
+  /** The findings of a test that stored its verdict just before the hunt stopped it. */
+  List<EdnMap> outcomeOfStopped(Path store) throws IOException {
+    Path test = store.resolve("latest");
+    return Files.exists(test) && !RunResult.read(test).failures().isEmpty()
+        ? outcome(test)
+        : List.of();
   }
 
   EdnMap noVerdict(String why, Path files) throws IOException {

@@ -155,13 +155,18 @@ public final class Hunt {
         .forEach(cause -> cause.failures().forEach(it -> told.add(it.group() + it.symptom())));
   }
 
+  /** All that this and earlier runs have seen so far. */
+  public HuntRecord record() {
+    return journal.record();
+  }
+
   /** Ends it early. */
   public void stop() {
     stopped = true;
   }
 
   /**
-   * Hunts until the time is over.
+   * Hunts until the time is over, and beyond that until its first round has ended.
    *
    * @throws BadInput if no cluster can be tested at all
    */
@@ -177,8 +182,12 @@ public final class Hunt {
     ClusterCount count = new ClusterCount(plan.clusters());
     ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
     try {
-      while (!stopped && problem == null && clockNanos.getAsLong() - endNanos < 0) {
-        startTasks(tasks, count, seconds, endNanos);
+      for (boolean isFirst = true; !stopped && problem == null; isFirst = false) {
+        if (isFirst || clockNanos.getAsLong() - endNanos < 0) {
+          startTasks(tasks, count, seconds, endNanos);
+        } else if (!isInFirstRound()) {
+          break;
+        }
         TimeUnit.MILLISECONDS.sleep(pollMillis);
         noteProgress();
         int causes = (int) journal.record().causes().stream().filter(HuntCause::failsTest).count();
@@ -195,6 +204,10 @@ public final class Hunt {
       throw problem;
     }
     return journal.record();
+  }
+
+  private synchronized boolean isInFirstRound() {
+    return !running.isEmpty() && record().numbers().rounds() == record().earlierRounds();
   }
 
   private synchronized void startTasks(
@@ -290,6 +303,9 @@ public final class Hunt {
           outcome =
               List.of(results.noVerdict("a cluster could not be tested: " + why, cluster.store()));
         }
+      }
+      if (stopped && outcome.isEmpty()) {
+        outcome = results.outcomeOfStopped(cluster.store());
       }
       if (!note(number, outcome)) {
         FileTrees.delete(cluster.store());

@@ -5,6 +5,8 @@ import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.JsonResult.FindingStatus;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.StoredRounds;
+import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingGroup;
@@ -45,10 +47,11 @@ public final class HuntRecheck {
      *
      * @param round the directory of the failed round
      * @param minimal the lines of a schedule that replaces the round's faults
+     * @param withEarlierRounds whether the cluster first repeats the rounds before the failed one
      * @throws BadInput if the round can't be read, or can't run with today's options
      * @throws LabException if the lab fails
      */
-    RoundReplay replay(Path round, Optional<String> minimal, Path store)
+    RoundReplay replay(Path round, Optional<String> minimal, boolean withEarlierRounds, Path store)
         throws IOException, InterruptedException;
   }
 
@@ -76,6 +79,12 @@ public final class HuntRecheck {
   public JsonResult run(Optional<Integer> tries) throws IOException, InterruptedException {
     FileTrees.delete(folder);
     Files.createDirectories(folder);
+    return new UnfinishedRun(
+            reason -> UnfinishedRun.write("recheck", folder, reason, output.caveats()))
+        .guard(() -> recheckAll(tries));
+  }
+
+  private JsonResult recheckAll(Optional<Integer> tries) throws IOException, InterruptedException {
     List<RecheckedCause> results = new ArrayList<>();
     for (HuntCause cause : journal.record().causes()) {
       if (cause.failsTest()) {
@@ -106,18 +115,23 @@ public final class HuntRecheck {
   private RecheckedCause recheck(HuntCause cause, int number, int tries)
       throws InterruptedException {
     Optional<String> minimal = cause.reproducer().map(MinimalFaults::schedule);
-    List<Path> rounds = rounds(cause);
+    List<Path> rounds = new ArrayList<>(rounds(cause));
     String files = "../" + cause.first().directory();
     String problem = "";
     int passed = 0;
     try {
+      boolean needsEarlierRounds = minimal.isEmpty() && !moveFirstRoundToFront(rounds);
       for (int done = 0; passed < tries && done - passed <= tries; done++) {
         output.print(
             "cause " + number,
             "%s: try %d of %d".formatted(cause.first().symptom(), passed + 1, tries));
         RoundReplay replay =
             lab.replay(
-                rounds.get(passed % rounds.size()), minimal, folder.resolve("cause-" + number));
+                rounds.get(passed % rounds.size()),
+                minimal,
+                needsEarlierRounds,
+                folder.resolve("cause-" + number));
+        output.print(replay.result().caveats());
         changedOptions.add(replay.changedOptions());
         files = folder.toRealPath().relativize(replay.result().directory().toRealPath()).toString();
         Optional<StoredFinding> failure = failure(cause, replay.result());
@@ -141,6 +155,17 @@ public final class HuntRecheck {
     FindingStatus status =
         passed == tries ? FindingStatus.NOT_REPRODUCED : FindingStatus.INCONCLUSIVE;
     return new RecheckedCause(cause, status, passed, problem, files);
+  }
+
+  /** Returns whether one of the failures occurred on a new cluster. It is then replayed first. */
+  private static boolean moveFirstRoundToFront(List<Path> rounds) throws IOException {
+    for (int i = 0; i < rounds.size(); i++) {
+      if (StoredRounds.read(rounds.get(i)).size() <= 1) {
+        rounds.addFirst(rounds.remove(i));
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Failures that were not minimized only look alike, so the tries take turns among them. */

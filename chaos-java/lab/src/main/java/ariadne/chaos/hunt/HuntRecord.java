@@ -2,8 +2,10 @@ package ariadne.chaos.hunt;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.results.EventCoverage;
 import ariadne.chaos.results.JsonResult.FindingStatus;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultPace;
@@ -23,6 +25,8 @@ import java.util.TreeSet;
 public final class HuntRecord {
   /** Some failures need more luck than a few tests have. */
   private static final int MOST_IN_VAIN = 3;
+
+  private static final int MAX_CAVEATS = 20;
 
   private final List<HuntFailure> failures = new ArrayList<>();
 
@@ -81,6 +85,18 @@ public final class HuntRecord {
   private Set<HuntFailure> earlierFailures = Set.of();
   private Set<ShrunkFailure> earlierShrunk = Set.of();
   private long earlierRounds;
+
+  /** The caveats of the rounds, by their text without numbers. */
+  private final Map<String, CoverageNote> caveats = new LinkedHashMap<>();
+
+  synchronized List<CoverageNote> caveats() {
+    return List.copyOf(caveats.values());
+  }
+
+  /** Whether any round had a verdict. */
+  synchronized boolean hasJudged() {
+    return rounds > undecided;
+  }
 
   /** Marks all lines so far as those of earlier runs. */
   synchronized void resume() {
@@ -149,6 +165,11 @@ public final class HuntRecord {
 
   private void addRound(EdnMap line, String place) {
     rounds++;
+    for (CoverageNote note : RunCaveats.read(line).notes()) {
+      if (caveats.size() < MAX_CAVEATS) {
+        caveats.putIfAbsent(note.sentence().replaceAll("\\d+", "#"), note);
+      }
+    }
     clusters.merge(place, line.number("cluster"), Math::max);
     operations += line.number("operations");
     met += line.number("faults-that-met-a-write");

@@ -14,6 +14,7 @@ import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.JsonResult.FindingStatus;
 import ariadne.chaos.results.JsonResult.JsonFinding;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -54,18 +55,39 @@ public final class HuntSummary {
   public static JsonResult write(HuntRecord record, Path folder, TestOutput output)
       throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
-    ReportVerdict verdict = summary.verdict();
-    RunReport report =
-        new RunReport(
-            "hunt of " + record.database(),
-            verdict,
-            summary.sections(),
-            summary.coverage(),
-            summary.figures());
-    List<JsonFinding> findings = summary.sorted().map(summary::finding).toList();
+    RunReport report = summary.report(summary.verdict());
+    JsonResult result = summary.store(report, summary.validity(), output);
+    print(report, result, folder, output);
+    return result;
+  }
+
+  /** Stores the findings of a hunt that an error or a signal has ended, with an unknown verdict. */
+  public static void writeUnfinished(
+      HuntRecord record, Path folder, String reason, TestOutput output) throws IOException {
+    HuntSummary summary = new HuntSummary(record, folder);
+    ReportVerdict verdict =
+        new ReportVerdict(
+            VerdictKind.UNKNOWN, "Unfinished hunt", "The hunt did not finish: " + reason);
+    summary.store(summary.report(verdict), Validity.UNKNOWN, output);
+  }
+
+  private RunReport report(ReportVerdict verdict) {
+    return new RunReport(
+        "hunt of " + record.database(), verdict, sections(), coverage(), figures());
+  }
+
+  private JsonResult store(RunReport report, Validity validity, TestOutput output)
+      throws IOException {
+    RunReport page = output.caveats().addTo(report);
+    page.write(folder);
     JsonResult result =
-        new JsonResult("hunt", summary.validity(), firstLine(verdict, record), findings);
-    publish(report, result, folder, output);
+        new JsonResult(
+            "hunt",
+            validity,
+            firstLine(report.verdict(), record),
+            sorted().map(this::finding).toList(),
+            RunCaveats.of(page.coverage()));
+    result.write(folder);
     return result;
   }
 
@@ -73,10 +95,7 @@ public final class HuntSummary {
     return verdict.headline() + " in " + record.database() + ". " + verdict.sentence();
   }
 
-  static void publish(RunReport report, JsonResult result, Path folder, TestOutput output)
-      throws IOException {
-    report.write(folder);
-    result.write(folder);
+  static void print(RunReport report, JsonResult result, Path folder, TestOutput output) {
     output.out().println();
     output.print("", result.summary());
     output.print(report, folder);
@@ -179,6 +198,7 @@ public final class HuntSummary {
                     times(it.getValue().size()) + ": " + it.getKey(),
                     Optional.of(new FileLink(it.getValue().getFirst(), "Files"))))
         .forEach(notes::add);
+    notes.addAll(record.caveats());
     if (validity() == Validity.INVALID) {
       notes.add(
           new CoverageNote("next", "To check a fix, repeat the hunt's command with --recheck."));
@@ -206,7 +226,7 @@ public final class HuntSummary {
   }
 
   private Validity validity() {
-    return RunFinding.verdict(causes, numbers.rounds() > numbers.undecided());
+    return RunFinding.verdict(causes, record.hasJudged());
   }
 
   private ReportVerdict verdict() {

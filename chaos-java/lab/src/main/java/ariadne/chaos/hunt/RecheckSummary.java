@@ -13,6 +13,7 @@ import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.JsonResult.JsonFinding;
+import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -26,7 +27,7 @@ import java.util.Map;
 record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<String> changedOptions) {
 
   JsonResult write(Path folder, TestOutput output) throws IOException {
-    Validity validity = RunFinding.verdict(causes, true);
+    Validity validity = RunFinding.verdict(causes, record.hasJudged() || !causes.isEmpty());
     RunReport report =
         new RunReport(
             "recheck of " + record.database(),
@@ -34,13 +35,17 @@ record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<Strin
             Map.of("Known causes", causes.stream().map(this::card).toList()),
             notes(),
             new HuntFigures(Map.of(), Map.of()));
+    RunReport page = output.caveats().addTo(report);
     JsonResult result =
         new JsonResult(
             "recheck",
             validity,
             HuntSummary.firstLine(report.verdict(), record),
-            causes.stream().map(this::finding).toList());
-    HuntSummary.publish(report, result, folder, output);
+            causes.stream().map(this::finding).toList(),
+            RunCaveats.of(page.coverage()));
+    page.write(folder);
+    result.write(folder);
+    HuntSummary.print(report, result, folder, output);
     return result;
   }
 
@@ -49,7 +54,9 @@ record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<Strin
     long passing = causes.stream().filter(it -> !it.affectsVerdict()).count();
     String sentence =
         causes.isEmpty()
-            ? "The hunt has found no cause to replay."
+            ? record.hasJudged()
+                ? "The hunt has found no cause to replay."
+                : "The hunt has judged no round; run it again without --recheck."
             : "%d failing, %d not reproduced, %d inconclusive."
                 .formatted(failing, passing, causes.size() - failing - passing);
     boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(this::wasReproduced);

@@ -1,9 +1,11 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.IneffectiveFault;
 import ariadne.chaos.results.RunResult.TestCoverage;
+import ariadne.chaos.results.StoredRounds;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.Standing;
@@ -18,6 +20,7 @@ import java.util.Optional;
  *
  * @param minimal the minimized schedule, if the test ran that instead of the whole round
  * @param isPaced whether the failover pace drew the faults anew
+ * @param rounds all rounds of the original cluster, if the test repeated them; else empty
  * @param changedOptions describes how the options of the two differ; empty if they do not
  */
 public record RoundReplay(
@@ -25,12 +28,16 @@ public record RoundReplay(
     RunResult result,
     Optional<FaultSchedule> minimal,
     boolean isPaced,
+    List<EdnMap> rounds,
     String changedOptions) {
 
   /** Why a replay without a proved failure is no evidence of a fix; empty if it is evidence. */
   Optional<String> whyInconclusive() throws IOException {
     if (!passed()) {
       return Optional.of("it had no verdict: " + result.reason());
+    }
+    if (!rounds.isEmpty()) {
+      return whyRoundsDiffer(StoredRounds.read(result.directory()));
     }
     TestCoverage before = original.coverage();
     TestCoverage now = result.coverage();
@@ -46,6 +53,30 @@ public record RoundReplay(
         .filter(kind -> injected(kind) < required(kind))
         .findFirst()
         .map(kind -> "too few " + kind + " faults took effect");
+  }
+
+  /** The seeds drew the faults anew, so half of each kind suffices, as for a single whole round. */
+  private Optional<String> whyRoundsDiffer(List<EdnMap> replayed) {
+    if (replayed.size() < rounds.size()) {
+      return Optional.of("it ended before round " + rounds.size());
+    }
+    List<EdnMap> sinceFailure = replayed.subList(rounds.size() - 1, replayed.size());
+    String workload = rounds.getLast().text("workload");
+    if (!sinceFailure.getFirst().text("workload").equals(workload)) {
+      return Optional.of("it did not run the workload " + workload);
+    }
+    return rounds.stream()
+        .flatMap(round -> round.nested("faults").keys().stream())
+        .filter(
+            kind ->
+                2 * count(replayed, kind) < count(rounds, kind)
+                    || 2 * count(sinceFailure, kind) < count(List.of(rounds.getLast()), kind))
+        .findFirst()
+        .map(kind -> "too few " + kind + " faults took effect");
+  }
+
+  private static long count(List<EdnMap> rounds, String kind) {
+    return rounds.stream().mapToLong(round -> round.nested("faults").number(kind)).sum();
   }
 
   /** A loss that the contract allows makes a test invalid, but a hunt does not count it. */

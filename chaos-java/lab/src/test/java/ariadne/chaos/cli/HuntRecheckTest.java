@@ -60,6 +60,7 @@ final class HuntRecheckTest {
   @TempDir private Path store;
   private Path hunt;
   private String evidence = "";
+  private String rounds = "";
   private final List<String> options = new ArrayList<>(List.of("--start=true", "--rate=7"));
   private final List<TestSpec> tests = new ArrayList<>();
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -89,6 +90,7 @@ final class HuntRecheckTest {
           Path directory = Files.createDirectory(test.store().resolve("test-" + tests.size()));
           Files.writeString(directory.resolve("results.edn"), "{" + RESULTS.get(name) + "}");
           Files.writeString(directory.resolve("evidence.edn"), evidence);
+          Files.writeString(directory.resolve("rounds.edn"), rounds);
           return new TestProcess.TestResult(0, "", 0, directory);
         };
     return new HuntRecheck(
@@ -273,5 +275,51 @@ final class HuntRecheckTest {
                 default -> assertThat(now).as("%s", key).isEqualTo(value);
               }
             });
+  }
+
+  @Test
+  void aHuntWithoutCausesPassesOnlyIfItJudgedARound() throws Exception {
+    Path journal = Files.writeString(hunt.resolve("hunt.edn"), "{:event \"begin\"}\n");
+    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    Files.writeString(journal, "{:event \"round\" :valid? :unknown}\n");
+    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    Files.writeString(journal, "{:event \"round\" :valid? true}\n");
+    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void earlierRoundsAreRepeatedUnlessANewClusterHasFailed() throws Exception {
+    String first = "{:seed 7 :workload \"set\" :faults {:kill 2}}\n";
+    String both = first + "{:seed 8 :workload \"register\" :faults {:partition 2}}\n";
+    Files.writeString(hunt.resolve(ROUND).resolve("rounds.edn"), both);
+    for (String replayed :
+        List.of(
+            first,
+            first + first,
+            both.replace(":kill 2", ""),
+            both.replace(":partition 2", ""),
+            both)) {
+      rounds = replayed;
+      assertThat(recheck(1, "pass").verdict())
+          .as(replayed)
+          .isEqualTo(replayed.equals(both) ? Validity.VALID : Validity.UNKNOWN);
+    }
+    assertThat(String.join(" ", tests.getFirst().arguments()))
+        .contains("each:set,register,register", "--nemesis partition", "--seed 7 --rounds 3");
+    minimized(0, 0);
+    recheck(1, "pass");
+    assertThat(tests.getFirst().rounds()).isEqualTo(3);
+    minimized(0, 1);
+    recheck(1, "pass");
+    assertThat(tests.getFirst().rounds()).isOne();
+  }
+
+  @Test
+  void storedOptionsStayText() throws Exception {
+    edit("test.edn", ":options \"", "$0 --env A=\\$((1+1))");
+    assertThat(recheck(1, "pass").caveats().warnings())
+        .singleElement()
+        .asString()
+        .contains("Only in the hunt: --env 'A=$((1+1))'");
   }
 }

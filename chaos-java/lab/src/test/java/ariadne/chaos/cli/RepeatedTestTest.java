@@ -37,14 +37,15 @@ final class RepeatedTestTest {
     RepeatedTest repeated =
         new RepeatedTest(
             plan(),
-            test -> {
+            (test, listener) -> {
               tests.add(test.command());
               if (tests.size() == 3) {
                 throw new LabException("no node starts");
               }
               return new TestProcess.TestResult(Main.DONE, "Linearizable.", 5, place);
             });
-    assertThatThrownBy(() -> repeated.run(10, report)).isInstanceOf(LabException.class);
+    assertThatThrownBy(() -> new JunitReport(report, "test").run(it -> repeated.run(10, it)))
+        .isInstanceOf(LabException.class);
     assertThat(tests).hasSize(3).last().asString().contains("--seed 9");
     Element suite = suite(report);
     assertThat(suite.getAttribute("tests")).isEqualTo("3");
@@ -60,8 +61,11 @@ final class RepeatedTestTest {
   void anySentenceGivesAReadableReport() throws Exception {
     Path report = place.resolve("report.xml");
     String sentence = "n2 ended: \033[31mpanic\033[0m <&> \ud800 \uffff \ud83d\ude00";
-    new RepeatedTest(plan(), test -> new TestProcess.TestResult(Main.NOT_DONE, sentence, 5, place))
-        .run(0, report);
+    RepeatedTest repeated =
+        new RepeatedTest(
+            plan(),
+            (test, listener) -> new TestProcess.TestResult(Main.NOT_DONE, sentence, 5, place));
+    new JunitReport(report, "test").run(it -> repeated.run(0, it));
     Element failure = (Element) suite(report).getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message"))
         .isEqualTo("n2 ended: ?[31mpanic?[0m <&> ? ? \ud83d\ude00");
@@ -73,11 +77,11 @@ final class RepeatedTestTest {
     RepeatedTest repeated =
         new RepeatedTest(
             plan(),
-            test -> {
+            (test, listener) -> {
               throw new AssertionError("a test ran");
             });
     for (Path report : List.of(place, file.resolve("report.xml"))) {
-      assertThatThrownBy(() -> repeated.run(0, report))
+      assertThatThrownBy(() -> new JunitReport(report, "test").run(it -> repeated.run(0, it)))
           .isInstanceOf(BadInput.class)
           .hasMessageContaining("--junit-xml " + report);
     }

@@ -2,6 +2,7 @@ package ariadne.chaos.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
@@ -646,12 +647,12 @@ final class HuntTest {
                 Files.writeString(
                     results.resolve("results.edn"),
                     """
-    {:valid? false :nemesis [{:kind :kill}]
-     :findings [{:standing :proved :title "stale read" :group "wrong answers"}
-                {:standing :proved :title "outage" :group "down"}
-                {:standing :proved :title "outage" :group "down"}
-                {:standing :allowed :title "exit" :group "disk full, allowed"}]}
-    """);
+                    {:valid? false :nemesis [{:kind :kill}]
+                     :findings [{:standing :proved :title "stale read" :group "wrong answers"}
+                                {:standing :proved :title "outage" :group "down"}
+                                {:standing :proved :title "outage" :group "down"}
+                                {:standing :allowed :title "exit" :group "disk full, allowed"}]}
+                    """);
                 return results;
               }
             });
@@ -732,5 +733,35 @@ final class HuntTest {
     assertThat(record.missingWorkloads()).isEmpty();
     assertThat(record.rounds("set")).as("rounds without failovers").isEqualTo(1);
     assertThat(summary(record)).contains("50 % at the failover pace; 25 % between rounds");
+  }
+
+  @Test
+  void theFirstRoundOutlastsTheTimeAndKeepsItsFailure() throws Exception {
+    CountDownLatch polls = new CountDownLatch(3);
+    afterPoll =
+        () -> {
+          clockNanos.addAndGet(60_000_000_000L);
+          polls.countDown();
+        };
+    HuntLab slow =
+        new FaultyLab() {
+          @Override
+          String cause(List<String> faults) {
+            return "stale read";
+          }
+
+          @Override
+          public Path run(HuntedCluster cluster) throws IOException {
+            try {
+              polls.await();
+              Files.createSymbolicLink(cluster.store().resolve("latest"), super.run(cluster));
+              new CountDownLatch(1).await(); // The hunt ends before the test's process does.
+              throw new AssertionError();
+            } catch (InterruptedException e) {
+              throw new IOException(e);
+            }
+          }
+        };
+    assertThat(names(hunt(1, slow))).containsExactly("stale read");
   }
 }

@@ -24,7 +24,7 @@ final class ShrinkGoalTest {
         Stream.of(groups)
             .map(it -> new StoredFinding(Standing.PROVED, true, List.of(), "", "", it, "", 0))
             .toList();
-    return new RunResult(Path.of(""), Validity.INVALID, "", "", findings, null);
+    return new RunResult(Path.of(""), Validity.INVALID, "", "", findings, null, null);
   }
 
   @Test

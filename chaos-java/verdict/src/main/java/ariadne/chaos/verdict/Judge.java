@@ -88,6 +88,7 @@ public final class Judge {
     return RunFinding.verdict(
         findings,
         !evidence.host().labBroken()
+            && evidence.host().labFailure().isEmpty()
             && evidence.history().whole().validity() != Validity.UNKNOWN
             && !evidence.availability().tooLow());
   }

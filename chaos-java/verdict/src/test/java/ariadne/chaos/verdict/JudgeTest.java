@@ -45,7 +45,7 @@ final class JudgeTest {
   @CsvSource({
     "90, 0.9, '', valid",
     "90, 0.8999, '', invalid; proved low-availability",
-    "90, 0.5, interrupted, valid",
+    "90, 0.5, interrupted, unknown",
     "'', 0.5, '', valid"
   })
   void availabilityIsJudgedOnlyIfDeclaredAndFullyMeasured(

@@ -1,0 +1,108 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.JvmExit;
+import ariadne.chaos.report.HuntFigures;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunReport;
+import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.terminal.RunCaveats;
+import ariadne.command.Main;
+import ariadne.command.Warnings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IORunnable;
+
+/**
+ * Stores a result for a run that an error or a signal ends before its verdict. Otherwise the result
+ * of an earlier run would be taken for it.
+ */
+public final class UnfinishedRun {
+  private final IOConsumer<String> writer;
+  private boolean hasResult;
+
+  /** Work that blocks until its results are stored. */
+  public interface GuardedWork<T, E extends Exception> {
+    T run() throws E, IOException, InterruptedException;
+  }
+
+  /**
+   * @param writer gets the reason, at most once, and possibly in a shutdown hook
+   */
+  public UnfinishedRun(IOConsumer<String> writer) {
+    this.writer = writer;
+  }
+
+  /** Runs the work, and passes on its exceptions. */
+  public <T, E extends Exception> T guard(GuardedWork<T, E> work)
+      throws E, IOException, InterruptedException {
+    Thread hook = new Thread(this::abortOnExit, "store the result");
+    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      return work.run();
+    } catch (Throwable e) {
+      JvmExit.blockIfBegun(); // The exit has caused this failure.
+      abort(e instanceof Exception failure ? Main.message(failure) : e.toString());
+      throw e;
+    } finally {
+      JvmExit.blockIfBegun();
+      Runtime.getRuntime().removeShutdownHook(hook);
+    }
+  }
+
+  /** Stores the verdict. An exit waits for that, and no later failure replaces it. */
+  public void finish(IORunnable store) throws IOException, InterruptedException {
+    synchronized (this) {
+      if (!hasResult) {
+        store.run();
+        hasResult = true;
+        return;
+      }
+    }
+    JvmExit.blockIfBegun();
+  }
+
+  private synchronized void abortOnExit() {
+    if (!hasResult) {
+      abort("a signal ended the run");
+      System.out.println("Unknown: a signal ended the run.");
+    }
+  }
+
+  private synchronized void abort(String reason) {
+    try {
+      if (!hasResult) {
+        hasResult = true;
+        writer.accept(reason);
+      }
+    } catch (IOException | RuntimeException e) {
+      Warnings.print("the result can't be stored: " + Main.message(e));
+    }
+  }
+
+  /**
+   * Writes an unknown verdict as a page and as JSON.
+   *
+   * @return the same for the EDN file of a test or a crash test
+   */
+  public static EdnMap write(String command, Path directory, String reason, RunCaveats caveats)
+      throws IOException {
+    ReportVerdict verdict =
+        new ReportVerdict(
+            VerdictKind.UNKNOWN, "Unknown", "The " + command + " did not finish: " + reason);
+    String summary = verdict.headline() + ". " + verdict.sentence();
+    new JsonResult(command, Validity.UNKNOWN, summary, List.of(), caveats).write(directory);
+    new RunReport(command, verdict, Map.of(), caveats.notes(), new HuntFigures(Map.of(), Map.of()))
+        .write(directory);
+    return caveats.addTo(
+        new EdnMap(Map.of())
+            .with("valid?", Validity.UNKNOWN.toEdn())
+            .with("why", reason)
+            .with("summary", summary)
+            .with("findings", List.of()));
+  }
+}
