@@ -194,7 +194,7 @@ public final class HuntCommand implements Subcommand {
         report,
         "hunt-" + database,
         folder,
-        output -> hunt(widened(asked), database, folder, share, output));
+        output -> hunt(widened(asked), database, folder, share, output, report));
   }
 
   /** A hunt, a merge or a recheck. It blocks until its report is written. */
@@ -214,7 +214,12 @@ public final class HuntCommand implements Subcommand {
   }
 
   private JsonResult hunt(
-      TestSpec plan, String database, Path folder, MachinePart share, TestOutput output)
+      TestSpec plan,
+      String database,
+      Path folder,
+      MachinePart share,
+      TestOutput output,
+      JunitReport report)
       throws Exception {
     require(
         !plan.hosts().isRemote() || clusters <= 1,
@@ -253,7 +258,9 @@ public final class HuntCommand implements Subcommand {
     InterruptHandler.onTermination(stop);
     HuntRecord record =
         new UnfinishedRun(
-                reason -> HuntSummary.writeUnfinished(hunt.record(), folder, reason, output))
+                reason ->
+                    report.abort(
+                        HuntSummary.writeUnfinished(hunt.record(), folder, reason, output), folder))
             .guard(() -> hunt.run(Math.round(hours * 3600)));
     output.clear();
     return HuntSummary.write(record, folder, output);

@@ -28,6 +28,7 @@ import javax.xml.stream.XMLStreamWriter;
 final class JunitReport {
   private final Path file;
   private String suite;
+  private boolean isFinal;
   private final List<JunitCase> results = new ArrayList<>();
   private Supplier<RunCaveats> caveats = () -> new RunCaveats(Warnings.all(), List.of());
 
@@ -68,22 +69,43 @@ final class JunitReport {
    * Runs the work, and writes its cases. A failure becomes an error, unless the last case is one.
    */
   int run(ReportedWork work) throws Exception {
+    if (file != null) {
+      Runtime.getRuntime().addShutdownHook(new Thread(this::writeOnExit, "write the JUnit report"));
+    }
     try {
       return work.run(this);
     } catch (Throwable e) {
       if (results.isEmpty() || results.getLast().exitCode() != Main.FAILED) {
-        results.add(error(e instanceof Exception failure ? Main.message(failure) : e.toString()));
+        add(error(e instanceof Exception failure ? Main.message(failure) : e.toString()));
       }
       throw e;
     } finally {
-      if (!JvmExit.hasBegun()) { // The exit could leave half a file.
+      if (!JvmExit.hasBegun()) { // Only a hook can be sure to finish the file now.
         write();
       }
     }
   }
 
+  /** Saves the warnings so far. An exit also waits here for a write that is under way. */
+  private void writeOnExit() {
+    try {
+      writeUnfinished();
+    } catch (IOException e) {
+      Warnings.print("--junit-xml " + file + " can't be written: " + Main.message(e));
+    }
+  }
+
+  /** Writes the causes of a hunt that did not finish, and its error. */
+  synchronized void abort(JsonResult result, Path folder) throws IOException {
+    if (result.findings().stream().anyMatch(JsonResult.JsonFinding::affectsVerdict)) {
+      add(result, folder);
+    }
+    add(new JunitCase(suite, Main.FAILED, result.summary(), 0, page(folder), result.caveats()));
+    write();
+  }
+
   /** Names the suite, and the output whose caveats accompany an error. */
-  void begin(String name, TestOutput output) throws IOException {
+  synchronized void begin(String name, TestOutput output) throws IOException {
     suite = name;
     caveats = output::caveats;
     writeUnfinished();
@@ -93,7 +115,7 @@ final class JunitReport {
     return new JunitCase(suite, Main.FAILED, message, 0, "", caveats.get());
   }
 
-  void add(JunitCase result) {
+  synchronized void add(JunitCase result) {
     results.add(result);
   }
 
@@ -136,8 +158,8 @@ final class JunitReport {
   }
 
   /** Saves the cases so far. A pipe gets only the final report. */
-  void writeUnfinished() throws IOException {
-    if (file != null && Files.isRegularFile(file)) {
+  synchronized void writeUnfinished() throws IOException {
+    if (file != null && !isFinal && Files.isRegularFile(file)) {
       write(
           Stream.concat(
                   results.stream(),
@@ -146,8 +168,9 @@ final class JunitReport {
     }
   }
 
-  void write() throws IOException {
-    if (file != null) {
+  synchronized void write() throws IOException {
+    if (file != null && !isFinal) {
+      isFinal = true;
       write(results);
     }
   }

@@ -62,13 +62,13 @@ public final class HuntSummary {
   }
 
   /** Stores the findings of a hunt that an error or a signal has ended, with an unknown verdict. */
-  public static void writeUnfinished(
+  public static JsonResult writeUnfinished(
       HuntRecord record, Path folder, String reason, TestOutput output) throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
     ReportVerdict verdict =
         new ReportVerdict(
             VerdictKind.UNKNOWN, "Unfinished hunt", "The hunt did not finish: " + reason);
-    summary.store(summary.report(verdict), Validity.UNKNOWN, output);
+    return summary.store(summary.report(verdict), Validity.UNKNOWN, output);
   }
 
   private RunReport report(ReportVerdict verdict) {

@@ -118,9 +118,11 @@ final class OneOutcomeTest {
   void aRecheckRepeatsTheRoundsThatABugNeeds() throws Exception {
     String hunt = "hunt --nodes=1 --nemesis=none --workload=register --time-limit=1 --clusters=1";
     start(hunt + " --env=BUG=aged");
-    signalWhen("TERM", () -> read("terminal").contains("new: "));
+    signalWhen("HUP", () -> read("terminal").contains("new: "));
     String folder = "store/" + place.resolve("store").toFile().list()[0];
-    assertOutcome(1, folder, "a signal stopped the hunt");
+    assertThat(process.waitFor()).isEqualTo(129);
+    assertThat(read(folder + "/results.json")).contains("\"verdict\":\"unknown", "proved");
+    assertThat(read("junit.xml")).contains("cause 1", "errors=\"1\"", "a signal ended the run");
     start(hunt + " --recheck --tries=1 --env=BUG=aged");
     assertOutcome(1, folder + "/recheck", "Still fails");
     start(hunt + " --recheck --tries=1");

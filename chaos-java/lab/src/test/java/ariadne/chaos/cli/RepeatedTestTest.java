@@ -86,4 +86,21 @@ final class RepeatedTestTest {
           .hasMessageContaining("--junit-xml " + report);
     }
   }
+
+  @Test
+  void aKilledRunLeavesItsFinishedSeedsAndAnError() throws Exception {
+    Path report = place.resolve("report.xml");
+    Path atKill = place.resolve("copy.xml");
+    RepeatedTest repeated =
+        new RepeatedTest(
+            plan(),
+            (test, listener) -> {
+              Files.writeString(atKill, Files.readString(report));
+              return new TestProcess.TestResult(
+                  test.seed() < 9 ? Main.DONE : Main.NOT_DONE, "", 5, place);
+            });
+    new JunitReport(report, "test").run(it -> repeated.run(10, it));
+    assertThat(atKill).content().contains("tests=\"3\" failures=\"0\" errors=\"1\"", "seed 8");
+    assertThat(suite(report).getAttribute("errors")).isEqualTo("0");
+  }
 }
