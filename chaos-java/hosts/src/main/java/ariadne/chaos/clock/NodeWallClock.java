@@ -18,6 +18,13 @@ public final class NodeWallClock {
   /** For a process that can't be changed: not again at once. */
   private static final long RETRY_NANOS = 500_000_000;
 
+  static final long UNSKEWED_PERIOD_NANOS = 50_000_000;
+  private static final long STEADY_PERIOD_NANOS = 10_000_000;
+  private static final long STARTING_PERIOD_NANOS = 2_000_000;
+
+  /** A node that has started a process is likely to start more for this long. */
+  private static final long STARTING_NANOS = 2_000_000_000;
+
   private final PatchedProcess.PatchTools tools;
   private final Supplier<? extends Collection<Long>> family;
   private final Map<Long, PatchedProcess> processes = new HashMap<>();
@@ -25,6 +32,9 @@ public final class NodeWallClock {
   /** When to try again with those that could not be changed. */
   private final Map<Long, Long> refused = new HashMap<>();
 
+  private final Runnable onChange;
+  private volatile boolean isSkewed;
+  private volatile long lastPatchNanos = System.nanoTime();
   private WallClock clock = WallClock.TRUE;
   private String problem = "";
   private boolean paused;
@@ -32,8 +42,13 @@ public final class NodeWallClock {
 
   /**
    * @param family the numbers of its processes, those of its threads excluded
+   * @param onChange runs after the clock was set
    */
-  NodeWallClock(PatchedProcess.PatchTools tools, Supplier<? extends Collection<Long>> family) {
+  NodeWallClock(
+      PatchedProcess.PatchTools tools,
+      Supplier<? extends Collection<Long>> family,
+      Runnable onChange) {
+    this.onChange = onChange;
     this.tools = tools;
     this.family = family;
   }
@@ -50,6 +65,8 @@ public final class NodeWallClock {
     clock = WallClock.of(offsetMillis, rate);
     problem = "";
     refused.clear();
+    isSkewed = offsetMillis != 0 || rate != 1;
+    onChange.run();
     look();
     return problem;
   }
@@ -67,6 +84,19 @@ public final class NodeWallClock {
   public synchronized void resume(Runnable go) {
     go.run();
     paused = false;
+  }
+
+  /**
+   * How soon to look again. Without skew, a new process has the right time and can wait for its
+   * patch.
+   */
+  long periodNanos() {
+    if (!isSkewed) {
+      return UNSKEWED_PERIOD_NANOS;
+    }
+    return System.nanoTime() - lastPatchNanos < STARTING_NANOS
+        ? STARTING_PERIOD_NANOS
+        : STEADY_PERIOD_NANOS;
   }
 
   /** Until one look finds nothing to change: a process may start another one meanwhile. */
@@ -94,6 +124,7 @@ public final class NodeWallClock {
         }
         Optional<PatchedProcess> patched = PatchedProcess.of(pid, tools, clock);
         patched.ifPresent(process -> processes.put(pid, process));
+        lastPatchNanos = System.nanoTime();
         return patched.isPresent();
       } catch (IOException e) {
         if (known != null) {

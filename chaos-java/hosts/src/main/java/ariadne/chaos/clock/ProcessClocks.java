@@ -2,7 +2,9 @@ package ariadne.chaos.clock;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -12,7 +14,6 @@ import java.util.function.Supplier;
  * each has the clock of its node within some ms.
  */
 public final class ProcessClocks implements AutoCloseable {
-  private static final long BETWEEN_LOOKS_NANOS = 2_000_000;
 
   private final PatchedProcess.PatchTools tools;
   private final List<NodeWallClock> nodes = new CopyOnWriteArrayList<>();
@@ -57,15 +58,24 @@ public final class ProcessClocks implements AutoCloseable {
    * @param family gives the numbers of its processes, quickly
    */
   public NodeWallClock ofNode(Supplier<? extends Collection<Long>> family) {
-    NodeWallClock clock = new NodeWallClock(tools, family);
+    NodeWallClock clock = new NodeWallClock(tools, family, () -> LockSupport.unpark(thread));
     nodes.add(clock);
     return clock;
   }
 
   private void lookAll() {
+    Map<NodeWallClock, Long> lastLooks = new HashMap<>();
     while (!closed) {
-      nodes.forEach(NodeWallClock::look);
-      LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
+      long waitNanos = NodeWallClock.UNSKEWED_PERIOD_NANOS;
+      for (NodeWallClock node : nodes) {
+        long now = System.nanoTime();
+        if (!lastLooks.containsKey(node) || now - lastLooks.get(node) >= node.periodNanos()) {
+          lastLooks.put(node, now);
+          node.look();
+        }
+        waitNanos = Math.min(waitNanos, node.periodNanos());
+      }
+      LockSupport.parkNanos(waitNanos);
     }
   }
 
