@@ -342,7 +342,7 @@ public final class FeedCheck implements KeyCheck {
     }
 
     private boolean violation(AnomalyKind kind, String text, FeedMessage culprit, Call other) {
-      String node = culprit.call().completion().node();
+      String node = culprit.call().completion().responder();
       String name = "a watch from revision " + watch.from() + (node == null ? "" : " on " + node);
       report(kind, name + " " + text, culprit.call(), other);
       return false;

@@ -212,7 +212,7 @@ final class WatchCheck implements KeyCheck {
    */
   private static Optional<Counterexample> neverSeen(
       Object watcher, Call end, Call write, SeenWrite seen) {
-    String node = end.completion().node();
+    String node = end.completion().responder();
     return wrong(
         AnomalyKind.MISSED_WRITE,
         end,

@@ -1,6 +1,7 @@
 package ariadne.checker.history;
 
 import ariadne.checker.edn.Keyword;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import java.util.Set;
  * @param value any EDN value; {@code [expected new]} for a cas
  * @param timeNanos nanoseconds since the test began, by a monotonic clock; -1 if unknown
  * @param position where in the chain the operation took effect, or null
- * @param node the node that answered, or null
+ * @param node the node that the client asked, or null; see also {@link #responder}
  * @param id how the chain identifies the operation, or null
  * @param seen the value that a failed cas saw, or null
  * @param error why the operation failed or is indeterminate, any EDN value, or null
@@ -45,6 +46,7 @@ public record Op(
 
   private static final Keyword INITIAL = Keyword.of("initial");
   private static final Keyword RAW = Keyword.of("raw");
+  private static final Keyword ANSWERED_BY = Keyword.of("answered-by");
   private static final Keyword DOUBT = Keyword.of("doubt");
   private static final Keyword FINAL = Keyword.of("final?");
   private static final Keyword LACKS_NIL_READS = Keyword.of("lacks-nil-reads");
@@ -140,7 +142,7 @@ public record Op(
   }
 
   /** A copy of another time. */
-  Op withTime(long newTimeNanos) {
+  public Op withTime(long newTimeNanos) {
     return new Op(
         index, type, process, f, key, value, newTimeNanos, position, node, id, seen, error, extra);
   }
@@ -174,6 +176,16 @@ public record Op(
   public Op withNode(String name) {
     return new Op(
         index, type, process, f, key, value, timeNanos, position, name, id, seen, error, extra);
+  }
+
+  /** A copy of a completion whose response came from this node, as after a redirect. */
+  public Op answeredBy(String name) {
+    return withExtra(ANSWERED_BY, name);
+  }
+
+  /** The node that sent the response if the client recorded it, and otherwise {@link #node}. */
+  public String responder() {
+    return extra.get(ANSWERED_BY) instanceof String name ? name : node;
   }
 
   /** A copy with another id. */
@@ -227,8 +239,11 @@ public record Op(
   }
 
   private Op withExtra(Keyword name, Object newValue) {
-    Map<Keyword, Object> more = new LinkedHashMap<>(extra);
-    more.put(name, newValue);
+    Map<Keyword, Object> more = Collections.singletonMap(name, newValue);
+    if (!extra.isEmpty()) {
+      more = new LinkedHashMap<>(extra);
+      more.put(name, newValue);
+    }
     return new Op(
         index, type, process, f, key, value, timeNanos, position, node, id, seen, error, more);
   }

@@ -40,6 +40,7 @@ public interface ClientFactory {
                 site.directory().resolve("client.log"),
                 site.node(),
                 site.answerMillis())
+            .withNodeNames(site.nodeNames())
             .started();
   }
 
@@ -49,7 +50,11 @@ public interface ClientFactory {
         true,
         site ->
             new RedisDatabase(
-                site.node(), site.address(), site.answerMillis(), site.nodeAddresses()));
+                site.node(),
+                site.address(),
+                site.answerMillis(),
+                site.nodeAddresses(),
+                site.nodeNames()));
   }
 
   static ClientFactory ofJava(TestedStore store) {

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param directory of the node's logs
  * @param nodeAddresses for each HOST:PORT by which the nodes know each other, where a client
  *     reaches that node
+ * @param nodeNames the name of the node for each of its names and addresses
  * @param breaks how many connections of any client the lab has broken so far
  * @param remarks gets what the user must know: what was calibrated or assumed, or looks wrong
  */
@@ -26,8 +27,31 @@ public record ClientSite(
     Path directory,
     long answerMillis,
     Map<String, String> nodeAddresses,
+    Map<String, String> nodeNames,
     LongSupplier breaks,
     Consumer<String> remarks) {
+  /** A site that knows only its own node by name. */
+  public ClientSite(
+      String node,
+      String address,
+      Map<String, String> environment,
+      Path directory,
+      long answerMillis,
+      Map<String, String> nodeAddresses,
+      LongSupplier breaks,
+      Consumer<String> remarks) {
+    this(
+        node,
+        address,
+        environment,
+        directory,
+        answerMillis,
+        nodeAddresses,
+        Map.of(address, node),
+        breaks,
+        remarks);
+  }
+
   /** A variable of the lab in a URL or a path. */
   public static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(LAB_\\w+)}|(LAB_\\w+))");
 

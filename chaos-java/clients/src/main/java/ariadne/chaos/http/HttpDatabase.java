@@ -205,5 +205,10 @@ final class HttpDatabase implements Database {
   }
 
   @Override
+  public String responder() {
+    return transport.responder();
+  }
+
+  @Override
   public void close() {}
 }

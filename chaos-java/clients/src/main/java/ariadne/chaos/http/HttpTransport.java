@@ -24,6 +24,7 @@ final class HttpTransport {
   private final HttpPool pool;
   private final ClientSite site;
   private Exchange lastExchange;
+  private String responder;
 
   HttpTransport(HttpApi api, HttpPool pool, ClientSite site) {
     this.pool = pool;
@@ -33,6 +34,11 @@ final class HttpTransport {
 
   Exchange lastExchange() {
     return lastExchange;
+  }
+
+  /** The node that gave the last final response; null if there was none. */
+  String responder() {
+    return responder;
   }
 
   HttpAnswer read(String key) throws NoHttpAnswer, InterruptedException {
@@ -61,6 +67,7 @@ final class HttpTransport {
       RequestTemplate template, RequestValues values, Map<String, String> condition, boolean isRead)
       throws NoHttpAnswer, InterruptedException {
     long deadlineNanos = System.nanoTime() + site.answerMillis() * 1_000_000;
+    responder = null;
     URI uri = URI.create(pool.scheme() + "://" + site.address() + template.path(values));
     try {
       for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
@@ -83,6 +90,7 @@ final class HttpTransport {
                 values,
                 response.headers());
         lastExchange = new Exchange(template.text(values), answer.shown());
+        responder = site.nodeNames().get(uri.getRawAuthority());
         return answer;
       }
       throw new NoHttpAnswer("more than " + MAX_REDIRECTS + " redirects", false);

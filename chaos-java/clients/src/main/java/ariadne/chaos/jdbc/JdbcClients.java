@@ -9,7 +9,9 @@ import ariadne.command.BadInput;
 import ariadne.command.Warnings;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -18,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** The JDBC clients of a test. They share a driver and a table. */
 final class JdbcClients implements ClientFactory {
@@ -81,7 +84,8 @@ final class JdbcClients implements ClientFactory {
     return setup;
   }
 
-  SqlSession session(ClientSite site) {
+  /** The listener gets the node of each new connection, if the driver chose among several. */
+  SqlSession session(ClientSite site, Consumer<String> nodeListener) {
     SqlSession session =
         new SqlSession(
             () -> {
@@ -90,6 +94,9 @@ final class JdbcClients implements ClientFactory {
               }
               Connection connection = open(site.environment());
               try {
+                if (url.hasSeveralPostgresHosts(site.environment())) {
+                  nodeListener.accept(site.nodeNames().get(serverAddress(connection)));
+                }
                 setup.configure(connection);
                 return connection;
               } catch (SQLException e) {
@@ -101,6 +108,17 @@ final class JdbcClients implements ClientFactory {
     sessions.removeIf(SqlSession::isClosed);
     sessions.add(session);
     return session;
+  }
+
+  /** Returns HOST:PORT, or nothing from a server that merely speaks PostgreSQL's protocol. */
+  private static String serverAddress(Connection connection) {
+    try (Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery("SELECT host(inet_server_addr()), inet_server_port()")) {
+      return row.next() ? row.getString(1) + ":" + row.getString(2) : "";
+    } catch (SQLException e) {
+      return "";
+    }
   }
 
   /**

@@ -24,6 +24,8 @@ final class JdbcDatabase implements Database {
   private final JdbcClients clients;
   private final ClientSite site;
   private SqlSession session;
+  private String responder;
+  private volatile String connectedNode;
 
   /** The statements of an operation. */
   private interface TableWork {
@@ -43,10 +45,14 @@ final class JdbcDatabase implements Database {
       return new Reply(ReplyStatus.FAILED, null, SqlSession.reason(e));
     }
     if (session == null || session.isClosed()) {
-      session = clients.session(site);
+      session = clients.session(site, node -> connectedNode = node);
     }
     long seed = ThreadLocalRandom.current().nextLong();
-    return session.execute(sql -> work.run(table.withSeed(seed), sql), site.answerMillis());
+    Reply reply = session.execute(sql -> work.run(table.withSeed(seed), sql), site.answerMillis());
+    boolean isAnswer =
+        reply.status() != ReplyStatus.FAILED && reply.status() != ReplyStatus.INDETERMINATE;
+    responder = isAnswer ? connectedNode : null;
+    return reply;
   }
 
   private static Reply returning(String value) {
@@ -182,6 +188,11 @@ final class JdbcDatabase implements Database {
   @Override
   public String node() {
     return site.node();
+  }
+
+  @Override
+  public String responder() {
+    return responder;
   }
 
   @Override

@@ -1,9 +1,11 @@
 package ariadne.chaos.jdbc;
 
+import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
 import ariadne.command.BadInput;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,6 +57,11 @@ record JdbcUrl(String text, String user, String password) {
                   + " sqlite:// or duckdb://. Other databases need --start,"
                   + " and --client http, redis or a command");
     };
+  }
+
+  /** Whether PostgreSQL's driver chooses the server from a list. */
+  boolean hasSeveralPostgresHosts(Map<String, String> variables) {
+    return ClientSite.expanded(text, variables).matches("(?s)jdbc:postgresql://[^/?]*,.*");
   }
 
   /** The user and the password, revealed and percent-decoded. */

@@ -95,6 +95,11 @@ public final class BreakableClient implements Database {
   }
 
   @Override
+  public String responder() {
+    return client.responder();
+  }
+
+  @Override
   public void close() {
     client.close();
   }

@@ -128,8 +128,13 @@ public interface Database extends AutoCloseable {
     return null;
   }
 
-  /** The node that answered the last operation, or the one contacted first if none did. */
+  /** The node that the client asked. A client that moves between nodes names the last one. */
   String node();
+
+  /** The node that sent the last response; null if there was none, or the client cannot tell. */
+  default String responder() {
+    return null;
+  }
 
   @Override
   void close();

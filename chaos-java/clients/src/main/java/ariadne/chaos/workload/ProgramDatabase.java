@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.BlockingQueue;
@@ -68,6 +69,8 @@ public final class ProgramDatabase implements Database {
   private Writer input;
   private BlockingQueue<String> lines;
   private Exchange lastExchange;
+  private Map<String, String> nodeNames = Map.of();
+  private String responder;
 
   /** Whether it has printed a blank line since the last answer. */
   private final AtomicBoolean hasBlankLine = new AtomicBoolean();
@@ -92,6 +95,12 @@ public final class ProgramDatabase implements Database {
     this.environment = Map.copyOf(environment);
     this.log = log;
     this.node = node;
+  }
+
+  /** Sets the names and addresses by which the field {@code node} of a response names a node. */
+  public ProgramDatabase withNodeNames(Map<String, String> names) {
+    nodeNames = names;
+    return this;
   }
 
   /** Starts the program now, so that the first operation does not wait for it. */
@@ -201,6 +210,7 @@ public final class ProgramDatabase implements Database {
   }
 
   private Reply request(boolean isRead, String line) throws InterruptedException {
+    responder = null;
     try {
       start();
     } catch (IOException e) {
@@ -308,8 +318,9 @@ public final class ProgramDatabase implements Database {
     return text.append('\n').toString();
   }
 
-  private static Reply reply(String line, String request) {
+  private Reply reply(String line, String request) {
     Map<String, String> fields = fields(line);
+    responder = nodeNames.get(Objects.toString(fields.get("node"), ""));
     if (fields.containsKey("ok")) {
       return new Reply(ReplyStatus.OK, fields.get("ok"), "");
     } else if (fields.containsKey("mismatch")) {
@@ -380,6 +391,11 @@ public final class ProgramDatabase implements Database {
   @Override
   public String node() {
     return node;
+  }
+
+  @Override
+  public String responder() {
+    return responder;
   }
 
   @Override

@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 /** A database that speaks the protocol of Redis: {@code GET}, {@code SET}, and a script for cas. */
 public final class RedisDatabase implements Database {
   private static final int MAX_REDIRECTS = 5;
-  private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) \\d+ (\\S*:\\d+)");
+
+  /** Stores without hash slots omit the slot. */
+  private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) (?:\\d+ )?(\\S*:\\d+)");
 
   /** How long the lab waits for an answer unless it is told otherwise. */
   public static final long ANSWER_MILLIS = 1_500;
@@ -46,21 +48,29 @@ public final class RedisDatabase implements Database {
   private final String address;
   private final Map<String, String> nodeAddresses;
   private final Map<String, RedisConnection> connections = new HashMap<>();
+  private final Map<String, String> nodeNames;
+  private String responder;
 
   /**
    * @param node the name of the node at that address
    * @param address HOST:PORT
    */
   public RedisDatabase(String node, String address) {
-    this(node, address, ANSWER_MILLIS, Map.of());
+    this(node, address, ANSWER_MILLIS, Map.of(), Map.of(address, node));
   }
 
   /**
    * @param answerMillis how long a whole answer may take
    * @param nodeAddresses the targets of redirects that may be followed, and where to reach them
+   * @param nodeNames the node at each address
    */
   public RedisDatabase(
-      String node, String address, long answerMillis, Map<String, String> nodeAddresses) {
+      String node,
+      String address,
+      long answerMillis,
+      Map<String, String> nodeAddresses,
+      Map<String, String> nodeNames) {
+    this.nodeNames = nodeNames;
     this.node = node;
     this.answerMillis = answerMillis;
     this.address = address;
@@ -126,6 +136,7 @@ public final class RedisDatabase implements Database {
     long deadlineNanos = System.nanoTime() + answerMillis * 1_000_000;
     String target = address;
     boolean isAsking = false;
+    responder = null;
     for (int redirects = 0; ; redirects++) {
       RedisConnection connection = connections.computeIfAbsent(target, RedisConnection::new);
       try {
@@ -154,6 +165,7 @@ public final class RedisDatabase implements Database {
       Matcher redirect =
           REDIRECT.matcher(answer instanceof ErrorAnswer error ? error.message() : "");
       if (!redirect.matches() || redirects == MAX_REDIRECTS) {
+        responder = nodeNames.get(target);
         return reply(isRead, answer, words);
       }
       String sameHost =
@@ -203,6 +215,11 @@ public final class RedisDatabase implements Database {
   @Override
   public String node() {
     return node;
+  }
+
+  @Override
+  public String responder() {
+    return responder;
   }
 
   @Override

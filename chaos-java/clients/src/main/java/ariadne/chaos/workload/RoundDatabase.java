@@ -99,6 +99,11 @@ public final class RoundDatabase implements Database {
   }
 
   @Override
+  public String responder() {
+    return client.responder();
+  }
+
+  @Override
   public void close() {
     client.close();
   }

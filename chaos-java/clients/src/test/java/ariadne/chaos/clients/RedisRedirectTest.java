@@ -17,6 +17,7 @@ final class RedisRedirectTest {
   @CsvSource({
     "MOVED 7 n2:6379, OK, '[SET k 5]'",
     "MOVED 7 :6380, OK, '[SET k 5]'",
+    "MOVED n2:6379, OK, '[SET k 5]'",
     "ASK 7 n2:6379, OK, '[ASKING, SET k 5]'",
     "MOVED 7 n1:6379, FAILED, []",
     "MOVED 7 UNLISTED, FAILED, []"

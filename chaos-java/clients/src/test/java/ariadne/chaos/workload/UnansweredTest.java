@@ -124,7 +124,7 @@ final class UnansweredTest {
   private Database client(String kind, Fault fault, String address, String state) throws Exception {
     return switch (kind) {
       case "http" -> MockStore.clientOf(address, ANSWER_MILLIS, () -> 0);
-      case "redis" -> new RedisDatabase("n1", address, ANSWER_MILLIS, Map.of());
+      case "redis" -> new RedisDatabase("n1", address, ANSWER_MILLIS, Map.of(), Map.of());
       case "java" ->
           new JavaDatabase(
               new TestedStore() {
@@ -135,7 +135,7 @@ final class UnansweredTest {
 
                 @Override
                 public StoreClient connect(String to) {
-                  return new PatientClient(new RedisDatabase("n1", to, 60_000, Map.of()));
+                  return new PatientClient(new RedisDatabase("n1", to, 60_000, Map.of(), Map.of()));
                 }
               },
               "n1",

@@ -100,9 +100,9 @@ public final class CounterexampleOperations {
             call ->
                 new CounterexampleDrawing.DrawnOperation(
                     number(call.invocation().process()),
-                    call.completion() == null || call.completion().node() == null
+                    call.completion() == null || call.completion().responder() == null
                         ? ""
-                        : call.completion().node(),
+                        : call.completion().responder(),
                     text(call),
                     call.completion() == null
                         ? OperationOutcome.INFO

@@ -46,7 +46,7 @@ public final class HistorySpans {
               op.timeNanos(),
               op.key() == null ? "" : keys.computeIfAbsent(op.key(), Edn::print),
               op.value() != null ? new PageValue(op.value()) : op.type() == OpType.OK ? "nil" : "",
-              op.node(),
+              op.responder(),
               op.position(),
               op.error() == null ? "" : op.error().toString()));
     }
