@@ -60,8 +60,15 @@ public record ClockSkewFault(String shape, SortedMap<String, ClockSetting> setti
   }
 
   @Override
+  public String textFor(List<String> targets) {
+    SortedMap<String, ClockSetting> some = new TreeMap<>(settings);
+    some.keySet().retainAll(targets);
+    return new ClockSkewFault(shape, some).text();
+  }
+
+  @Override
   public boolean isEndedBy(List<String> line) {
-    return ClockTraits.isEndedBy(line, nodes());
+    return ClockTraits.isEndedBy(line, this);
   }
 
   @Override

@@ -43,7 +43,7 @@ public record ClockStrobeFault(List<String> nodes, long offsetMillis, long tickM
 
   @Override
   public boolean isEndedBy(List<String> line) {
-    return ClockTraits.isEndedBy(line, nodes);
+    return ClockTraits.isEndedBy(line, this);
   }
 
   @Override

@@ -73,9 +73,9 @@ final class ClockTraits extends FaultTraits {
   }
 
   /** A new setting of one of its clocks ends it, too. */
-  static boolean isEndedBy(List<String> line, List<String> nodes) {
-    return line.getFirst().equals("heal")
-        || line.size() > 1 && line.getFirst().equals("clock") && nodes.contains(line.get(1));
+  static boolean isEndedBy(List<String> line, Fault fault) {
+    return HealLine.ends(line, fault)
+        || line.getFirst().equals("clock") && line.containsAll(fault.nodes());
   }
 
   @Override

@@ -42,11 +42,16 @@ public record DelayFault(
     return FaultParser.join("delay " + millis + "ms", links.texts());
   }
 
-  /** A new delay of the same links ends it, too. */
+  /** A delay of 0 ends it on the links that it names. */
   @Override
   public boolean isEndedBy(List<String> line) {
     return Fault.super.isEndedBy(line)
-        || line.getFirst().equals("delay") && line.stream().skip(2).toList().equals(links.texts());
+        || HealLine.isZeroDelay(line) && HealLine.names(line.subList(2, line.size()), this);
+  }
+
+  /** Whether the line sets a new delay for exactly the same links. */
+  boolean isReplacedBy(List<String> line) {
+    return line.getFirst().equals("delay") && line.stream().skip(2).toList().equals(links.texts());
   }
 
   @Override

@@ -6,8 +6,11 @@ package ariadne.faults;
  * @param isolations how often a minority was isolated
  * @param recoveries after how many of those the other nodes acknowledged a new write
  * @param slowestMillis the longest time until such a write
+ * @param failovers how many isolations showed a sign of a failover; see {@link FailoverSigns}
+ * @param longestMillis the length of the longest isolation
  */
-public record FailoverCounts(int isolations, int recoveries, long slowestMillis) {
+public record FailoverCounts(
+    int isolations, int recoveries, long slowestMillis, int failovers, long longestMillis) {
   /** The counts of a test at another pace. */
-  public static final FailoverCounts NONE = new FailoverCounts(0, 0, 0);
+  public static final FailoverCounts NONE = new FailoverCounts(0, 0, 0, 0, 0);
 }

@@ -38,7 +38,7 @@ public final class FailoverDraw {
   private static final int RECOVERIES_PER_CRASH = 8;
 
   private final Map<FaultKind, List<FaultShape>> shapes = new EnumMap<>(FaultKind.class);
-  private final boolean sparesMajority;
+  private final FaultLimits limits;
   private final Random random;
   private final FaultKind isolating;
 
@@ -48,11 +48,10 @@ public final class FailoverDraw {
   private List<String> minority = List.of();
   private int recoveriesUntilCrash;
 
-  FailoverDraw(
-      List<NemesisChoice> choices, List<String> nodes, boolean sparesMajority, Random random) {
-    choices.forEach(choice -> shapes.put(choice.kind(), choice.shapes()));
+  FailoverDraw(FaultLimits limits, List<String> nodes, Random random) {
+    limits.choices().forEach(choice -> shapes.put(choice.kind(), choice.shapes()));
     this.nodes = new ArrayList<>(nodes);
-    this.sparesMajority = sparesMajority;
+    this.limits = limits;
     this.random = random;
     isolating = ISOLATING.stream().filter(shapes::containsKey).findFirst().orElseThrow();
     recoveriesUntilCrash = 3 + random.nextInt(RECOVERIES_PER_CRASH / 2);
@@ -152,7 +151,8 @@ public final class FailoverDraw {
         && isolating == FaultKind.PARTITION
         && shapes.containsKey(FaultKind.PAUSE)
         && chance(PAUSE_CHANCE)) {
-      faults.add(new StepFault(stop(FaultKind.PAUSE, minority), StepFault.WHOLE_STEP));
+      List<String> paused = minority.stream().limit(limits.maxDown(FaultKind.PAUSE)).toList();
+      faults.add(new StepFault(stop(FaultKind.PAUSE, paused), StepFault.WHOLE_STEP));
     }
     return new FailoverStep(minority, direction != CutDirection.SYMMETRIC, faults);
   }
@@ -176,15 +176,21 @@ public final class FailoverDraw {
     FaultKind other = preferred == FaultKind.KILL ? FaultKind.POWER : FaultKind.KILL;
     FaultKind kind = shapes.containsKey(preferred) ? preferred : other;
     List<String> victims =
-        (sparesMajority ? minority : wanted)
+        (limits.sparesMajority() ? minority : wanted)
             .stream()
                 .filter(node -> isolating == FaultKind.PARTITION || !minority.contains(node))
                 .toList();
-    if (!shapes.containsKey(kind) || victims.isEmpty()) {
+    boolean isAtLimit = kind == isolating && minority.size() >= limits.maxDown(kind);
+    if (!shapes.containsKey(kind) || victims.isEmpty() || isAtLimit) {
       return Optional.empty();
     }
     boolean isSingle =
-        shapes.get(kind).stream().allMatch(shape -> kind.traits().sparesMajority(shape.name()));
+        shapes.get(kind).stream()
+            .map(FaultShape::name)
+            .allMatch(
+                shape ->
+                    kind.traits().sparesMajority(shape)
+                        || shape.equals(FaultTargets.PRIMARIES.label()));
     return Optional.of(stop(kind, isSingle ? List.of(oneOf(victims)) : victims));
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 
 /**
  * Decides when the failover pace isolates the next minority: soon after the other nodes have
@@ -53,8 +54,8 @@ public final class FailoverPacer {
   /** The length of a step without a failover, as a share of the failover time. */
   private static final double INTERLUDE_LENGTH = 0.3;
 
-  /** A faster recovery had no failover: the leader was not isolated. */
-  private static final long MIN_FAILOVER_MILLIS = 150;
+  /** After a recovery, only a gap of so many outages is the sign of a late failover. */
+  private static final int LATE_OUTAGES = 4;
 
   private static final long ASSUMED_FAILOVER_MILLIS = 500;
   private static final int MAX_SAMPLES = 9;
@@ -87,6 +88,9 @@ public final class FailoverPacer {
 
   private final Random random;
   private final FailoverDraw draw;
+  private final FailoverSigns signs = new FailoverSigns();
+  private final LongCuts longCuts;
+  private final LongBinaryOperator labDelayMillis;
   private final long durationMillis;
   private final long timeoutMillis;
   private final Deque<Long> failoverSamples = new ArrayDeque<>();
@@ -121,23 +125,40 @@ public final class FailoverPacer {
   private int isolations;
   private int recoveries;
   private long slowestMillis;
+  private int failovers;
+  private long longestMillis;
+
+  /** The minimum length of this step; see {@link LongCuts}. */
+  private long holdMillis;
+
+  /** The last leader that the target reported. */
+  private String reportedLeader = "";
+
+  // The signs of a failover in this step, by the writes before it.
+  private Optional<String> soleWriter = Optional.empty();
+  private long unusualMillis;
+  private long lastWriteMillis;
+  private boolean hasFailedOver;
 
   /**
-   * @param choices with at least one of {@link FailoverDraw#ISOLATING}
+   * @param limits with a choice of at least one of {@link FailoverDraw#ISOLATING}
    * @param timing its longest fault extends the wait for a recovery
    * @param nodes at least three
+   * @param labDelayMillis for how long the lab itself stalled between two times
    */
   public FailoverPacer(
       long seed,
-      List<NemesisChoice> choices,
+      FaultLimits limits,
       FaultTiming timing,
       List<String> nodes,
-      boolean sparesMajority,
-      long durationMillis) {
+      long durationMillis,
+      LongBinaryOperator labDelayMillis) {
+    this.labDelayMillis = labDelayMillis;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
-    this.draw = new FailoverDraw(choices, nodes, sparesMajority, random);
+    this.draw = new FailoverDraw(limits, nodes, random);
     this.durationMillis = durationMillis;
     timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
+    longCuts = new LongCuts(nodes.size(), timing, timeoutMillis);
     dueMillis = timeoutMillis;
   }
 
@@ -151,16 +172,17 @@ public final class FailoverPacer {
     if (step.restartsNodes()) {
       restartMillis += (hasRecovered ? recoveredMillis : nowMillis) - beganMillis;
     }
-    sentBytes.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .ifPresent(busiest -> draw.presumeLeader(busiest.getKey()));
-    sentBytes.clear();
+    finishStep(nowMillis);
     interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
     boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
     followsRest = isResting();
     isInterlude = false;
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
+      isDuel = false;
+    } else if (hasRecovered && longCuts.nextMillis() > 0) {
+      step = draw.inDuel(true, failoverMillis());
+      holdMillis = longCuts.nextMillis();
       isDuel = false;
     } else if (isDuel && (followsRest || !hasRecovered)) {
       step = draw.inDuel(hasRecovered, failoverMillis());
@@ -175,6 +197,24 @@ public final class FailoverPacer {
     }
     phase = StepPhase.CHANGING;
     return Optional.of(step);
+  }
+
+  /** Learns from the step that ends whether it missed the leader, and which node leads now. */
+  private void finishStep(long nowMillis) {
+    longestMillis = counts(nowMillis).longestMillis();
+    if (isIsolating() && phase == StepPhase.AVAILABLE && !hasFailedOver && !step.restartsNodes()) {
+      longCuts.onMiss();
+    }
+    if (holdMillis == 0 || hasFailedOver) { // Long cuts take the nodes in turn.
+      sentBytes.entrySet().stream()
+          .max(Map.Entry.comparingByValue())
+          .ifPresent(busiest -> draw.presumeLeader(busiest.getKey()));
+    }
+    sentBytes.clear();
+    holdMillis = 0;
+    hasFailedOver = false;
+    soleWriter = signs.soleWriter();
+    unusualMillis = signs.outageMillis();
   }
 
   private Optional<FailoverStep> catchUp(boolean mayCrash) {
@@ -198,14 +238,15 @@ public final class FailoverPacer {
       // The resumed nodes may depose the leader, and a one-way cut may then prevent an election.
       dueMillis = nowMillis + 2 * failoverMillis;
     }
-    if (isResting() || isInterlude) {
+    if (!isIsolating()) {
       return;
     }
     isolations++;
     // The first failover is measured undisturbed, unless all are too fast to notice.
-    boolean knowsFailover = !failoverSamples.isEmpty() || recoveries >= MAX_SAMPLES;
+    boolean knowsFailover = failovers > 0 || recoveries >= MAX_SAMPLES;
     boolean mayInterrupt =
         knowsFailover
+            && holdMillis == 0
             && interruptsInARow < (isDuel ? DUEL_INTERRUPTS : MAX_INTERRUPTS_IN_A_ROW)
             && availableMillis >= CRITICAL_SHARE * (nowMillis + failoverMillis);
     if (step.isOneWay()) {
@@ -232,23 +273,57 @@ public final class FailoverPacer {
   /**
    * A client's write was acknowledged.
    *
-   * @param node that the client asked; empty if that is unknown
+   * @param node that answered, or else the one that the client asked; empty if that is unknown
    */
   public void onWrite(String node, long invokedMillis, long nowMillis) {
-    if (phase != StepPhase.OUTAGE
-        || invokedMillis <= beganMillis
-        || step.minority().contains(node)) {
+    signs.add(node, invokedMillis, nowMillis);
+    if (invokedMillis <= beganMillis || step.minority().contains(node)) {
       return;
     }
+    if (phase == StepPhase.OUTAGE) {
+      recover(node, nowMillis);
+    } else if (phase == StepPhase.AVAILABLE
+        && holdMillis > 0
+        && waitedMillis(lastWriteMillis, nowMillis) >= LATE_OUTAGES * unusualMillis) {
+      countFailover();
+    }
+    lastWriteMillis = nowMillis;
+  }
+
+  /** The target reports a new leader. */
+  public void onLeader(String node) {
+    if (phase != StepPhase.CHANGING
+        && isIsolating()
+        && step.minority().contains(reportedLeader)
+        && !step.minority().contains(node)) {
+      countFailover();
+    }
+    reportedLeader = node;
+  }
+
+  private long waitedMillis(long fromMillis, long toMillis) {
+    return toMillis - fromMillis - labDelayMillis.applyAsLong(fromMillis, toMillis);
+  }
+
+  private void countFailover() {
+    failovers += hasFailedOver ? 0 : 1;
+    hasFailedOver = true;
+    longCuts.onFailover();
+  }
+
+  private void recover(String node, long nowMillis) {
     phase = StepPhase.AVAILABLE;
     recoveredMillis = nowMillis;
     long outageMillis = nowMillis - beganMillis;
     availableMillis += Math.min(outageMillis, UNNOTICED_MILLIS);
-    if (!isResting() && !isInterlude) {
-      countRecovery(outageMillis);
+    if (isIsolating()) {
+      countRecovery(node, waitedMillis(beganMillis, nowMillis));
     }
     double owedMillis = (AVAILABLE_SHARE * nowMillis - availableMillis) / (1 - AVAILABLE_SHARE);
     dueMillis = nowMillis + (long) (lingerMillis() + Math.max(0, owedMillis));
+    if (!hasFailedOver) {
+      dueMillis = Math.max(dueMillis, beganMillis + holdMillis);
+    }
   }
 
   private double lingerMillis() {
@@ -263,10 +338,19 @@ public final class FailoverPacer {
     return scaleMillis * random.nextDouble(0.2, 1);
   }
 
-  private void countRecovery(long outageMillis) {
+  private void countRecovery(String node, long outageMillis) {
     recoveries++;
     slowestMillis = Math.max(slowestMillis, outageMillis);
-    missedLeader = outageMillis < MIN_FAILOVER_MILLIS;
+    missedLeader = outageMillis < FailoverSigns.MIN_FAILOVER_MILLIS;
+    // A restart or the previous outage also delays writes, even in a store that never fails over.
+    boolean isExplained = step.restartsNodes() || interruptsInARow > 0 && failovers == 0;
+    if (soleWriter
+        .map(writer -> !writer.equals(node))
+        .orElse(outageMillis >= unusualMillis && !isExplained)) {
+      countFailover();
+    } else if (failovers > 0 && outageMillis >= unusualMillis && !isExplained) {
+      longCuts.onFailover(); // The same node was probably elected again.
+    }
     if (!missedLeader && !step.restartsNodes()) {
       failoverSamples.addLast(outageMillis);
       if (failoverSamples.size() > MAX_SAMPLES) {
@@ -295,8 +379,22 @@ public final class FailoverPacer {
     return true;
   }
 
-  public FailoverCounts counts() {
-    return new FailoverCounts(isolations, recoveries, slowestMillis);
+  public FailoverCounts counts(long nowMillis) {
+    long currentMillis =
+        isIsolating() && phase != StepPhase.CHANGING
+            ? Math.min(nowMillis, durationMillis) - beganMillis
+            : 0;
+    return new FailoverCounts(
+        isolations, recoveries, slowestMillis, failovers, Math.max(longestMillis, currentMillis));
+  }
+
+  /** Whether the next message may make a step due. */
+  public boolean awaitsElection() {
+    return phase == StepPhase.ELECTION || phase == StepPhase.OUTAGE && turnToInterrupt > 0;
+  }
+
+  private boolean isIsolating() {
+    return !isResting() && !isInterlude;
   }
 
   /** When the last step ends. */

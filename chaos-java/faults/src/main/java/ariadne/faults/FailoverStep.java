@@ -33,6 +33,14 @@ public record FailoverStep(List<String> minority, boolean isOneWay, List<StepFau
         .map(cut -> new FailoverStep(minority, isOneWay, List.of(cut)));
   }
 
+  /** The fault that isolates the minority; empty during a rest. */
+  public Optional<Fault> isolation() {
+    return faults.stream()
+        .map(StepFault::fault)
+        .filter(it -> FailoverDraw.ISOLATING.contains(it.kind()))
+        .findFirst();
+  }
+
   /** Whether nodes are killed and started again at once. */
   boolean restartsNodes() {
     return faults.stream().anyMatch(it -> it.fault.killsAtOnce() && it.lengthMillis == 0);

@@ -1,6 +1,7 @@
 package ariadne.faults;
 
 import java.util.List;
+import java.util.TreeSet;
 
 /** One fault with all its details: which nodes, how long a delay, and so on. */
 public interface Fault {
@@ -12,6 +13,11 @@ public interface Fault {
 
   /** The nodes that it affects, sorted. */
   List<String> nodes();
+
+  /** The links between nodes that it cuts, delays or makes lossy. */
+  default Grudge links() {
+    return new Grudge(new TreeSet<>());
+  }
 
   /** A phrase for the report, without the kind of the fault. */
   default String description() {
@@ -36,9 +42,19 @@ public interface Fault {
     return false;
   }
 
-  /** The same for each of its nodes, if a schedule may end them one by one; else empty. */
-  default List<Fault> ofEachNode() {
-    return List.of();
+  /**
+   * The words at the end of {@link #text} for each node or link that a schedule may end by itself.
+   */
+  default List<String> targets() {
+    return links().cuts().isEmpty()
+        ? nodes()
+        : links().cuts().stream().map(it -> it.from() + ">" + it.to()).toList();
+  }
+
+  /** The text of the same fault on only some of its {@link #targets}. */
+  default String textFor(List<String> targets) {
+    String all = String.join(" ", links().cuts().isEmpty() ? targets() : links().texts());
+    return text().substring(0, text().length() - all.length()) + String.join(" ", targets);
   }
 
   /**
@@ -47,7 +63,7 @@ public interface Fault {
    * @param line the words of that line
    */
   default boolean isEndedBy(List<String> line) {
-    return line.getFirst().equals("heal");
+    return HealLine.ends(line, this);
   }
 
   /** Causes the fault. */

@@ -34,6 +34,46 @@ public enum FaultKind implements NamedOption {
     this.traits = traits;
   }
 
+  /** The part of the system that a kind of fault disturbs. */
+  public enum FaultScope {
+    /** The links between nodes. The fault does not need its nodes to run. */
+    PEER_LINKS,
+    /** The connections of clients. */
+    CLIENT_LINKS,
+    /** The node's life: it is killed and restarted, which is slow. */
+    CRASH,
+    /** Anything else of a node. */
+    NODE
+  }
+
+  public FaultScope scope() {
+    return switch (this) {
+      case PARTITION, DELAY, LOSS -> FaultScope.PEER_LINKS;
+      case CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> FaultScope.CLIENT_LINKS;
+      case KILL, POWER, CORRUPTION -> FaultScope.CRASH;
+      case PAUSE, CLOCK, MEMBERSHIP, DISK, PROGRAM, RESTART, LAG, MAINTAIN, LEAD, UPGRADE ->
+          FaultScope.NODE;
+    };
+  }
+
+  /** Whether a hunt injects it without being asked, as far as the target allows. */
+  public boolean isHuntedByDefault() {
+    return switch (this) {
+      case PARTITION, KILL, PAUSE, CLOCK, POWER, DISK, RESTART, LAG, MAINTAIN, LEAD -> true;
+      case DELAY, LOSS, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> false;
+      case MEMBERSHIP, CORRUPTION, PROGRAM, UPGRADE -> false;
+    };
+  }
+
+  /** Whether the final reads must cover old keys too, because it can damage them. */
+  public boolean endangersOldKeys() {
+    return switch (this) {
+      case POWER, RESTART, LAG, MAINTAIN, UPGRADE -> true;
+      case PARTITION, DELAY, LOSS, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> false;
+      case KILL, PAUSE, CLOCK, MEMBERSHIP, DISK, CORRUPTION, PROGRAM, LEAD -> false;
+    };
+  }
+
   /** What tells it from the others. */
   public FaultTraits traits() {
     return traits;

@@ -11,10 +11,14 @@ import java.util.Set;
  * All faults of a test.
  *
  * @param faults sorted by start
- * @param leftOut number of faults in a file that only the simulator can cause
+ * @param leftOut the faults in a file that only the simulator can cause
  * @param remarks a sentence for each line of a file that can't do anything
  */
-public record FaultSchedule(List<ScheduledFault> faults, int leftOut, List<String> remarks) {
+public record FaultSchedule(
+    List<ScheduledFault> faults, List<OmittedLine> leftOut, List<String> remarks) {
+  /** A line of a schedule file, without its times. */
+  public record OmittedLine(long startMillis, String text) {}
+
   /** Of a schedule file. */
   public static final String FIRST_LINE = "ariadne schedule 1";
 
@@ -24,7 +28,7 @@ public record FaultSchedule(List<ScheduledFault> faults, int leftOut, List<Strin
   }
 
   public FaultSchedule(List<ScheduledFault> faults) {
-    this(faults, 0, List.of());
+    this(faults, List.of(), List.of());
   }
 
   /** The kinds of its faults. */

@@ -25,11 +25,6 @@ public record KillFault(String shape, List<String> nodes) implements Fault {
   }
 
   @Override
-  public List<Fault> ofEachNode() {
-    return nodes.stream().<Fault>map(node -> new KillFault(shape, List.of(node))).toList();
-  }
-
-  @Override
   public boolean isEndedBy(List<String> line) {
     return line.getFirst().equals("start") && nodes.stream().anyMatch(line::contains);
   }

@@ -257,6 +257,11 @@ public record PartitionFault(
   }
 
   @Override
+  public Grudge links() {
+    return grudge;
+  }
+
+  @Override
   public String text() {
     return FaultParser.join(holdsData ? "cut " + HELD : "cut", grudge.texts());
   }

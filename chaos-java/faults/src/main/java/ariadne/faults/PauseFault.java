@@ -20,11 +20,6 @@ public record PauseFault(String shape, List<String> nodes) implements Fault {
   }
 
   @Override
-  public List<Fault> ofEachNode() {
-    return nodes.stream().<Fault>map(node -> new PauseFault(shape, List.of(node))).toList();
-  }
-
-  @Override
   public boolean isEndedBy(List<String> line) {
     return line.getFirst().equals("resume") && nodes.stream().anyMatch(line::contains);
   }

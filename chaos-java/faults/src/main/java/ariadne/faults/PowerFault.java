@@ -67,13 +67,6 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
   }
 
   @Override
-  public List<Fault> ofEachNode() {
-    return nodes.stream()
-        .<Fault>map(node -> new PowerFault(shape, List.of(node), loss, file))
-        .toList();
-  }
-
-  @Override
   public boolean isEndedBy(List<String> line) {
     return line.getFirst().equals("start") && nodes.stream().anyMatch(line::contains);
   }

@@ -3,10 +3,13 @@ package ariadne.faults;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,13 +54,23 @@ final class ScheduleParser {
   private static final Pattern LASTING = Pattern.compile("(.+?)\\s+for\\s+(\\d+(?:\\.\\d+)?)s?");
   private static final Pattern REPEAT = Pattern.compile("repeat\\s+(\\d+(?:\\.\\d+)?)s?");
 
+  private static final int MAX_NAMED_LINES = 10;
+  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\u200b\\ufeff]+");
+
   private final long durationMillis;
   private final List<String> remarks = new ArrayList<>();
   private final List<EventLine> events = new ArrayList<>();
-  private int leftOut;
+  private final List<FaultSchedule.OmittedLine> leftOut = new ArrayList<>();
+
+  /** For each line that ends faults, their nodes. */
+  private final Map<TimedLine, Set<String>> endedNodes = new IdentityHashMap<>();
 
   /** A line with its time. {@code endMillis} is -1 if another line ends it. */
-  private record TimedLine(long startMillis, long endMillis, String text) {}
+  private record TimedLine(long startMillis, long endMillis, String text) {
+    List<String> words() {
+      return List.of(text.split(" "));
+    }
+  }
 
   ScheduleParser(long durationMillis) {
     this.durationMillis = durationMillis;
@@ -85,8 +98,8 @@ final class ScheduleParser {
         TimedLine timedLine = timed(line);
         if (!ONLY_SIMULATED.matcher(timedLine.text()).matches()) {
           timed.add(timedLine);
-        } else if (!timedLine.text().startsWith("ask")) {
-          leftOut++;
+        } else {
+          leftOut.add(new FaultSchedule.OmittedLine(timedLine.startMillis(), timedLine.text()));
         }
       }
     }
@@ -97,8 +110,12 @@ final class ScheduleParser {
     List<TimedLine> faults = new ArrayList<>();
     for (int i = 0; i < timed.size(); i++) {
       faults.addAll(ended(timed.get(i), timed.subList(i + 1, timed.size()), periodMillis));
-      remarkIdleEnd(timed.get(i), timed.subList(0, i));
     }
+    // The simulation heals and restarts whether or not a fault is active.
+    if (lines.stream().noneMatch(SETTING.asMatchPredicate())) {
+      timed.forEach(this::remarkIdleWords);
+    }
+    remarkLeftOut();
     return repeated(faults, periodMillis);
   }
 
@@ -116,7 +133,7 @@ final class ScheduleParser {
 
   /** A line without its comment. What was copied from a page may have spaces that don't break. */
   static String words(String line) {
-    return line.replaceFirst("(?s)#.*", "").replace('\u00a0', ' ').strip();
+    return SPACES.matcher(line.replaceFirst("(?s)#.*", "")).replaceAll(" ").strip();
   }
 
   static long millis(String seconds) {
@@ -152,7 +169,7 @@ final class ScheduleParser {
   /** Whether a line only ends faults. */
   static boolean ends(String text) {
     return List.of("start", "resume", "heal", "partition").contains(text.split("\\s+")[0])
-        || text.startsWith("delay 0ms");
+        || HealLine.isZeroDelay(List.of(text.split(" ")));
   }
 
   private static String withoutEvent(String node) {
@@ -164,39 +181,46 @@ final class ScheduleParser {
   }
 
   /** The faults of a line, each with its end. */
-  private static List<TimedLine> ended(TimedLine line, List<TimedLine> later, long periodMillis) {
+  private List<TimedLine> ended(TimedLine line, List<TimedLine> later, long periodMillis) {
     String text = ofLab(line.text());
     if (ends(text)) {
       return List.of();
     }
     Fault fault = FaultParser.parse(text, ScheduleParser::withoutEvent);
-    if (line.endMillis() >= 0) {
+    if (fault.targets().isEmpty()) {
+      remarks.add(
+          text + " at " + seconds(line.startMillis()) + " s does nothing: it names no link");
+      return List.of();
+    } else if (line.endMillis() >= 0) {
       return List.of(new TimedLine(line.startMillis(), line.endMillis(), text));
     }
     long endOfRound = (line.startMillis() / periodMillis + 1) * periodMillis;
-    List<Fault> ofNodes = fault.ofEachNode();
-    if (ofNodes.isEmpty()) {
-      return List.of(new TimedLine(line.startMillis(), end(later, fault, endOfRound), text));
-    }
-    // Nodes with the same end stay one fault, which strikes them together.
-    Map<Long, String> byEnd = new LinkedHashMap<>();
-    for (Fault each : ofNodes) {
-      byEnd.merge(
-          end(later, each, endOfRound),
-          each.text(),
-          (others, own) -> FaultParser.join(others, each.nodes()));
+    // Nodes and links with the same end stay one fault, which strikes them together.
+    Map<Long, List<String>> byEnd = new LinkedHashMap<>();
+    for (String target : fault.targets()) {
+      Fault part = FaultParser.parse(fault.textFor(List.of(target)), word -> word);
+      Optional<TimedLine> end =
+          later.stream()
+              .filter(
+                  it ->
+                      part.isEndedBy(it.words())
+                          || fault instanceof DelayFault delay && delay.isReplacedBy(it.words()))
+              .findFirst();
+      end.ifPresent(
+          it -> endedNodes.computeIfAbsent(it, first -> new HashSet<>()).addAll(part.nodes()));
+      byEnd
+          .computeIfAbsent(
+              end.map(TimedLine::startMillis).orElse(endOfRound), time -> new ArrayList<>())
+          .add(target);
     }
     return byEnd.entrySet().stream()
-        .map(each -> new TimedLine(line.startMillis(), each.getKey(), each.getValue()))
+        .map(
+            each ->
+                new TimedLine(
+                    line.startMillis(),
+                    each.getKey(),
+                    byEnd.size() == 1 ? text : fault.textFor(each.getValue())))
         .toList();
-  }
-
-  private static long end(List<TimedLine> later, Fault fault, long otherwise) {
-    return later.stream()
-        .filter(line -> fault.isEndedBy(List.of(line.text().split("\\s+"))))
-        .findFirst()
-        .map(TimedLine::startMillis)
-        .orElse(otherwise);
   }
 
   private FaultSchedule repeated(List<TimedLine> lines, long periodMillis) {
@@ -255,29 +279,56 @@ final class ScheduleParser {
     }
   }
 
-  /** A start or a resume of a node that runs then. A file of the simulator may have stopped it. */
-  private void remarkIdleEnd(TimedLine line, List<TimedLine> earlier) {
-    List<String> words = List.of(line.text().split("\\s+"));
-    String end = words.getFirst();
-    if (leftOut > 0 || !end.equals("start") && !end.equals("resume")) {
+  /** Names each part of a line that has no effect. */
+  private void remarkIdleWords(TimedLine line) {
+    List<String> words = line.words();
+    String verb = words.getFirst();
+    String at = " at " + seconds(line.startMillis()) + " s ";
+    Set<String> ended = endedNodes.getOrDefault(line, Set.of());
+    if (!ends(ofLab(line.text()))) {
+      if (line.text().endsWith(" power")) {
+        remarks.add(line.text() + at + "ignores its last word; write power n1 for a power cut");
+      }
       return;
     }
-    List<String> begin =
-        end.equals("start") ? List.of("kill", "power", "corrupt", "restart") : List.of("pause");
-    for (String node : words.subList(1, words.size())) {
-      boolean down = false;
-      for (TimedLine before : earlier) {
-        List<String> ofBefore = List.of(before.text().split("\\s+"));
-        boolean begins = begin.contains(ofBefore.getFirst());
-        if (ofBefore.contains(node) && (begins || ofBefore.getFirst().equals(end))) {
-          down = begins && (before.endMillis() < 0 || before.endMillis() > line.startMillis());
-        }
-      }
-      if (!down) {
-        remarks.add(
-            "%s %s at %s s does nothing: no %s of %s lasts until then"
-                .formatted(end, node, seconds(line.startMillis()), begin.getFirst(), node));
-      }
+    if (List.of("start", "resume").contains(verb) && words.size() > 1) {
+      String begin = verb.equals("start") ? "kill" : "pause";
+      words.stream()
+          .skip(1)
+          .filter(node -> !ended.contains(node))
+          .forEach(
+              node ->
+                  remarks.add(
+                      "%s %s%sdoes nothing: no %s of %s without \"for\" lasts until then"
+                          .formatted(verb, node, at, begin, node)));
+    } else if (ended.isEmpty()) {
+      remarks.add(
+          line.text()
+              + at
+              + "does nothing: no fault that it could end lasts until then without \"for\"");
+    } else if (verb.equals("heal") && words.size() > 1 && !HealLine.hasTargets(words)) {
+      remarks.add(line.text() + at + "names no node or link, so it heals everything");
+    }
+    if (line.endMillis() >= 0) {
+      remarks.add(line.text() + at + "only ends faults, so its \"for\" does nothing");
+    }
+  }
+
+  private void remarkLeftOut() {
+    if (leftOut.removeIf(line -> line.text().startsWith("ask"))) {
+      remarks.add("the lines with ask are skipped: the lab's workload makes its own requests");
+    }
+    leftOut.stream()
+        .limit(MAX_NAMED_LINES)
+        .forEach(
+            line ->
+                remarks.add(
+                    line.text()
+                        + " at "
+                        + seconds(line.startMillis())
+                        + " s is skipped: only the simulation can inject it"));
+    if (leftOut.size() > MAX_NAMED_LINES) {
+      remarks.add("results.edn lists all " + leftOut.size() + " such lines under :skipped");
     }
   }
 

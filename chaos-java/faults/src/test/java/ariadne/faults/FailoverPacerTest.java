@@ -3,7 +3,10 @@ package ariadne.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +20,12 @@ final class FailoverPacerTest {
 
   private static FailoverPacer pacer(long seed, String faults, List<String> nodes, boolean spares) {
     return new FailoverPacer(
-        seed, NemesisChoice.parse(faults), FaultTiming.STANDARD, nodes, spares, MINUTE);
+        seed,
+        new FaultLimits(nodes.size(), spares, NemesisChoice.parse(faults)),
+        FaultTiming.STANDARD,
+        nodes,
+        MINUTE,
+        (from, to) -> 0);
   }
 
   /** One minute of a cluster that elects a leader in ten messages after a fixed timeout. */
@@ -75,7 +83,7 @@ final class FailoverPacerTest {
       assertThat(cluster.elections).as("seed %d", seed).isGreaterThanOrEqualTo(elections);
       assertThat(cluster.interrupted).as("seed %d", seed).isGreaterThanOrEqualTo(interrupted);
       assertThat(cluster.availableMillis).as("seed %d", seed).isGreaterThan(MINUTE / 6);
-      assertThat(pacer.counts().slowestMillis()).isEqualTo(timeoutMillis + TICK_MILLIS);
+      assertThat(pacer.counts(MINUTE).slowestMillis()).isEqualTo(timeoutMillis + TICK_MILLIS);
     }
   }
 
@@ -122,11 +130,11 @@ final class FailoverPacerTest {
     for (int seed = 0; seed < 100; seed++) {
       FailoverPacer pacer = pacer(seed, "partition:symmetric", THREE, false);
       List<String> minority = List.of();
-      for (int now = 0; now < 10_000 && !minority.contains("n1"); now += 2_000) {
+      for (int now = 0; now < 20_000 && !minority.contains("n1"); now += 4_000) {
         pacer.onWrite("n1", now + 1, now + 2);
         pacer.onData(new DirectedLink(minority.contains("n2") ? "n3" : "n2", "n1"), 100, now + 3);
-        minority = pacer.poll(now + 2_000).orElseThrow().minority();
-        pacer.began(now + 2_000);
+        minority = pacer.poll(now + 4_000).orElseThrow().minority();
+        pacer.began(now + 4_000);
       }
       hits += minority.contains("n1") ? 1 : 0;
     }
@@ -174,7 +182,7 @@ final class FailoverPacerTest {
         assertThat(second.faults()).containsExactly(first.faults().getFirst());
         pacer.began(5_600);
         pacer.onWrite("", 5_601, 5_602);
-        assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 1, 2_010));
+        assertThat(pacer.counts(5_602)).isEqualTo(new FailoverCounts(1, 1, 2_010, 1, 3_600));
       } else {
         assertThat(second.minority()).isNotEqualTo(first.minority());
       }
@@ -192,10 +200,10 @@ final class FailoverPacerTest {
     pacer.onWrite(other, 2_005, 2_020);
     pacer.onWrite(isolated, 2_020, 2_030);
     assertThat(pacer.poll(4_000)).isEmpty();
-    assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 0, 0));
+    assertThat(pacer.counts(4_000)).isEqualTo(new FailoverCounts(1, 0, 0, 0, 1_990));
 
     pacer.onWrite(other, 4_000, 4_010);
-    assertThat(pacer.counts()).isEqualTo(new FailoverCounts(1, 1, 2_000));
+    assertThat(pacer.counts(4_010)).isEqualTo(new FailoverCounts(1, 1, 2_000, 1, 2_000));
     assertThat(pacer.poll(5_600).orElseThrow().minority()).doesNotContain(isolated);
   }
 
@@ -232,5 +240,68 @@ final class FailoverPacerTest {
         .allMatch(
             step ->
                 step.faults().stream().allMatch(it -> it.fault().nodes().equals(step.minority())));
+  }
+
+  /** A minute in which every node acknowledges writes at any time. Returns each step's length. */
+  private static Map<FailoverStep, Long> alwaysAvailable(
+      FailoverPacer pacer, int gapMillis, int latencyMillis) {
+    Map<FailoverStep, Long> lengths = new IdentityHashMap<>();
+    FailoverStep step = FailoverStep.REST;
+    for (int now = TICK_MILLIS; now < MINUTE; now += TICK_MILLIS) {
+      Optional<FailoverStep> next = pacer.poll(now);
+      if (next.isPresent()) {
+        step = next.get();
+        pacer.began(now);
+      }
+      lengths.merge(step, (long) TICK_MILLIS, Long::sum);
+      if (now % gapMillis == 0) {
+        pacer.onWrite(THREE.get(now / gapMillis % 3), now - latencyMillis, now);
+      }
+    }
+    return lengths;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 1", "200, 1", "10, 300"})
+  void withoutAFailoverEachNodeIsIsolatedForLonger(int gapMillis, int latencyMillis) {
+    for (int seed = 0; seed < 30; seed++) {
+      FailoverPacer pacer = pacer(seed, ALL, THREE, false);
+      Map<FailoverStep, Long> lengths = alwaysAvailable(pacer, gapMillis, latencyMillis);
+
+      assertThat(pacer.counts(MINUTE).failovers()).as("seed %d", seed).isZero();
+      assertThat(lengths.keySet())
+          .as("seed %d", seed)
+          .anyMatch(FailoverStep::restartsNodes)
+          .filteredOn(step -> lengths.get(step) >= 6_000)
+          .flatMap(FailoverStep::minority)
+          .containsAll(THREE);
+    }
+  }
+
+  @Test
+  void eachCountedFailoverHadAnElection() {
+    for (int seed = 0; seed < 30; seed++) {
+      FailoverPacer pacer = pacer(seed, ALL, THREE, false);
+      int elections = new ModelCluster(pacer, THREE, 300).elections;
+      assertThat(pacer.counts(MINUTE).failovers())
+          .as("seed %d", seed)
+          .isBetween(elections / 5, elections);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1950, 0", "1000, 1"})
+  void aStallOfTheLabIsNoFailover(long stallMillis, int failovers) {
+    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("partition:symmetric"));
+    FailoverPacer pacer =
+        new FailoverPacer(
+            1, limits, FaultTiming.STANDARD, THREE, MINUTE, (from, to) -> stallMillis);
+    pacer.onWrite("", 1, 2);
+    pacer.poll(2_000).orElseThrow();
+    pacer.began(2_000);
+    pacer.onWrite("", 2_001, 4_000);
+
+    assertThat(pacer.counts(4_000))
+        .isEqualTo(new FailoverCounts(1, 1, 2_000 - stallMillis, failovers, 2_000));
   }
 }

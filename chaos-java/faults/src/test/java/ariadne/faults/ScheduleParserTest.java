@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schedule files: what they mean, and that each fault reads its own text. */
 final class ScheduleParserTest {
@@ -147,11 +151,12 @@ final class ScheduleParserTest {
         """;
     assertThat(FaultSchedule.parse(schedule, 10_000).remarks())
         .containsExactly(
-            "start n1 at 2.25 s does nothing: no kill of n1 lasts until then",
-            "start n1 at 4 s does nothing: no kill of n1 lasts until then",
-            "resume n1 at 7 s does nothing: no pause of n1 lasts until then",
+            "start n1 at 1.5 s does nothing: no kill of n1 without \"for\" lasts until then",
+            "start n1 at 2.25 s does nothing: no kill of n1 without \"for\" lasts until then",
+            "start n1 at 4 s does nothing: no kill of n1 without \"for\" lasts until then",
+            "resume n1 at 7 s does nothing: no pause of n1 without \"for\" lasts until then",
             "kill n3 at 10 s never happens: the test ends at 10 s");
-    assertThat(FaultSchedule.parse(schedule + "0 upgrade n1\n", 20_000).remarks()).isEmpty();
+    assertThat(FaultSchedule.parse(schedule + "seed 1\n", 20_000).remarks()).isEmpty();
     assertThatThrownBy(() -> FaultSchedule.parse(schedule, 500))
         .hasMessage("kill n1 at 1 s never happens: the test ends at 0.5 s");
   }
@@ -276,5 +281,82 @@ final class ScheduleParserTest {
   void aFileOfSomethingElseIsRefused() {
     assertThatThrownBy(() -> FaultSchedule.parse("{:valid? true}", 10))
         .hasMessageContaining("its first line must be \"ariadne schedule 1\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cut held n1-n2 n1-n3  | heal n2-n1      | cut held n1-n2   | cut held n1-n3
+          cut n1-n2             | heal n1>n2      | cut n1>n2        | cut n2>n1
+          cut n1 n2 / n3        | heal n1 / n3    | cut n1-n3        | cut n2-n3
+          loss 5% n1-n2 n3-n4   | heal n4         | loss 5% n3-n4    | loss 5% n1-n2
+          delay 9ms n1-n2 n3>n4 | delay 0s n2-n1  | delay 9ms n1-n2  | delay 9ms n3>n4
+          clock n1 +5ms n2 x1.1 | heal n2         | clock n2 x1.1    | clock n1 +5ms
+          disk slow 9ms n1 n2   | heal n1         | disk slow 9ms n1 | disk slow 9ms n2
+          restart n1 n2         | start n2        | restart n2       | restart n1
+          """)
+  void aLineEndsOnlyWhatItNames(String fault, String end, String ended, String remaining) {
+    FaultSchedule schedule = parse("1 " + fault, "1 clock n5 +1ms", "2 " + end);
+
+    assertThat(faults(schedule, "n1"))
+        .containsExactlyInAnyOrder(
+            "1000-2000 " + ended, "1000-10000 " + remaining, "1000-10000 clock n5 +1ms");
+    assertThat(schedule.remarks()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kill-leader",
+        "slow-disk n1",
+        "cut n1-c2",
+        "heal n4-n5",
+        "heal all",
+        "start",
+        "delay 0ms n1-n2",
+        "kill n1 power",
+        "cut n1 / n1"
+      })
+  void aLineThatIsNotCarriedOutAsWrittenIsNamed(String line) {
+    assertThat(parse("1 cut n1-n2", "2 " + line).remarks())
+        .singleElement()
+        .asString()
+        .startsWith(line + " at 2 s ");
+  }
+
+  @Test
+  void anyWhiteSpaceAndAnyWayToEndAFaultMeanTheSame() {
+    List<NemesisChoice> all =
+        NemesisChoice.parse(
+            "partition,kill,pause,clock,delay,loss,membership,power,disk,corruption,client-slow,"
+                + "restart,lag,lead,upgrade,program:x,maintain:y");
+    List<String> spaces = List.of(" ", "\t", "  ", " \t", "\u00a0", "\u2009", "\u3000");
+    for (long seed = 0; seed < 300; seed++) {
+      Random random = new Random(new SplittableRandom(seed).nextLong());
+      NemesisChoice choice = all.get(random.nextInt(all.size()));
+      String text =
+          choice
+              .kind()
+              .traits()
+              .draw(
+                  choice.shapes().get(random.nextInt(choice.shapes().size())),
+                  NODES,
+                  List.of(),
+                  random)
+              .text();
+      String file =
+          "ariadne schedule 1\n1 %s\n2 heal %s\n2 start %2$s\n2 resume %2$s"
+              .formatted(text.replaceFirst("^cut", "partition"), String.join(" ", NODES));
+      String typed =
+          Pattern.compile(" ")
+              .matcher(file)
+              .replaceAll(it -> spaces.get(random.nextInt(spaces.size())));
+
+      assertThat(faults(FaultSchedule.parse(typed, 10_000), "n1"))
+          .as("seed " + seed)
+          .containsExactly("1000-2000 " + text);
+    }
   }
 }

@@ -106,7 +106,7 @@ class SimulatorTest {
         assertThat(run("--replay", file.toString())).isEqualTo(Main.DONE);
         FaultSchedule inTheLab = FaultSchedule.parse(text, 60_000);
         assertThat(inTheLab.faults()).isNotEmpty();
-        assertThat(inTheLab.leftOut()).isPositive();
+        assertThat(inTheLab.leftOut()).isNotEmpty();
       }
     }
   }

@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Measures what a test exercised, until its clients stopped. */
 public final class ExerciseMeter {
@@ -60,11 +61,18 @@ public final class ExerciseMeter {
   /** When the faults began that no write has met. */
   private final TreeSet<Long> unmet = new TreeSet<>();
 
+  /** Windows for most of which the lab stalled. They count neither for nor against the database. */
+  private final BitSet stalled = new BitSet();
+
   private final long majorityNanos;
   private final SilenceMeter silences;
 
-  private ExerciseMeter(List<NemesisEvent> faults, List<String> nodes, long workedNanos) {
+  private ExerciseMeter(
+      List<NemesisEvent> faults, List<String> nodes, long workedNanos, LabDelays delays) {
     this.workedNanos = Math.max(1, workedNanos);
+    IntStream.range(0, windows())
+        .filter(i -> delays.dominate(i * WINDOW_NANOS, (i + 1) * WINDOW_NANOS))
+        .forEach(stalled::set);
     List<TimeSpan> away = without(faults, 0, active -> Majority.isConnected(nodes, active));
     List<TimeSpan> hindered =
         without(faults, RECOVERY_NANOS, active -> Majority.isUndisturbed(nodes, active));
@@ -88,16 +96,18 @@ public final class ExerciseMeter {
       List<String> nodes,
       int elections,
       int restarts,
-      long workedNanos) {
-    ExerciseMeter meter = new ExerciseMeter(faults, nodes, workedNanos);
+      long workedNanos,
+      LabDelays delays) {
+    ExerciseMeter meter = new ExerciseMeter(faults, nodes, workedNanos, delays);
     meter.add(ops);
     int windows = meter.windows();
     double majority = (double) meter.majorityNanos / meter.workedNanos;
     double possible = Math.min(majority, (double) meter.asked.cardinality() / windows);
     boolean tooLittle = (double) meter.served.cardinality() / windows < LEAST_PART * possible;
     meter.served.andNot(meter.silences.silent());
+    meter.stalled.andNot(meter.served);
     return new Exercise(
-        (double) meter.served.cardinality() / windows,
+        (double) meter.served.cardinality() / Math.max(1, windows - meter.stalled.cardinality()),
         majority,
         tooLittle,
         faults.size(),
@@ -198,6 +208,7 @@ public final class ExerciseMeter {
   private BitSet windowsOutside(List<TimeSpan> spans) {
     BitSet windows = new BitSet();
     windows.set(0, windows());
+    windows.andNot(stalled);
     spans.forEach(
         span -> windows.clear(window(span.startNanos()), window(span.endNanos() - 1) + 1));
     return windows;

@@ -82,7 +82,7 @@ record HistoryChecks(
               ? invocation
                   .info("may be lost", op.timeNanos())
                   .withIndex(op.index())
-                  .withNode(op.node())
+                  .withNode(op.responder())
               : op);
     }
     return relaxed;

@@ -19,7 +19,6 @@ import ariadne.chaos.workload.Workload;
 import ariadne.checker.CheckerReport;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.History;
-import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.io.IOException;
@@ -78,9 +77,7 @@ public record JudgedTest(
                 exercise.tooLittle(),
                 exercise.possibleServedShare().stream().boxed().findFirst(),
                 exercise.silences().stream().findFirst().map(Silence::words).orElse(""),
-                Optional.of(
-                    new Evidence.RequestTally(
-                        count(recorded, OpType.OK), count(recorded, OpType.INVOKE)))),
+                Optional.of(recorded.delays().tally(recorded.ops()))),
             recorded.host());
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
@@ -184,9 +181,5 @@ public record JudgedTest(
                     .messages()
                     .explaining(new Verdict.Invalid(found), analysis.history(), workload.model()))
         .orElse(MessageDrawing.NONE);
-  }
-
-  private static long count(RecordedTest recorded, OpType type) {
-    return recorded.ops().stream().filter(op -> op.byClient() && op.type() == type).count();
   }
 }

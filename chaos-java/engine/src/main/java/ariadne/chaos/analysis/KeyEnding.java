@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -35,9 +36,10 @@ public final class KeyEnding {
           hasFinalRead = true;
           reads.clear();
         }
-        reads.put(op.node(), CallFormatter.value(op.value()) + time);
+        String from = Objects.equals(op.node(), op.responder()) ? "" : " from " + op.responder();
+        reads.put(op.node(), CallFormatter.value(op.value()) + from + time);
       } else if (WRITES.contains(op.f())) {
-        write = CallFormatter.value(LostWrites.written(op)) + " through " + op.node() + time;
+        write = CallFormatter.value(LostWrites.written(op)) + " through " + op.responder() + time;
       }
     }
     return reads.isEmpty()

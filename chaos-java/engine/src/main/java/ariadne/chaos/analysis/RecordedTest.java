@@ -7,6 +7,8 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.nemesis.FailoverWatch;
+import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.TestRecord;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
@@ -14,6 +16,7 @@ import ariadne.faults.FailoverCounts;
 import ariadne.faults.Grudge;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * All that is left of a test when its lab is closed.
@@ -21,7 +24,7 @@ import java.util.Map;
  * @param ops what clients called and were told
  * @param schedule the faults that occurred, as a file that causes them again
  * @param missedEvents a sentence for each fault whose event never came
- * @param skippedFaults how many faults were due, but were not injected
+ * @param freezes of all links, while the failover pace changed its cuts
  * @param events how often the nodes logged each event that the target declares
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
@@ -33,8 +36,11 @@ public record RecordedTest(
     List<Op> ops,
     String schedule,
     List<String> missedEvents,
-    int skippedFaults,
+    List<SkippedFault> skippedFaults,
     FailoverCounts failovers,
+    List<FailoverWatch.LinkFreeze> freezes,
+    LinkEffects links,
+    LabDelays delays,
     Map<String, Long> events,
     List<NodeChain> chains,
     CarriedMessages messages,
@@ -45,4 +51,18 @@ public record RecordedTest(
     FinalReadPhase finalReads,
     List<UnsyncedFile> unsynced,
     HostState host,
-    LabException failure) {}
+    LabException failure) {
+  /** The evidence of a fault; empty if it had no effect. */
+  public Optional<InjectedFault> evidenceOf(FaultRecord fault) {
+    return faults.stream()
+        .filter(it -> it.startNanos() == fault.startNanos() && fault.notReal().isEmpty())
+        .findFirst();
+  }
+
+  /** The faults from the times at which they were in effect, as the page draws them. */
+  public List<FaultRecord> activeFaults() {
+    return test.faults().stream()
+        .map(it -> it.from(evidenceOf(it).map(InjectedFault::activeNanos).orElse(it.startNanos())))
+        .toList();
+  }
+}

@@ -55,6 +55,7 @@ public final class AnyCluster implements ClusterUnderTest {
       Thread.ofPlatform().daemon().name("who leads").unstarted(this::observeLeaders);
 
   private ServingCheck check;
+  private volatile Map<String, String> nodeNames = Map.of();
 
   private volatile List<String> leaders = List.of();
   private String reportedLeader = "";
@@ -85,35 +86,44 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   private Database directClient(String node) {
-    return program
-        .clients()
-        .connect(
-            new ClientSite(
-                node,
-                lab.clientAddress(node),
-                environment(node),
-                directory(node),
-                program.answerMillis(),
-                nodeAddresses(),
-                () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
-                this::remark));
+    return program.clients().connect(site(node));
+  }
+
+  private ClientSite site(String node) {
+    Map<String, String> names = nodeNames();
+    Map<String, String> addresses = new HashMap<>(names);
+    addresses.replaceAll((known, name) -> lab.clientAddress(name));
+    return new ClientSite(
+        node,
+        lab.clientAddress(node),
+        environment(node),
+        directory(node),
+        program.answerMillis(),
+        addresses,
+        names,
+        () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
+        this::remark);
   }
 
   /** A node names another by its own address, or by that of the link to it in {@code LAB_PEERS}. */
-  private Map<String, String> nodeAddresses() {
-    Map<String, String> addresses = new HashMap<>();
-    for (String node : lab.nodes()) {
-      Map<String, String> variables = lab.environment(node);
-      String own = node + "=" + variables.getOrDefault("LAB_LISTEN", lab.clientAddress(node));
-      for (String peer : (own + "," + variables.getOrDefault("LAB_PEERS", own)).split(",", -1)) {
-        String[] parts = peer.split("=", 2);
-        String address = lab.clientAddress(parts[0]);
-        addresses.put(parts[1], address);
-        addresses.put(parts[1].replaceFirst("^127\\.0\\.0\\.1:", "localhost:"), address);
-        addresses.put(parts[0] + parts[1].substring(parts[1].lastIndexOf(':')), address);
+  private Map<String, String> nodeNames() {
+    if (nodeNames.isEmpty()) {
+      Map<String, String> names = new HashMap<>();
+      for (String node : lab.nodes()) {
+        names.put(node, node);
+        names.put(lab.clientAddress(node), node);
+        Map<String, String> variables = lab.environment(node);
+        String own = node + "=" + variables.getOrDefault("LAB_LISTEN", lab.clientAddress(node));
+        for (String peer : (own + "," + variables.getOrDefault("LAB_PEERS", own)).split(",", -1)) {
+          String[] parts = peer.split("=", 2);
+          names.put(parts[1], parts[0]);
+          names.put(parts[1].replaceFirst("^127\\.0\\.0\\.1:", "localhost:"), parts[0]);
+          names.put(parts[0] + parts[1].substring(parts[1].lastIndexOf(':')), parts[0]);
+        }
       }
+      nodeNames = names;
     }
-    return addresses;
+    return nodeNames;
   }
 
   /** Many clients meet the same thing, often with other numbers in it. */
@@ -288,7 +298,7 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   @Override
-  public void beginRound() throws InterruptedException {
+  public void prepareRound() throws InterruptedException {
     reportedLeader = "";
     startClients();
   }

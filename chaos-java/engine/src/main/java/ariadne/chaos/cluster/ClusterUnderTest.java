@@ -72,6 +72,9 @@ public interface ClusterUnderTest extends AutoCloseable {
   /** Starts to observe the nodes, on the clock of the test. */
   default void observe(LongSupplier clockNanos) throws IOException {}
 
+  /** Another round is about to begin, and its clock has not started yet. May block. */
+  default void prepareRound() throws InterruptedException {}
+
   /** Forgets what was observed in the rounds before this one. The clock has begun anew. */
   default void beginRound() throws InterruptedException {}
 

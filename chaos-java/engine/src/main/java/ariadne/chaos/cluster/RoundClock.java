@@ -11,6 +11,11 @@ public final class RoundClock implements TestClock {
     originNanos = System.nanoTime();
   }
 
+  /** The value of {@link System#nanoTime} at its time 0. */
+  public long originNanos() {
+    return originNanos;
+  }
+
   @Override
   public long getAsLong() {
     return System.nanoTime() - originNanos;

@@ -11,7 +11,6 @@ import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.Shortfall;
-import ariadne.faults.FaultPace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -106,9 +105,9 @@ public final class Supervisor {
     health = nodes -> new ClusterHealth(new Baseline(baseline), nodes, faults, plan.contract());
     long patience =
         Math.max(HUNT_PATIENCE_NANOS, 2_000_000 * plan.program().timing().activeMaxMillis());
-    // A single test at the failover pace is no hunt, and gives its nodes all of their time.
-    boolean isHunted = plan.isHunted() && (plan.pace() != FaultPace.FAILOVER || plan.rounds() > 1);
-    List<NodeObservation> nodes = await(isHunted ? clock.getAsLong() + patience : Long.MAX_VALUE);
+
+    List<NodeObservation> nodes =
+        await(plan.restartsEarly() ? clock.getAsLong() + patience : Long.MAX_VALUE);
     return new RecoveryEvidence(baseline, healedNanos, nodes, List.of(), List.of());
   }
 

@@ -30,15 +30,6 @@ public final class SpecRules {
 
   public static final int MAX_ROUNDS = 20_000;
 
-  /** These stop no node, so they can run on their own timers beside the failover pace. */
-  private static final Set<FaultKind> BESIDE_FAILOVERS =
-      EnumSet.of(
-          FaultKind.DELAY,
-          FaultKind.LOSS,
-          FaultKind.CLIENT_RESET,
-          FaultKind.CLIENT_HALF,
-          FaultKind.CLIENT_SLOW);
-
   private SpecRules() {}
 
   /** Checks the test. The result spares a majority if its workload needs that. */
@@ -96,13 +87,21 @@ public final class SpecRules {
         test.nodes() >= 3, "--pace failover isolates a minority, so it needs --nodes 3 or more");
     for (NemesisChoice choice : test.choices()) {
       require(
-          FailoverDraw.KINDS.contains(choice.kind()) || BESIDE_FAILOVERS.contains(choice.kind()),
+          FailoverDraw.KINDS.contains(choice.kind()) || runsBesideFailovers(choice.kind()),
           "--pace failover can't be combined with " + choice.kind().label() + "; use another pace");
       require(
           choice.shapes().stream().noneMatch(it -> it.name().equals(PowerLoss.YOUNG.label())),
           "--pace failover can't be combined with power:young; use another pace");
     }
     require(FailoverDraw.ISOLATING.stream().anyMatch(test.faultKinds()::contains), NEEDS_ISOLATION);
+  }
+
+  /** A fault that stops no node can run on its own timer beside the failover pace. */
+  private static boolean runsBesideFailovers(FaultKind kind) {
+    return switch (kind.scope()) {
+      case PEER_LINKS, CLIENT_LINKS -> true;
+      case CRASH, NODE -> false;
+    };
   }
 
   private static void requirePrograms(TestSpec test) {

@@ -9,6 +9,7 @@ import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.NemesisChoice;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The immutable description of a test. It is enough to run the test again.
@@ -121,6 +123,41 @@ public record TestSpec(
   /** Whether it is a round of a hunt, which wastes no time between faults. */
   public boolean isHunted() {
     return pace.isHunted();
+  }
+
+  /** Whether the final reads cover all keys, whatever the faults. */
+  public boolean readsAllKeys() {
+    return pace == FaultPace.AIMED || pace == FaultPace.FAILOVER || contract().mayLagSeconds() > 0;
+  }
+
+  /** Whether a stuck node is restarted before its time is up. A single failover test waits. */
+  public boolean restartsEarly() {
+    return isHunted() && (pace != FaultPace.FAILOVER || rounds > 1);
+  }
+
+  /**
+   * The same test at the level that hunts check: unless a level is named, that of the target's
+   * connections.
+   */
+  public TestSpec atHuntLevel() {
+    String isolation = target.folder().property("isolation", "");
+    if (isolation.isEmpty()
+        || !target.folder().property("level", "").isEmpty()
+        || targetOptions.stream().anyMatch(word -> word.matches("--level(=.*)?"))) {
+      return this;
+    }
+    String name = isolation.matches("snapshot|repeatable-read") ? "snapshot-isolation" : isolation;
+    return with(
+        it -> {
+          it.level = IsolationLevel.named(name);
+          it.targetOptions =
+              Stream.concat(option("--level", name).stream(), targetOptions.stream()).toList();
+        });
+  }
+
+  /** The limits that the faults must keep at every moment. */
+  public FaultLimits limits() {
+    return new FaultLimits(nodes, sparesMajority, choices());
   }
 
   /** Whether the reactions of the cluster time the faults. A replay has them in a file instead. */
@@ -252,6 +289,8 @@ public record TestSpec(
     public int startSeconds = startSeconds();
     public int rounds = rounds();
     public FaultPace pace = pace();
+    private IsolationLevel level = level();
+    private List<String> targetOptions = targetOptions();
   }
 
   /** Returns a changed copy. */
@@ -270,9 +309,9 @@ public record TestSpec(
         it.seed,
         hosts,
         target,
-        targetOptions,
+        it.targetOptions,
         it.store,
-        level,
+        it.level,
         it.startSeconds,
         it.rounds,
         it.pace);

@@ -14,6 +14,7 @@ import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.SequentialModel;
@@ -216,7 +217,7 @@ public record FailureLead(
   }
 
   private static Optional<String> node(Call call) {
-    return Optional.ofNullable(call.completion()).map(it -> it.node());
+    return Optional.ofNullable(call.completion()).map(Op::responder);
   }
 
   private static List<String> nodes(List<Call> calls) {

@@ -32,7 +32,7 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
     List<Downtime> downtimes = new ArrayList<>();
     judged.evidence().nodes().forEach(node -> downtimes.addAll(betweenProcesses(node)));
     judged.findings().forEach(finding -> downtimes.addAll(unrecovered(finding)));
-    for (FaultRecord fault : judged.test().faults()) {
+    for (FaultRecord fault : judged.recorded().activeFaults()) {
       if (fault.kind().equals(FaultKind.PAUSE.label()) && fault.notReal().isEmpty()) {
         fault
             .nodes()

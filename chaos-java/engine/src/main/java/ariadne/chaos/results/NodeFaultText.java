@@ -7,6 +7,7 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
 import ariadne.faults.Grudge;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  */
 record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutLinks) {
   private static final int MAX_SENTENCES = 2;
+
+  /** A state is named only if no other lasted this many times as long. */
+  private static final int BRIEF_STATE = 4;
 
   /**
    * Short sentences, the most relevant first. Of several nodes, each gets one at most.
@@ -74,7 +78,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
     boolean endedEarly = false;
     List<InjectedFault> nearby = new ArrayList<>();
     for (List<InjectedFault> ofKind : byKind.values()) {
-      List<InjectedFault> overlapping = firstOverlapping(ofKind, at);
+      List<InjectedFault> overlapping = mainState(ofKind, at);
       if (overlapping.isEmpty()) {
         nearby.add(ofKind.getFirst());
       } else {
@@ -93,11 +97,29 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
     return clauses.stream().map(clause -> node + " " + clause + ".");
   }
 
-  /** Only simultaneous faults: successive partitions must not add up to an isolation. */
-  private static List<InjectedFault> firstOverlapping(List<InjectedFault> faults, TimeSpan at) {
+  /**
+   * The first set of simultaneous faults that lasted for a fair part of the request. Successive
+   * partitions must not add up to an isolation, even if they overlap while one replaces the other.
+   */
+  private static List<InjectedFault> mainState(List<InjectedFault> faults, TimeSpan at) {
     List<InjectedFault> all = faults.stream().filter(fault -> distance(fault, at) == 0).toList();
-    long firstEnd = all.stream().mapToLong(InjectedFault::endNanos).min().orElse(0);
-    return all.stream().filter(fault -> fault.startNanos() <= firstEnd).toList();
+    TreeSet<Long> changes = new TreeSet<>();
+    for (InjectedFault fault : all) {
+      changes.add(Math.max(at.startNanos(), fault.activeNanos()));
+      changes.add(Math.min(at.endNanos(), fault.endNanos()) + 1);
+    }
+    Map<List<InjectedFault>, Long> lengths = new LinkedHashMap<>();
+    for (long from : changes) {
+      List<InjectedFault> state =
+          all.stream().filter(fault -> distance(fault, new TimeSpan(from, from)) == 0).toList();
+      if (!state.isEmpty() && from < changes.last()) {
+        lengths.merge(state, changes.higher(from) - from, Long::sum);
+      }
+    }
+    return lengths.keySet().stream()
+        .filter(state -> lengths.get(state) >= Collections.max(lengths.values()) / BRIEF_STATE)
+        .findFirst()
+        .orElse(List.of());
   }
 
   /** The fault {@code lead} names only the winner, and cuts off any other node. */
@@ -110,11 +132,11 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
 
   private static long distance(InjectedFault fault, TimeSpan span) {
     return Math.max(
-        0, Math.max(fault.startNanos() - span.endNanos(), span.startNanos() - fault.endNanos()));
+        0, Math.max(fault.activeNanos() - span.endNanos(), span.startNanos() - fault.endNanos()));
   }
 
   private static String timing(InjectedFault fault, TimeSpan at) {
-    if (fault.startNanos() > at.endNanos()) {
+    if (fault.activeNanos() > at.endNanos()) {
       return " " + ReportFormatter.duration(distance(fault, at)) + " later";
     }
     return fault.kind().traits().restartsNodes()
@@ -133,7 +155,9 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
       case LOSS -> "had unreliable links";
       case MEMBERSHIP -> "was in a membership change";
       case LEAD -> "was in forced elections";
-      default -> "was " + kind.traits().done();
+      case KILL, PAUSE, DELAY, PROGRAM, RESTART, LAG, MAINTAIN, UPGRADE ->
+          "was " + kind.traits().done();
+      case CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> "had disturbed client connections";
     };
   }
 

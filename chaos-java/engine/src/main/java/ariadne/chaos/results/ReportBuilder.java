@@ -73,7 +73,7 @@ final class ReportBuilder {
                 plan.concurrency(),
                 OptionalLong.of(plan.seed()),
                 version()),
-            result.test(),
+            result.test().withFaults(result.recorded().activeFaults()),
             summary.verdict(caveats),
             counterexample(operations.size()),
             facts(),

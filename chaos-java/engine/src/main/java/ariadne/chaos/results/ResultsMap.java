@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.evidence.EdnRecords;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.Exercise;
@@ -56,11 +57,15 @@ final class ResultsMap {
         judged.unsynced().notable().stream().map(ResultsMap::unsynced).toList());
     map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
     map.put(Keyword.of("missed-events"), judged.recorded().missedEvents());
-    map.put(Keyword.of("skipped-faults"), (long) judged.recorded().skippedFaults());
+    map.put(Keyword.of("skipped-faults"), (long) judged.recorded().skippedFaults().size());
+    map.put(Keyword.of("skipped"), EdnRecords.toEdn(judged.recorded().skippedFaults()));
+    map.put(Keyword.of("lab-stalls"), EdnRecords.toEdn(judged.recorded().delays().stalls()));
+    map.put(Keyword.of("dropped-packets"), judged.recorded().links().traffic().droppedPackets());
     if (judged.plan().pacesFailovers()) {
       map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
+      map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().freezes()));
     }
-    map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(ResultsMap::fault).toList());
+    map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(this::fault).toList());
     return map;
   }
 
@@ -186,13 +191,18 @@ final class ResultsMap {
     return map;
   }
 
-  private static Map<Keyword, Object> fault(FaultRecord fault) {
+  private Map<Keyword, Object> fault(FaultRecord fault) {
     Map<Keyword, Object> map = new LinkedHashMap<>();
     map.put(Keyword.of("kind"), Keyword.of(fault.kind()));
     map.put(Keyword.of("shape"), fault.shape());
     map.put(Keyword.of("words"), fault.target());
     map.put(Keyword.of("mechanism"), fault.mechanism());
     map.put(Keyword.of("start-nanos"), fault.startNanos());
+    judged
+        .recorded()
+        .evidenceOf(fault)
+        .flatMap(InjectedFault::effectNanos)
+        .ifPresent(nanos -> map.put(Keyword.of("effect-nanos"), nanos));
     map.put(Keyword.of("end-nanos"), fault.endNanos());
     if (!fault.notReal().isEmpty()) {
       map.put(Keyword.of("not-real"), fault.notReal());

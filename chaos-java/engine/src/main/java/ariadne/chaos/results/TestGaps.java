@@ -34,7 +34,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
   private static final int MORE_ROUNDS = 10;
 
   /** The most important conditions that the test did not create. */
-  String untested() {
+  String untested(boolean lacksFailovers) {
     List<String> gaps = new ArrayList<>();
     for (Map.Entry<FaultKind, String> fault : BASIC_FAULTS) {
       FaultKind kind = fault.getKey();
@@ -42,7 +42,9 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
         gaps.add(fault.getValue());
       }
     }
-    if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
+    if (lacksFailovers) {
+      gaps.add("failovers");
+    } else if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");

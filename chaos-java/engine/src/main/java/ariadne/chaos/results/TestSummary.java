@@ -37,7 +37,6 @@ import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
-import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultKind;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -217,7 +216,9 @@ public final class TestSummary {
           new CoverageNote("warning", "the order in the chain does not explain every response"));
     }
     if (passed) {
-      notes.add(new CoverageNote("not tested", gaps().untested()));
+      notes.add(
+          new CoverageNote(
+              "not tested", gaps().untested(new FaultSummary(result).lacksFailovers())));
     }
     return notes;
   }
@@ -252,11 +253,13 @@ public final class TestSummary {
         .decisive()
         .map(this::sentence)
         .or(this::unfinished)
+        .or(result.evidence().host()::leakingCuts)
         .orElse(check.validity() == Validity.UNKNOWN ? check.explanation() : TOO_LITTLE);
   }
 
   private String undecided() {
-    if (unfinished().isPresent() && !result.evidence().host().labBroken()) {
+    if (unfinished().or(result.evidence().host()::leakingCuts).isPresent()
+        && !result.evidence().host().labBroken()) {
       return "No anomaly was found, but " + why() + ".";
     }
     return result.evidence().host().labBroken()
@@ -269,21 +272,6 @@ public final class TestSummary {
                 ? " Most operations ended in an error, " + errors().lines().getFirst() + "."
                 : "")
             + slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty());
-  }
-
-  private Optional<String> recoveries() {
-    FailoverCounts counts = result.recorded().failovers();
-    if (counts.isolations() == 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        counts.recoveries()
-            + (counts.recoveries() == 1 ? " recovery in " : " recoveries in ")
-            + ReportFormatter.counted(counts.isolations(), "isolation")
-            + " of a minority"
-            + (counts.recoveries() == 0
-                ? ""
-                : String.format(Locale.ROOT, " (slowest: %.1f s)", counts.slowestMillis() / 1e3)));
   }
 
   /** The failover pace injects two faults by default that not every database means to tolerate. */
@@ -447,37 +435,8 @@ public final class TestSummary {
         all.info());
   }
 
-  private String faults() {
-    List<String> counts = new ArrayList<>();
-    faultCounts().forEach((kind, count) -> counts.add(kind + " " + count));
-    long idle = result.test().faults().stream().filter(fault -> !fault.notReal().isEmpty()).count();
-    if (idle > 0) {
-      counts.add(idle + " without effect");
-    }
-    if (result.recorded().skippedFaults() > 0) {
-      counts.add(result.recorded().skippedFaults() + " skipped");
-    }
-    List<String> absent = absentKinds();
-    if (!absent.isEmpty()) {
-      counts.add("none of " + String.join(", ", absent) + ": a longer --time-limit injects more");
-    }
-    return String.join(", ", counts);
-  }
-
-  /** What was asked for, and the test was too short or the nodes too slow for it. */
-  private List<String> absentKinds() {
-    return plan.choices().stream()
-        .map(choice -> choice.kind().label())
-        .filter(kind -> result.test().faults().stream().noneMatch(it -> it.kind().equals(kind)))
-        .toList();
-  }
-
   private Map<String, Integer> faultCounts() {
-    Map<String, Integer> counts = new LinkedHashMap<>();
-    result.test().faults().stream()
-        .filter(fault -> fault.notReal().isEmpty())
-        .forEach(fault -> counts.merge(fault.kind(), 1, Integer::sum));
-    return counts;
+    return new FaultSummary(result).counts();
   }
 
   /** Prints the verdict and the summary. */
@@ -507,11 +466,13 @@ public final class TestSummary {
               plan.timeLimitSeconds()));
     }
     output.print("operations", operations());
-    String faults = faults();
+    FaultSummary summary = new FaultSummary(result);
+    String faults = summary.faults();
     if (!faults.isEmpty()) {
       output.print("faults", faults);
     }
-    recoveries().ifPresent(text -> output.print("failover", text));
+    summary.failovers().ifPresent(text -> output.print("failover", text));
+    summary.warnings().forEach(warning -> output.print("warning", warning));
     missedDisks().ifPresent(warning -> output.print("warning", warning));
     if (!result.test().exercise().events().isEmpty()) {
       output.print("exercised", result.test().exercise().events());

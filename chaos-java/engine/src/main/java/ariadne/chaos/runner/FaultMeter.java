@@ -13,6 +13,7 @@ import ariadne.faults.PartitionFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,6 +25,8 @@ final class FaultMeter {
 
   /** By node; empty unless it is a disk fault. */
   private final Map<String, AffectedCalls> before;
+
+  private volatile Optional<Long> effectNanos = Optional.empty();
 
   FaultMeter(Lab lab, Fault fault) {
     this.lab = lab;
@@ -52,6 +55,11 @@ final class FaultMeter {
                 now.count() - before.getOrDefault(node, now).count(), now.lastMillis()));
     calls.values().removeIf(it -> it.count() == 0);
     return calls;
+  }
+
+  /** The lab finished injecting the fault at this time of the test. */
+  void injectedAt(long nanos) {
+    effectNanos = Optional.of(nanos);
   }
 
   /** Whether it is a disk fault that neither failed nor delayed any call. */
@@ -85,7 +93,8 @@ final class FaultMeter {
         endNanos,
         fault.description(),
         fault.kind().traits().aftermath(fault),
-        errors);
+        errors,
+        effectNanos);
   }
 
   private List<String> nodesHit() {

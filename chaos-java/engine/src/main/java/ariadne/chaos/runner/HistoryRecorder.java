@@ -1,17 +1,25 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.ExerciseMeter;
-import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
-/** Records the history in real-time order, and counts what the progress line needs. */
+/**
+ * Records the history. An entry gets its index and its time in one atomic step, so both give the
+ * same order.
+ *
+ * <p>No method takes a lock. On a busy machine, hundreds of virtual threads would queue at it for
+ * seconds, and the wait would look like the database's latency.
+ */
 final class HistoryRecorder {
   /** Heap that one entry needs, from here to the report page: about 200 bytes, and a reserve. */
   static final int ENTRY_BYTES = 375;
@@ -21,31 +29,40 @@ final class HistoryRecorder {
   private static final int LIST_ELEMENT_BYTES = 24;
 
   private final long maxBytes;
-  private final List<Op> ops = new ArrayList<>();
-  private long bytes;
-  private long okCount;
-  private long lastOkNanos;
-  private TimeSpan unavailable = new TimeSpan(0, 0);
-  private boolean ended;
-  private volatile boolean full;
+  private final LongSupplier clockNanos;
+  private final AtomicReference<HistoryTail> tail = new AtomicReference<>();
+  private final AtomicLong bytes = new AtomicLong();
+  private final AtomicReference<SuccessTally> successes =
+      new AtomicReference<>(new SuccessTally(0, 0, 0));
   private volatile boolean stopped;
   private volatile BadAnswer badAnswer;
-  private volatile ObjLongConsumer<String> writeListener = (node, invokedNanos) -> {};
+  private volatile BiConsumer<Op, Op> writeListener = (invocation, completion) -> {};
+
+  /** An entry, and all before it; {@code earlier} is null for the first. */
+  private record HistoryTail(Op entry, HistoryTail earlier) {}
+
+  private record SuccessTally(long count, long lastNanos, long longestGapNanos) {
+    SuccessTally plus(long nanos) {
+      return new SuccessTally(
+          count + 1, Math.max(lastNanos, nanos), Math.max(longestGapNanos, nanos - lastNanos));
+    }
+  }
 
   /** A recorder for as many entries as this heap can check and draw. */
-  HistoryRecorder() {
-    this(Runtime.getRuntime().maxMemory());
+  HistoryRecorder(LongSupplier clockNanos) {
+    this(clockNanos, Runtime.getRuntime().maxMemory());
   }
 
   /**
    * @param maxBytes after which it is full. It still records completions of started operations
    */
-  HistoryRecorder(long maxBytes) {
+  HistoryRecorder(LongSupplier clockNanos, long maxBytes) {
+    this.clockNanos = clockNanos;
     this.maxBytes = maxBytes;
   }
 
   boolean isFull() {
-    return full;
+    return bytes.get() >= maxBytes;
   }
 
   /** Ends the test before its time limit: no operation may start any more. */
@@ -70,40 +87,39 @@ final class HistoryRecorder {
 
   /** Whether operations may start. */
   boolean isOpen() {
-    return !full && !stopped;
+    return !isFull() && !stopped;
   }
 
-  /**
-   * The clients have ended. Later operations, as final reads, don't count for {@link #unavailable}.
-   */
-  synchronized void end(long timeNanos) {
-    unavailableUntil(timeNanos);
-    ended = true;
-  }
-
-  /** The listener gets the node, if known, and the invocation time of each acknowledged write. */
-  void watchWrites(ObjLongConsumer<String> listener) {
+  /** The listener gets both entries of each acknowledged write. It must not block. */
+  void watchWrites(BiConsumer<Op, Op> listener) {
     writeListener = listener;
   }
 
   /** Adds the completion of a client's operation. */
   void complete(Op invocation, Op completion) {
-    add(completion);
+    Op entry = add(completion);
     if (completion.type() == OpType.OK && ExerciseMeter.isWrite(invocation)) {
-      writeListener.accept(Objects.toString(completion.node(), ""), invocation.timeNanos());
+      writeListener.accept(invocation, entry);
     }
   }
 
-  synchronized void add(Op op) {
-    // Every workload begins with keys that do not exist.
-    Op entry = ops.isEmpty() ? op.withStartValue(null) : op;
-    ops.add(entry.withIndex(ops.size()));
-    bytes += ENTRY_BYTES + valueBytes(op);
-    full = bytes >= maxBytes;
+  /** Appends the operation with the next index and the current time, and returns that entry. */
+  Op add(Op op) {
+    Op entry = tail.updateAndGet(last -> new HistoryTail(following(last, op), last)).entry();
+    bytes.addAndGet(ENTRY_BYTES + valueBytes(op));
     if (op.byClient() && op.type() == OpType.OK) {
-      okCount++;
-      unavailableUntil(op.timeNanos());
+      successes.updateAndGet(tally -> tally.plus(entry.timeNanos()));
     }
+    return entry;
+  }
+
+  private Op following(HistoryTail last, Op op) {
+    // Every workload begins with keys that do not exist.
+    Op numbered =
+        last == null
+            ? op.withStartValue(null).withIndex(0)
+            : op.withIndex(last.entry().index() + 1);
+    return numbered.withTime(clockNanos.getAsLong());
   }
 
   /**
@@ -133,28 +149,26 @@ final class HistoryRecorder {
     return sum;
   }
 
-  private void unavailableUntil(long timeNanos) {
-    if (!ended && timeNanos - lastOkNanos > unavailable.lengthNanos()) {
-      unavailable = new TimeSpan(lastOkNanos, timeNanos);
-    }
-    lastOkNanos = Math.max(lastOkNanos, timeNanos);
-  }
-
-  synchronized long okCount() {
-    return okCount;
+  long okCount() {
+    return successes.get().count();
   }
 
   /** When the last successful operation returned; 0 before the first. */
-  synchronized long lastOkNanos() {
-    return lastOkNanos;
+  long lastOkNanos() {
+    return successes.get().lastNanos();
   }
 
-  /** The longest time without a successful operation, until the end. */
-  synchronized TimeSpan unavailable() {
-    return unavailable;
+  /** The longest wait for a successful operation so far. */
+  long longestGapNanos() {
+    return successes.get().longestGapNanos();
   }
 
-  synchronized List<Op> ops() {
-    return new ArrayList<>(ops);
+  List<Op> ops() {
+    List<Op> ops = new ArrayList<>();
+    for (HistoryTail next = tail.get(); next != null; next = next.earlier()) {
+      ops.add(next.entry());
+    }
+    Collections.reverse(ops);
+    return ops;
   }
 }

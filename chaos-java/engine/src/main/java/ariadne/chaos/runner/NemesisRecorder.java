@@ -1,5 +1,6 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.lab.ClientBreaker;
@@ -7,6 +8,7 @@ import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.FailoverWatch;
+import ariadne.chaos.nemesis.FaultGenerator;
 import ariadne.chaos.nemesis.FaultProbe;
 import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisEvent;
@@ -75,7 +77,11 @@ final class NemesisRecorder implements NemesisListener {
   private final HistoryRecorder recorder;
   private final ClusterUnderTest cluster;
   private final Consumer<String> eventListener;
-  private final long offsetNanos;
+
+  /** The test's clock minus the runner's. */
+  private volatile long offsetNanos;
+
+  private final boolean isWritten;
   private final long startMillis;
   private final boolean cutsOften;
   private final boolean isHunted;
@@ -97,6 +103,7 @@ final class NemesisRecorder implements NemesisListener {
   /** The faults that have ended, with times of the test. */
   private final List<NemesisEvent> occurred = new ArrayList<>();
 
+  private final List<SkippedFault> skipped = new ArrayList<>();
   private final List<InjectedFault> injected = new ArrayList<>();
   private final Map<InjectedFault, Grudge> cutLinks = new HashMap<>();
 
@@ -112,7 +119,9 @@ final class NemesisRecorder implements NemesisListener {
       NodeOperator operator,
       HistoryRecorder recorder,
       LongSupplier clockNanos,
+      StallMeter stalls,
       Consumer<String> eventListener) {
+    this.isWritten = !plan.schedule().isEmpty();
     this.lab = lab;
     this.recorder = recorder;
     this.eventListener = eventListener;
@@ -130,27 +139,47 @@ final class NemesisRecorder implements NemesisListener {
     this.planned = planned;
     this.runner =
         new NemesisRunner(
-            lab,
-            planned,
-            plan.sparesMajority() ? (lab.nodes().size() - 1) / 2 : lab.nodes().size(),
-            cluster::leaders,
-            this,
-            NemesisClock.system());
+            lab, planned, plan.limits(), cluster::leaders, this, NemesisClock.system());
     this.failover =
         plan.pacesFailovers()
-            ? Optional.of(new FailoverWatch(pacer(plan, lab.nodes()), lab, clockNanos))
+            ? Optional.of(
+                new FailoverWatch(pacer(plan, lab.nodes(), stalls), plan.limits(), lab, clockNanos))
             : Optional.empty();
-    failover.ifPresent(watch -> recorder.watchWrites(watch::onWrite));
+    failover.ifPresent(runner::add);
+    recorder.watchWrites(this::onWrite);
+    // The parser has already warned of these.
+    planned
+        .leftOut()
+        .forEach(
+            line ->
+                skipped.add(
+                    new SkippedFault(
+                        line.text(),
+                        line.startMillis() * 1_000_000,
+                        "only the simulation can inject it",
+                        false)));
   }
 
-  private static FailoverPacer pacer(TestSpec plan, List<String> nodes) {
+  private static FailoverPacer pacer(TestSpec plan, List<String> nodes, StallMeter stalls) {
     return new FailoverPacer(
         plan.seed(),
-        plan.choices(),
+        plan.limits(),
         plan.program().timing(),
         nodes,
-        plan.sparesMajority(),
-        plan.timeLimitSeconds() * 1000L);
+        plan.timeLimitSeconds() * 1000L,
+        (from, to) -> stalls.between(from * 1_000_000, to * 1_000_000).totalNanos() / 1_000_000);
+  }
+
+  private void onWrite(Op invocation, Op completion) {
+    runner.observe(
+        new FaultGenerator.WriteAcknowledged(
+            Objects.toString(completion.responder(), ""),
+            invocation.timeNanos(),
+            completion.timeNanos()));
+  }
+
+  void onLeader(String node) {
+    runner.observe(new FaultGenerator.LeaderReported(node));
   }
 
   /** The faults of a test, drawn or from its file. */
@@ -180,16 +209,22 @@ final class NemesisRecorder implements NemesisListener {
     }
   }
 
-  void start() {
-    failover.ifPresentOrElse(runner::start, runner::start);
+  /** Starts the faults. Their times count from the time 0 of the test's clock. */
+  void start(long zeroNanos) {
+    offsetNanos = -zeroNanos;
+    runner.start(zeroNanos);
   }
 
   FailoverCounts failovers() {
     return failover.map(FailoverWatch::counts).orElse(FailoverCounts.NONE);
   }
 
-  int skippedCount() {
-    return runner.skippedCount();
+  List<FailoverWatch.LinkFreeze> freezes() {
+    return failover.map(FailoverWatch::freezes).orElse(List.of());
+  }
+
+  synchronized List<SkippedFault> skipped() {
+    return List.copyOf(skipped);
   }
 
   /**
@@ -296,7 +331,7 @@ final class NemesisRecorder implements NemesisListener {
       return false;
     }
     long lastEnd = occurred.getLast().endNanos().orElse(now);
-    return cutsOften && now - lastEnd < recorder.unavailable().lengthNanos() * 3 / 2
+    return cutsOften && now - lastEnd < recorder.longestGapNanos() * 3 / 2
         || isHunted && recorder.lastOkNanos() < lastEnd;
   }
 
@@ -330,13 +365,20 @@ final class NemesisRecorder implements NemesisListener {
             event.startNanos() + offsetNanos));
   }
 
+  /** Drawn faults are only counted: the user has never seen them. */
   @Override
-  public void onFaultSkipped(Fault fault, String why) {
-    eventListener.accept(shortText(fault) + " was skipped: " + why);
+  public synchronized void onFaultSkipped(FaultGenerator.DueFault due, String why) {
+    skipped.add(new SkippedFault(due.fault().text(), due.startNanos(), why, isWritten));
+    if (due.origin() == FaultGenerator.FaultOrigin.WRITTEN || !hasTimeFor(due.fault())) {
+      eventListener.accept(shortText(due.fault()) + " was skipped: " + why);
+    }
   }
 
   @Override
-  public void onFaultCaused(NemesisEvent event, String idleBecause) {
+  public void onFaultCaused(NemesisEvent event, long effectNanos, String idleBecause) {
+    synchronized (this) {
+      unfinished.get(event).injectedAt(effectNanos + offsetNanos);
+    }
     if (idleBecause.isEmpty()) {
       if (hasProcedure(event.fault())) {
         procedures.put(event, new FaultProcedure(operator, event.fault()));

@@ -11,20 +11,14 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultKind;
-import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
  * first one that is not valid is the last.
  */
 final class TestRounds {
-  /** These faults can damage old keys too, so the final reads cover all keys. */
-  private static final Set<FaultKind> LOSING =
-      Set.of(
-          FaultKind.POWER, FaultKind.RESTART, FaultKind.LAG, FaultKind.MAINTAIN, FaultKind.UPGRADE);
 
   private final TestSpec plan;
   private final Lab lab;
@@ -72,11 +66,9 @@ final class TestRounds {
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
-        if (now.pace() == FaultPace.AIMED
-            || now.pace() == FaultPace.FAILOVER
-            || now.contract().mayLagSeconds() > 0
+        if (now.readsAllKeys()
             || NemesisRecorder.schedule(now, lab.nodes()).kinds().stream()
-                .anyMatch(LOSING::contains)) {
+                .anyMatch(FaultKind::endangersOldKeys)) {
           workload.expectLosses();
         }
         TestRunner runner =

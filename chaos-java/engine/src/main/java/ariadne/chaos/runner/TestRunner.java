@@ -2,11 +2,14 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.ExerciseMeter;
 import ariadne.chaos.analysis.FinalReadPhase;
+import ariadne.chaos.analysis.LabDelays;
+import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.Supervisor;
+import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
@@ -15,6 +18,7 @@ import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.HostMeter;
@@ -35,13 +39,17 @@ import ariadne.disk.UnforcedFile;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.Grudge;
+import ariadne.faults.LabKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -65,7 +73,8 @@ final class TestRunner {
   private final int round;
   private final Workload workload;
   private final TestOutput output;
-  private final HistoryRecorder recorder = new HistoryRecorder();
+  private final HistoryRecorder recorder;
+  private final StallMeter stalls;
   private final RoundClock clock;
   private final RoundRuns roundRuns;
   private final Supervisor supervisor;
@@ -74,6 +83,7 @@ final class TestRunner {
   private RecoveryEvidence recovery = RecoveryEvidence.NONE;
   private FinalReadPhase finalReads = FinalReadPhase.NONE;
 
+  private LinkEffects links = LinkEffects.UNOBSERVED;
   private volatile boolean interrupted;
 
   /** When the faults were ended, by the clock of the test. */
@@ -108,6 +118,8 @@ final class TestRunner {
     this.round = round;
     this.workload = workload;
     this.clock = clock;
+    this.recorder = new HistoryRecorder(clock);
+    this.stalls = new StallMeter(clock);
     this.output = output;
     this.roundRuns = roundRuns;
     this.supervisor = new Supervisor(plan, lab, serving.prober(), clock, this::event);
@@ -139,17 +151,21 @@ final class TestRunner {
 
   RecordedTest run() throws IOException, InterruptedException {
     workload.setUp(plan.nodes(), node -> open(serving.spareProcess(lab.nodes().get(node))));
-    clock.restart();
-    start = Instant.now();
     InterruptHandler.onFirst(this::interrupt);
     syncDisks();
+    NemesisRecorder nemesis =
+        new NemesisRecorder(
+            plan, faults(), lab, cluster, operator, recorder, clock, stalls, this::event);
+    if (round > 0) {
+      cluster.prepareRound();
+    }
+    clock.restart(); // Only now, or the lab's preparations would count as an outage.
+    start = Instant.now();
     if (round == 0) {
       cluster.observe(clock);
     } else {
       cluster.beginRound();
     }
-    NemesisRecorder nemesis =
-        new NemesisRecorder(plan, faults(), lab, cluster, operator, recorder, clock, this::event);
     long workedNanos = workUnderFaults(nemesis);
     attempt(supervisor::startAll);
     attempt(cluster::finishReplacements);
@@ -184,11 +200,15 @@ final class TestRunner {
     attempt(() -> description.append(lab.description()));
     attempt(() -> runs.addAll(roundRuns.runs(clock, ops)));
     attempt(() -> unsynced.addAll(unsyncedFiles()));
+    attempt(this::observeLinks);
     boolean sound = isSound();
     JvmExit.blockIfBegun(); // Nodes that the exit has killed must not get a verdict.
     recorder.requireReadableAnswers();
-    List<NemesisEvent> faults = nemesis.occurred();
-    int restarts = (int) runs.stream().filter(run -> run.startNanos() > 0).count();
+    List<NemesisEvent> faults = nemesis.occurred().stream().map(links::judged).toList();
+    Map<InjectedFault, Grudge> cutLinks = new HashMap<>(nemesis.cutLinks());
+    cutLinks.values().removeIf(links::isBypassed);
+    LabDelays delays = stalls.between(0, workedNanos);
+
     TestRecord test =
         new TestRecord(
             start,
@@ -199,27 +219,42 @@ final class TestRunner {
             leaders,
             cluster.samples(),
             finalStates,
-            recorder.unavailable(),
-            exercise(ops, faults, restarts, workedNanos));
+            delays.longestOutage(ops, workedNanos),
+            exercise(ops, faults, runs, workedNanos));
     return new RecordedTest(
         test,
         ops,
         nemesis.schedule(),
         nemesis.missedEvents(),
-        nemesis.skippedCount(),
+        nemesis.skipped(),
         nemesis.failovers(),
+        nemesis.freezes(),
+        links,
+        delays,
         events.counts(),
         chains,
         cluster.messages(),
         nemesis.injected(),
-        nemesis.cutLinks(),
+        cutLinks,
         runs,
         recovery,
         finalReads,
         unsynced,
-        host.state(
-            failure == null ? "" : failure.getMessage(), !sound, unseenSyncs(nemesis.injected())),
+        hostState(sound, nemesis).withLeakingCuts(links.leakingCuts(faults)),
         failure);
+  }
+
+  private void observeLinks() {
+    if (lab instanceof TrafficSource source && plan.nodes() > 1) {
+      links =
+          new LinkEffects(
+              source.peerTraffic(clock.originNanos()), lab.name().equals(LabKind.PROXY.label()));
+    }
+  }
+
+  private HostState hostState(boolean isSound, NemesisRecorder nemesis) {
+    return host.state(
+        failure == null ? "" : failure.getMessage(), !isSound, unseenSyncs(nemesis.injected()));
   }
 
   /** Ariadne's own node calls only fsync, which the disks always see. */
@@ -302,14 +337,16 @@ final class TestRunner {
   }
 
   private Exercise exercise(
-      List<Op> ops, List<NemesisEvent> faults, int restarts, long workedNanos) {
+      List<Op> ops, List<NemesisEvent> faults, List<NodeRun> runs, long workedNanos) {
+    int restarts = (int) runs.stream().filter(run -> run.startNanos() > 0).count();
     return ExerciseMeter.measure(
         ops,
         faults.stream().filter(fault -> fault.notReal().isEmpty()).toList(),
         lab.nodes(),
         leaders.isEmpty() ? Exercise.UNKNOWN : leaders.size() - 1,
         restarts,
-        workedNanos);
+        workedNanos,
+        stalls.between(0, workedNanos));
   }
 
   /** If not, that is the failure which explains all others. */
@@ -329,15 +366,16 @@ final class TestRunner {
   private long workUnderFaults(NemesisRecorder nemesis) throws InterruptedException {
     long limitNanos = TimeUnit.SECONDS.toNanos(plan.timeLimitSeconds());
     LongSupplier endNanos = () -> limitNanos + nemesis.stalledNanos();
+    stalls.start();
     List<Thread> workers = startWorkers(cluster, endNanos);
     TestProgress progress =
         new TestProgress(output, plan.timeLimitSeconds(), recorder::okCount, nemesis::activeFaults);
     long workedNanos;
-    try {
-      nemesis.start();
+    try (stalls) {
+      nemesis.start(clock.originNanos());
       while ((clock.getAsLong() < endNanos.getAsLong() || nemesis.isInProcedure())
           && recorder.isOpen()) {
-        cluster.newLeader().ifPresent(this::leads);
+        cluster.newLeader().ifPresent(node -> leads(node, nemesis));
         attempt(
             () ->
                 nemesis.forEachFreeNode(
@@ -355,7 +393,7 @@ final class TestRunner {
     }
     join(workers);
     recorder.requireReadableAnswers();
-    recorder.end(workedNanos);
+
     if (recorder.isFull()) {
       event(
           "clients stopped early: the heap can't hold a longer history;"
@@ -364,7 +402,8 @@ final class TestRunner {
     return workedNanos;
   }
 
-  private void leads(String node) {
+  private void leads(String node, NemesisRecorder nemesis) {
+    nemesis.onLeader(node);
     leaders.add(new ElectedLeader(node, clock.getAsLong()));
     event(node + " leads");
   }

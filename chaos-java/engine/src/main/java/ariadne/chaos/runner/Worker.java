@@ -166,12 +166,15 @@ final class Worker implements Runnable {
    *
    * @param isFinal whether the history says that it belongs to the end
    */
-  private boolean perform(Op invocation, boolean isFinal) throws InterruptedException {
-    recorder.add(invocation);
+  private boolean perform(Op planned, boolean isFinal) throws InterruptedException {
+    Op invocation = recorder.add(planned);
     Op completion = null;
     try {
       open();
       completion = workload.execute(invocation, database, clock);
+      if (database.responder() != null) {
+        completion = completion.answeredBy(database.responder());
+      }
       if (database.doubt() != null) {
         completion = completion.withDoubt(database.doubt());
       }

@@ -185,7 +185,8 @@ final class ExerciseMeterTest {
                         "",
                         ""))
             .toList();
-    return ExerciseMeter.measure(ops, faults, NODES, Exercise.UNKNOWN, 0, SECONDS * 1000 * MILLI);
+    return ExerciseMeter.measure(
+        ops, faults, NODES, Exercise.UNKNOWN, 0, SECONDS * 1000 * MILLI, LabDelays.NONE);
   }
 
   private void writes(long fromMillis, long untilMillis, long periodMillis) {

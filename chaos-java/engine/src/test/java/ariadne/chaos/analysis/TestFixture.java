@@ -35,6 +35,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -357,8 +358,11 @@ public final class TestFixture {
             ops,
             "",
             List.of(),
-            skippedFaults,
+            Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
             failovers,
+            List.of(),
+            LinkEffects.UNOBSERVED,
+            LabDelays.NONE,
             Map.of(),
             chains,
             (operations, values) -> MessageDrawing.NONE,

@@ -94,4 +94,20 @@ final class NodeFaultTextTest {
                 .around(List.of("n2"), request, request))
         .containsExactly("n2 was cut off from n1 during the request.");
   }
+
+  @ParameterizedTest
+  @CsvSource({"20, 19, n1", "11, 9, n3", "29, 11, n1 and n3", "40, 0, n1 and n3"})
+  void aBriefOverlapOfTwoCutsIsNoIsolation(long firstEnd, long secondStart, String peers) {
+    InjectedFault first = fault(FaultKind.PARTITION, "n2", 5, firstEnd);
+    InjectedFault second = fault(FaultKind.PARTITION, "n2", secondStart, 50);
+    Map<InjectedFault, Grudge> links =
+        Map.of(first, Grudge.parse(List.of("n1-n2")), second, Grudge.parse(List.of("n2-n3")));
+    TimeSpan request = new TimeSpan(10 * SECOND, 30 * SECOND);
+
+    assertThat(
+            new NodeFaultText(List.of(first, second), links)
+                .around(List.of("n2"), request, request)
+                .getFirst())
+        .matches("n2 was cut off from " + peers + " (during the request|at that time).");
+  }
 }

@@ -53,9 +53,10 @@ final class TestSummaryTest {
 
   @Test
   void recoveriesAndSkippedFaultsAreCounted() {
-    TestFixture run = TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200), 4);
+    TestFixture run =
+        TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000), 4);
     assertThat(printed(run))
-        .contains("7 recoveries in 9 isolations of a minority (slowest: 1.2 s)");
+        .contains("5 seen in 9 isolations of a minority (slowest recovery: 1.2 s)");
     assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
   }
 

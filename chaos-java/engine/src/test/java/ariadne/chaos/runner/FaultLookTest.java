@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.InjectedFault.DiskErrors;
 import ariadne.chaos.lab.Lab;
@@ -62,8 +63,9 @@ final class FaultLookTest {
             lab,
             new SilentCluster(),
             null,
-            new HistoryRecorder(),
+            new HistoryRecorder(() -> nanos),
             () -> nanos,
+            new StallMeter(new RoundClock()),
             told::add);
   }
 
@@ -89,7 +91,7 @@ final class FaultLookTest {
             .resolve(lab.nodes(), List.of());
     NemesisEvent start = new NemesisEvent(fault, "", ++nanos, OptionalLong.empty(), "", "");
     recorder.onFaultStart(start);
-    recorder.onFaultCaused(start, "");
+    recorder.onFaultCaused(start, nanos, "");
     return start;
   }
 

@@ -2,65 +2,33 @@ package ariadne.chaos.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class HistoryRecorderTest {
-  private final HistoryRecorder recorder = new HistoryRecorder();
+  private final HistoryRecorder recorder = new HistoryRecorder(new AtomicLong()::incrementAndGet);
   private final Op read = Op.invoke(1, "read", 1L, null, 0);
 
   @Test
-  void unavailabilityCountsFromTheStart() {
-    recorder.add(read.ok(80));
-    recorder.add(read.ok(90));
-    recorder.end(100);
-    assertThat(recorder.unavailable()).isEqualTo(new TimeSpan(0, 80));
-  }
+  void timesAndIndexesHaveOneOrderWhateverTheClientsMeasured() {
+    try (var clients = Executors.newFixedThreadPool(8)) {
+      for (int client = 0; client < 8; client++) {
+        clients.execute(() -> LongStream.range(0, 5_000).forEach(i -> recorder.add(read.ok(-i))));
+      }
+    }
 
-  @Test
-  void onlyASuccessfulOperationEndsIt() {
-    recorder.add(read.ok(10));
-    recorder.add(read.fail("no leader", 20));
-    recorder.add(read.info("timed out", 30));
-    recorder.add(Op.nemesis("start-kill", "n1", 35));
-    recorder.add(read.ok(50));
-    recorder.end(60);
-    assertThat(recorder.unavailable()).isEqualTo(new TimeSpan(10, 50));
-    assertThat(recorder.okCount()).isEqualTo(2);
-  }
-
-  @Test
-  void itLastsUntilTheEndIfNoOperationSucceeds() {
-    recorder.add(read.ok(10));
-    recorder.add(read.info("timed out", 60));
-    recorder.end(100);
-    assertThat(recorder.unavailable()).isEqualTo(new TimeSpan(10, 100));
-  }
-
-  @Test
-  void laterOperationsDoNotCount() {
-    recorder.add(read.ok(90));
-    recorder.add(read.ok(105));
-    recorder.end(100);
-    recorder.add(read.ok(9_000));
-    assertThat(recorder.unavailable()).isEqualTo(new TimeSpan(0, 90));
-    assertThat(recorder.okCount()).isEqualTo(3);
-    assertThat(recorder.ops()).hasSize(3);
-  }
-
-  @Test
-  void timesOutOfOrderDoNotLengthenIt() {
-    recorder.add(read.ok(40));
-    recorder.add(read.ok(30));
-    recorder.add(read.ok(60));
-    recorder.end(70);
-    assertThat(recorder.unavailable()).isEqualTo(new TimeSpan(0, 40));
+    assertThat(recorder.ops())
+        .extracting(Op::index)
+        .isEqualTo(LongStream.range(0, 40_000).boxed().toList());
+    assertThat(recorder.ops()).extracting(Op::timeNanos).isSorted();
+    assertThat(recorder.okCount()).isEqualTo(40_000);
   }
 
   @Test
@@ -73,7 +41,7 @@ final class HistoryRecorderTest {
 
   @Test
   void aFullRecorderStillRecordsCompletions() {
-    HistoryRecorder small = new HistoryRecorder(2 * HistoryRecorder.ENTRY_BYTES);
+    HistoryRecorder small = new HistoryRecorder(() -> 0, 2 * HistoryRecorder.ENTRY_BYTES);
     small.add(read);
     assertThat(small.isFull()).isFalse();
     small.add(Op.invoke(2, "read", 1L, null, 1));
@@ -95,7 +63,7 @@ final class HistoryRecorderTest {
   }
 
   private static void assertCountsAsMore(Op small, Op large) {
-    HistoryRecorder recorder = new HistoryRecorder(10 * HistoryRecorder.ENTRY_BYTES);
+    HistoryRecorder recorder = new HistoryRecorder(() -> 0, 10 * HistoryRecorder.ENTRY_BYTES);
     recorder.add(small);
     assertThat(recorder.isFull()).isFalse();
     recorder.add(large);

@@ -40,7 +40,7 @@ final class WorkerTest {
   private static final int FINAL_READS = 8;
 
   private final ManualClock clock = new ManualClock();
-  private final HistoryRecorder recorder = new HistoryRecorder();
+  private final HistoryRecorder recorder = new HistoryRecorder(clock);
   private final List<String> events = new ArrayList<>();
   private final Deque<String> script = new ArrayDeque<>();
 
@@ -166,7 +166,7 @@ final class WorkerTest {
 
   @Test
   void noOperationStartsWhenTheHistoryIsFull() {
-    HistoryRecorder small = new HistoryRecorder(20 * HistoryRecorder.ENTRY_BYTES);
+    HistoryRecorder small = new HistoryRecorder(clock, 20 * HistoryRecorder.ENTRY_BYTES);
     new Worker(0, plan(15), workload(1_000_000), Client::new, small, clock, () -> 2_000 * SECOND)
         .run();
     assertThat(small.isFull()).isTrue();
@@ -208,7 +208,7 @@ final class WorkerTest {
   @Test
   void aFailedReadShowsThatTheHistoryHasKeys() {
     for (String name : List.of("register", "set", "queue", "lock", "counter")) {
-      HistoryRecorder all = new HistoryRecorder();
+      HistoryRecorder all = new HistoryRecorder(clock);
       Op write = Op.invoke(3, name.equals("set") ? "add" : "write", 1L, 8L, 5);
       all.add(write);
       all.add(write.ok(6));

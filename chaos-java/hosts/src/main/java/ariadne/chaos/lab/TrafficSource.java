@@ -31,4 +31,12 @@ public interface TrafficSource {
 
   /** Delivers the suspended traffic, except on links that are now cut and hold their data. */
   void resumeTraffic();
+
+  /**
+   * The traffic so far. Takes up to a second.
+   *
+   * @param sinceNanos by {@link System#nanoTime}; connections that a proxy closed earlier do not
+   *     count
+   */
+  PeerTraffic peerTraffic(long sinceNanos);
 }

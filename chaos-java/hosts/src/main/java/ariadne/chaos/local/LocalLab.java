@@ -11,9 +11,11 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
+import ariadne.chaos.network.ProxyNetwork;
 import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.ProcessScope;
 import ariadne.chaos.process.ProcessTable;
@@ -37,11 +39,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Runs the nodes as processes of this machine, on one of two networks. */
 final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, TrafficSource {
+
+  /** How long to watch for brief connections between nodes while the proxies are idle. */
+  private static final long BYPASS_WATCH_MILLIS = 300;
 
   private final LabSettings settings;
   private final LocalNetwork network;
@@ -52,6 +58,7 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
   private final NodeDisks disks;
   private final LocalMechanisms mechanisms;
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
+  private final BypassWatch bypasses = new BypassWatch(processes);
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
@@ -348,17 +355,33 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
 
   @Override
   public List<DirectedLink> carrying(Collection<DirectedLink> cuts) {
-    return Stream.concat(network.carrying(cuts).stream(), cuts.stream().filter(this::isBypassed))
+    return Stream.concat(
+            network.carrying(cuts).stream(), cuts.stream().filter(directLinks()::contains))
         .distinct()
         .toList();
   }
 
-  /** Whether the nodes found each other's own addresses, where the network can't cut. */
-  private boolean isBypassed(DirectedLink cut) {
-    NodeProcess from = process(cut.from());
-    NodeProcess to = process(cut.to());
-    return !from.nodeNetwork().members().get(cut.to()).equals(to.nodeNetwork().listen())
-        && (from.isConnectedTo(to) || to.isConnectedTo(from));
+  /**
+   * The links on which nodes are connected to each other's own addresses, where no proxy can cut.
+   */
+  private Set<DirectedLink> directLinks() {
+    if (!(network instanceof ProxyNetwork)) {
+      return Set.of();
+    }
+    boolean areProxiesIdle = !network.isUsed(System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
+    return bypasses.sample(areProxiesIdle ? BYPASS_WATCH_MILLIS : 0);
+  }
+
+  @Override
+  public PeerTraffic peerTraffic(long sinceNanos) {
+    if (network instanceof ProxyNetwork) {
+      bypasses.sample(0);
+    }
+    return new PeerTraffic(
+        network.isUsed(sinceNanos),
+        bypasses.directLinks(),
+        bypasses.sidePorts(),
+        network.takeDroppedPackets());
   }
 
   @Override

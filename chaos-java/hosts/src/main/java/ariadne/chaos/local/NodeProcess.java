@@ -193,7 +193,7 @@ final class NodeProcess {
     return builder;
   }
 
-  private InetSocketAddress address() {
+  InetSocketAddress address() {
     int colon = nodeNetwork.listen().lastIndexOf(':');
     return new InetSocketAddress(
         nodeNetwork.listen().substring(0, colon),
@@ -219,13 +219,6 @@ final class NodeProcess {
   private Set<Integer> listeningPorts() {
     Process now = running();
     return now == null ? Set.of() : TcpTable.of(now.pid()).listeningPorts(family.sockets());
-  }
-
-  /** Whether a process of it has a connection to where the other one listens, past the network. */
-  boolean isConnectedTo(NodeProcess other) {
-    Process now = running();
-    return now != null
-        && TcpTable.of(now.pid()).connects(family.sockets(), other.address().getPort());
   }
 
   boolean listens() {

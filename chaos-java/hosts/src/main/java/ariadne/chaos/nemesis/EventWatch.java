@@ -16,14 +16,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Looks whether nodes do what faults wait for. All times are of the schedule. */
-final class EventWatch {
+/** Generates the faults that wait for an event of a node. */
+final class EventWatch implements FaultGenerator {
   /** Between two looks. */
   private static final long PERIOD_MILLIS = 10;
 
   private final Lab lab;
   private final Supplier<List<String>> leaders;
   private final List<AwaitedFault> later;
+  private final TimedFaults triggered;
   private final List<ArmedFault> armed = new ArrayList<>();
 
   /** By the number of the line. */
@@ -46,16 +47,30 @@ final class EventWatch {
   EventWatch(Lab lab, List<AwaitedFault> faults, Supplier<List<String>> leaders) {
     this.lab = lab;
     this.leaders = leaders;
+    triggered = new TimedFaults(lab.nodes(), leaders);
     later = new ArrayList<>(faults);
     faults.forEach(fault -> missed.put(fault.line(), fault.event()));
     later.sort(Comparator.comparingLong(AwaitedFault::startMillis));
   }
 
-  /** When to look next; the greatest number if nothing is awaited any more. */
-  long nextLookMillis(long nowMillis) {
-    return !armed.isEmpty()
-        ? nowMillis + PERIOD_MILLIS
-        : later.isEmpty() ? Long.MAX_VALUE : later.getFirst().startMillis();
+  @Override
+  public long dueNanos(long nowNanos) {
+    long lookNanos =
+        !armed.isEmpty()
+            ? nowNanos + PERIOD_MILLIS * 1_000_000
+            : later.isEmpty() ? NEVER : later.getFirst().startMillis() * 1_000_000;
+    return Math.min(lookNanos, triggered.dueNanos(nowNanos));
+  }
+
+  @Override
+  public FaultBatch next(long nowNanos) {
+    look(nowNanos / 1_000_000).forEach(triggered::add);
+    return triggered.next(nowNanos);
+  }
+
+  @Override
+  public List<DueFault> finish(long nowNanos) {
+    return triggered.finish(NEVER);
   }
 
   /** A sentence for each line whose event has not come yet. */
@@ -66,7 +81,7 @@ final class EventWatch {
   }
 
   /** The faults whose events have come since the last look. */
-  List<ScheduledFault> look(long nowMillis) {
+  private List<ScheduledFault> look(long nowMillis) {
     List<ScheduledFault> caused = new ArrayList<>();
     for (Iterator<ArmedFault> each = armed.iterator(); each.hasNext(); ) {
       ArmedFault waiting = each.next();

@@ -6,74 +6,180 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FailoverPacer;
 import ariadne.faults.FailoverStep;
+import ariadne.faults.Fault;
+import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 
 /**
- * Shows a {@link FailoverPacer} the writes of clients and the traffic between nodes. Traffic is
- * suspended from the message that makes a step due until that step is in effect. Thread-safe.
+ * Generates the steps of a {@link FailoverPacer}, and shows it the writes of clients and the
+ * traffic between nodes. Thread-safe; clients never wait for it.
+ *
+ * <p>If the test allows it, all links are frozen from the message that makes a step due until that
+ * step is in effect.
  */
-public final class FailoverWatch {
+public final class FailoverWatch implements FaultGenerator {
+  private static final long POLL_NANOS = 20_000_000;
+  private static final long ELECTION_POLL_NANOS = 4_000_000;
+
+  /** A time during which all links between nodes held their data. */
+  public record LinkFreeze(long startNanos, long endNanos) {}
+
   private final FailoverPacer pacer;
-  private final Optional<TrafficSource> traffic;
+  private final Optional<TrafficSource> freezable;
   private final LongSupplier clockNanos;
-  private boolean closed;
+  private final Queue<WriteAcknowledged> writes = new ConcurrentLinkedQueue<>();
+  private final List<LinkFreeze> freezes = new ArrayList<>();
+  private OptionalLong frozenSince = OptionalLong.empty();
+  private List<DueFault> step = List.of();
+  private boolean isChanging;
+  private volatile long finishedNanos = NEVER;
 
   /**
    * @param clockNanos the time since the start of the test
    */
-  public FailoverWatch(FailoverPacer pacer, Lab lab, LongSupplier clockNanos) {
+  public FailoverWatch(FailoverPacer pacer, FaultLimits limits, Lab lab, LongSupplier clockNanos) {
     this.pacer = pacer;
     this.clockNanos = clockNanos;
-    traffic = lab instanceof TrafficSource source ? Optional.of(source) : Optional.empty();
+    Optional<TrafficSource> traffic =
+        lab instanceof TrafficSource source ? Optional.of(source) : Optional.empty();
+    // A freeze is a brief partition of all nodes.
+    boolean mayFreeze =
+        !limits.sparesMajority()
+            && limits.choices().stream().anyMatch(it -> it.kind() == FaultKind.PARTITION);
+    freezable = traffic.filter(source -> mayFreeze);
     traffic.ifPresent(source -> source.watchTraffic(this::onData));
   }
 
-  /** See {@link FailoverPacer#onWrite}. */
-  public synchronized void onWrite(String node, long invokedNanos) {
-    if (!closed) {
-      pacer.onWrite(node, invokedNanos / 1_000_000, nowMillis());
-    }
+  @Override
+  public synchronized long dueNanos(long nowNanos) {
+    return nowNanos >= endNanos()
+        ? NEVER
+        : nowNanos + (pacer.awaitsElection() ? ELECTION_POLL_NANOS : POLL_NANOS);
   }
 
-  private synchronized void onData(DirectedLink link, int bytes) {
-    if (!closed && pacer.onData(link, bytes, nowMillis())) {
-      traffic.orElseThrow().suspendTraffic();
+  @Override
+  public synchronized FaultBatch next(long nowNanos) {
+    passWrites();
+    Optional<FailoverStep> next = pacer.poll(nowNanos / 1_000_000);
+    if (next.isEmpty()) {
+      return FaultBatch.NONE;
     }
+    freeze();
+    isChanging = true;
+    List<DueFault> replaced = step;
+    Optional<Fault> isolation = next.get().isolation();
+    step =
+        next.get().faults().stream()
+            .map(
+                it ->
+                    new DueFault(
+                        it.fault(),
+                        "",
+                        isolation.equals(Optional.of(it.fault()))
+                            ? FaultOrigin.ISOLATION
+                            : FaultOrigin.MOMENTARY,
+                        nowNanos,
+                        Math.min(nowNanos + it.lengthMillis() * 1_000_000, endNanos())))
+            .toList();
+    return new FaultBatch(step, replaced);
   }
 
-  public synchronized FailoverCounts counts() {
-    return pacer.counts();
-  }
-
-  /** Injects the next step if it is due. Holds no lock meanwhile, so that no client waits. */
-  void runDue(Consumer<FailoverStep> injector) {
-    Optional<FailoverStep> step;
-    synchronized (this) {
-      step = pacer.poll(nowMillis());
-    }
-    if (step.isPresent()) {
-      traffic.ifPresent(TrafficSource::suspendTraffic);
-      injector.accept(step.get());
-      traffic.ifPresent(TrafficSource::resumeTraffic);
-      synchronized (this) {
-        pacer.began(nowMillis());
+  @Override
+  public void observe(TestObservation observation) {
+    if (finishedNanos == NEVER) {
+      switch (observation) {
+        case WriteAcknowledged write -> writes.add(write);
+        case LeaderReported leader -> onLeader(leader.node());
+        case FaultsHandled handled -> onHandled(handled.waiting());
       }
     }
   }
 
-  /** The time until the last step ends. */
-  long remainingNanos() {
-    return pacer.durationMillis() * 1_000_000 - clockNanos.getAsLong();
+  private synchronized void onLeader(String node) {
+    pacer.onLeader(node);
   }
 
-  /** Traffic is never suspended after this. {@link Lab#healAll} ends an earlier suspension. */
-  synchronized void close() {
-    closed = true;
+  private void onHandled(List<DueFault> waiting) {
+    long now = clockNanos.getAsLong();
+    if (isChanging || now >= endNanos()) {
+      thaw();
+    }
+    if (isChanging && now < endNanos() && Collections.disjoint(step, waiting)) {
+      isChanging = false;
+      synchronized (this) {
+        pacer.began(now / 1_000_000);
+      }
+    }
   }
 
-  private long nowMillis() {
-    return clockNanos.getAsLong() / 1_000_000;
+  private synchronized void onData(DirectedLink link, int bytes) {
+    long now = clockNanos.getAsLong();
+    if (now < Math.min(finishedNanos, endNanos())) {
+      passWrites();
+      if (pacer.onData(link, bytes, now / 1_000_000)) {
+        freeze();
+      }
+    }
+  }
+
+  private void passWrites() {
+    for (WriteAcknowledged write = writes.poll(); write != null; write = writes.poll()) {
+      // The last isolation ends with the test, so a later write is no recovery from it.
+      if (write.completedNanos() < endNanos()) {
+        pacer.onWrite(
+            write.node(), write.invokedNanos() / 1_000_000, write.completedNanos() / 1_000_000);
+      }
+    }
+  }
+
+  private void freeze() {
+    if (freezable.isPresent() && frozenSince.isEmpty()) {
+      frozenSince = OptionalLong.of(clockNanos.getAsLong());
+      freezable.get().suspendTraffic();
+    }
+  }
+
+  /**
+   * Resumes the traffic without the lock, which the network's thread takes while it has its own.
+   */
+  private void thaw() {
+    synchronized (this) {
+      if (frozenSince.isEmpty()) {
+        return;
+      }
+      freezes.add(new LinkFreeze(frozenSince.getAsLong(), clockNanos.getAsLong()));
+      frozenSince = OptionalLong.empty();
+    }
+    freezable.orElseThrow().resumeTraffic();
+  }
+
+  @Override
+  public List<DueFault> finish(long nowNanos) {
+    synchronized (this) {
+      finishedNanos = nowNanos;
+      passWrites();
+    }
+    thaw();
+    return List.of();
+  }
+
+  public synchronized FailoverCounts counts() {
+    return pacer.counts(Math.min(finishedNanos, clockNanos.getAsLong()) / 1_000_000);
+  }
+
+  public synchronized List<LinkFreeze> freezes() {
+    return List.copyOf(freezes);
+  }
+
+  private long endNanos() {
+    return pacer.durationMillis() * 1_000_000;
   }
 }

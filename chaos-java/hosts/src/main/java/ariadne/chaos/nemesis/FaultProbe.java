@@ -4,12 +4,8 @@ import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.Lab;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.Fault;
-import ariadne.faults.FaultKind;
-import ariadne.faults.KillFault;
 import ariadne.faults.LifecycleFault;
 import ariadne.faults.PartitionFault;
-import ariadne.faults.PauseFault;
-import ariadne.faults.PowerFault;
 import java.util.Collection;
 import java.util.List;
 
@@ -27,17 +23,19 @@ public final class FaultProbe {
     if (!(lab instanceof FaultWitness witness)) {
       return "the lab \"" + lab.name() + "\" can't verify that a fault took effect";
     }
-    return switch (fault) {
-      case KillFault kill -> answering(witness, kill.nodes(), " still answers after its kill");
-      case PowerFault power ->
-          power.file().isEmpty()
-              ? answering(witness, power.nodes(), " still answers after its power failed")
-              : "";
-      case PauseFault pause -> answering(witness, pause.nodes(), " still answers in its pause");
-      case PartitionFault partition -> carrying(witness, partition.grudge().cuts());
-      case LifecycleFault lag when lag.kind() == FaultKind.LAG ->
-          carrying(witness, lag.links(lab.nodes()));
-      default -> "";
+    return switch (fault.kind()) {
+      case KILL -> answering(witness, fault.nodes(), " still answers after its kill");
+      case POWER ->
+          !fault.killsAtOnce()
+              ? ""
+              : answering(witness, fault.nodes(), " still answers after its power failed");
+      case PAUSE -> answering(witness, fault.nodes(), " still answers in its pause");
+      case PARTITION -> carrying(witness, ((PartitionFault) fault).grudge().cuts());
+      case LAG -> carrying(witness, ((LifecycleFault) fault).links(lab.nodes()));
+      // The lab counts the traffic or the calls that these affect.
+      case DELAY, LOSS, DISK, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> "";
+      // The mechanisms of these report their own failure.
+      case CLOCK, MEMBERSHIP, CORRUPTION, PROGRAM, RESTART, MAINTAIN, LEAD, UPGRADE -> "";
     };
   }
 

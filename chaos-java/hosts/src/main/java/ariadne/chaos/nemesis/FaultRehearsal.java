@@ -2,6 +2,7 @@ package ariadne.chaos.nemesis;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.faults.AwaitedFault;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.ScheduledFault;
 import java.lang.reflect.Method;
@@ -46,7 +47,12 @@ final class FaultRehearsal {
                 (proxy, method, arguments) -> answer(method, nodes));
     NemesisRunner runner =
         new NemesisRunner(
-            lab, new FaultSchedule(now), nodes.size(), List::of, NOBODY, new HastyClock());
+            lab,
+            new FaultSchedule(now),
+            FaultLimits.none(nodes.size()),
+            List::of,
+            NOBODY,
+            new HastyClock());
     runner.start();
     runner.await();
   }

@@ -8,15 +8,16 @@ public interface NemesisListener {
   /** The fault is about to start. */
   default void onFaultStart(NemesisEvent event) {}
 
-  /** A fault that a user wrote does not happen. */
-  default void onFaultSkipped(Fault fault, String why) {}
+  /** A fault was due, and does not happen. */
+  default void onFaultSkipped(FaultGenerator.DueFault due, String why) {}
 
   /**
    * The lab has done all that causes the fault.
    *
+   * @param effectNanos when the lab had finished injecting it
    * @param idleBecause why it can't change anything, a phrase; empty if it can
    */
-  default void onFaultCaused(NemesisEvent event, String idleBecause) {}
+  default void onFaultCaused(NemesisEvent event, long effectNanos, String idleBecause) {}
 
   /**
    * The lab is about to end the fault.

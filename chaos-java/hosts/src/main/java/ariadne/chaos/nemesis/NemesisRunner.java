@@ -3,18 +3,22 @@ package ariadne.chaos.nemesis;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NoEffectException;
+import ariadne.chaos.nemesis.FaultGenerator.DueFault;
+import ariadne.chaos.nemesis.FaultGenerator.FaultBatch;
+import ariadne.chaos.nemesis.FaultGenerator.FaultOrigin;
+import ariadne.faults.AwaitedFault;
 import ariadne.faults.CorruptionFault;
-import ariadne.faults.DrawnFault;
-import ariadne.faults.FailoverStep;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultKind.FaultScope;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.Majority;
 import ariadne.faults.OverlappingFaults;
 import ariadne.faults.PauseFault;
-import ariadne.faults.ScheduledFault;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +28,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Causes the faults of a schedule, on its own thread. Nodes are killed and restarted in the
- * background, so only faults on those same nodes wait for that.
+ * Admits and injects the faults of its {@link FaultGenerator}s, on its own thread. Nodes are killed
+ * and restarted in the background, so only faults on those same nodes wait for that.
  *
  * <p>In the end all faults are over, and the nodes that they had stopped are started. This also
  * holds after {@link #stop}, and after an error, which ends the schedule.
@@ -47,15 +51,9 @@ public final class NemesisRunner {
   /** Faults with the same start keep their order, unless a kill takes longer than this. */
   private static final long KILL_WAIT_MILLIS = 100;
 
-  private static final Set<FaultKind> IN_BACKGROUND =
-      Set.of(FaultKind.KILL, FaultKind.POWER, FaultKind.CORRUPTION);
-  private static final Set<FaultKind> OF_LINKS =
-      Set.of(FaultKind.PARTITION, FaultKind.DELAY, FaultKind.LOSS);
-
   private final Lab lab;
 
-  /** Also those whose event has come. */
-  private final List<ScheduledFault> faults;
+  private final List<FaultGenerator> generators = new CopyOnWriteArrayList<>();
 
   private final EventWatch events;
   private final Supplier<List<String>> leaders;
@@ -66,21 +64,16 @@ public final class NemesisRunner {
   private final List<ActiveFault> activeFaults = new ArrayList<>();
   private final StartingNodes starting;
   private final IdleFaults idle;
-  private final int maxNodes;
+  private final FaultLimits limits;
 
   /** Nodes whose disks are damaged for good. */
   private final Set<String> damaged = new HashSet<>();
 
-  private int nextFault;
+  /** The time 0 of the schedule's clock. It moves on while that clock is stopped. */
+  private long originNanos;
 
-  /** Faults that are due, in order. They stay here while the lab works on one of their nodes. */
+  /** Faults that are due, in order. They stay here until they are admitted or skipped. */
   private final List<DueFault> waiting = new ArrayList<>();
-
-  private final AtomicInteger skipped = new AtomicInteger();
-  private Optional<FailoverWatch> failover = Optional.empty();
-
-  /** The faults of the current step of the failover pace. */
-  private final List<ActiveFault> stepFaults = new ArrayList<>();
 
   /** The times during which the schedule waited for a busy fault: the end of each, by its start. */
   private final Map<Long, Long> stalls = new ConcurrentHashMap<>();
@@ -88,13 +81,13 @@ public final class NemesisRunner {
   private volatile boolean stopped;
   private volatile Throwable failure;
 
-  private record DueFault(Fault fault, String cause, boolean isDrawn, long endNanos) {}
+  /** Why a fault cannot start now, and whether that passes soon. */
+  private record FaultObstacle(String reason, boolean isTemporary) {}
 
   private static final class ActiveFault {
     final Fault fault;
 
-    /** The event that it waited for, if any. */
-    final String cause;
+    final DueFault due;
 
     /** Of a pause, only the nodes that it still holds: a killed one restarts unpaused. */
     Fault lasting;
@@ -108,9 +101,9 @@ public final class NemesisRunner {
     /** Its start or end in the background, with what to do afterwards; null if there is none. */
     CompletableFuture<Runnable> work;
 
-    ActiveFault(Fault fault, String cause, String mechanism, long startNanos, long endNanos) {
-      this.fault = fault;
-      this.cause = cause;
+    ActiveFault(DueFault due, String mechanism, long startNanos, long endNanos) {
+      this.fault = due.fault();
+      this.due = due;
       this.lasting = fault;
       this.mechanism = mechanism;
       this.startNanos = startNanos;
@@ -125,7 +118,7 @@ public final class NemesisRunner {
     }
 
     NemesisEvent event(OptionalLong end) {
-      return new NemesisEvent(fault, mechanism, startNanos, end, "", cause);
+      return new NemesisEvent(fault, mechanism, startNanos, end, "", due.cause());
     }
 
     long dueNanos() {
@@ -138,29 +131,31 @@ public final class NemesisRunner {
   /**
    * Does nothing before {@link #start}.
    *
-   * @param maxNodes a fault is skipped if more nodes than this would be hit at the same time
+   * @param limits a fault waits or is skipped rather than exceed them
    * @param leaders says who leads, each time a fault starts; must return quickly and may throw
    * @throws ariadne.command.BadInput if the lab does not support one of the faults
    */
   public NemesisRunner(
       Lab lab,
       FaultSchedule schedule,
-      int maxNodes,
+      FaultLimits limits,
       Supplier<List<String>> leaders,
       NemesisListener listener,
       NemesisClock clock) {
     this.lab = lab;
     this.starting = new StartingNodes(lab);
     this.idle = new IdleFaults(lab);
-    this.maxNodes = maxNodes;
+    this.limits = limits;
     this.leaders = leaders;
     this.listener = listener;
     this.clock = clock;
 
-    faults = new ArrayList<>(schedule.faults());
-    faults.forEach(scheduled -> lab.mechanism(scheduled.kind()));
-    faults.removeAll(schedule.awaited());
+    schedule.kinds().forEach(lab::mechanism);
+    TimedFaults timed = new TimedFaults(lab.nodes(), this::knownLeaders);
+    schedule.faults().stream().filter(it -> !(it instanceof AwaitedFault)).forEach(timed::add);
     events = new EventWatch(lab, schedule.awaited(), this::knownLeaders);
+    // A trigger is armed before a fault of the same time can cause its event.
+    generators.addAll(List.of(events, timed));
     thread.setDaemon(true);
     if (!schedule.awaited().isEmpty()) {
       FaultRehearsal.run(schedule.awaited(), lab.nodes());
@@ -169,18 +164,23 @@ public final class NemesisRunner {
 
   /** Starts the schedule; its times count from now. */
   public void start() {
+    start(clock.nanos());
+  }
+
+  /** Starts the schedule; its times count from this time of the clock. */
+  public void start(long zeroNanos) {
+    originNanos = zeroNanos;
     thread.start();
   }
 
-  /** Starts the schedule, and beside it the steps of the failover pace. */
-  public void start(FailoverWatch watch) {
-    failover = Optional.of(watch);
-    start();
+  /** Adds a generator beside those of the schedule. Call it before the start. */
+  public void add(FaultGenerator generator) {
+    generators.add(generator);
   }
 
-  /** How many faults were due, but were not injected. Any thread may ask. */
-  public int skippedCount() {
-    return skipped.get();
+  /** Passes an observation to all generators. Any thread may call it. */
+  public void observe(FaultGenerator.TestObservation observation) {
+    generators.forEach(generator -> generator.observe(observation));
   }
 
   /**
@@ -215,17 +215,13 @@ public final class NemesisRunner {
   }
 
   private void run() {
-    long originNanos = clock.nanos();
+
     try {
-      for (long due = dueNanos(originNanos);
-          !stopped && due < Long.MAX_VALUE;
-          due = dueNanos(originNanos)) {
+      for (long due = dueNanos(); !stopped && due < Long.MAX_VALUE; due = dueNanos()) {
         clock.waitUntil(due);
         originNanos += awaitBusyFaults();
         if (!stopped) {
-          events.look((clock.nanos() - originNanos) / 1_000_000).forEach(this::insert);
-          runDue(originNanos);
-          failover.ifPresent(watch -> watch.runDue(this::startStep));
+          runDue();
         }
       }
     } catch (RuntimeException | Error e) {
@@ -266,32 +262,27 @@ public final class NemesisRunner {
         && listener.isBusy(fault.event(OptionalLong.empty()), activeFaults.size() == 1);
   }
 
-  /** Puts a fault among those that are still to come. */
-  private void insert(ScheduledFault caused) {
-    int place = nextFault;
-    while (place < faults.size() && faults.get(place).startMillis() <= caused.startMillis()) {
-      place++;
-    }
-    faults.add(place, caused);
+  private long scheduleNanos() {
+    return clock.nanos() - originNanos;
+  }
+
+  /** Converts a time of the schedule to one of the clock. */
+  private long clockNanos(long scheduleNanos) {
+    return originNanos + Math.min(scheduleNanos, Long.MAX_VALUE / 4);
   }
 
   /** The greatest number if nothing is left to do. */
-  private long dueNanos(long originNanos) {
-    long due = nextFault < faults.size() ? startNanos(originNanos) : Long.MAX_VALUE;
-    long lookMillis = events.nextLookMillis((clock.nanos() - originNanos) / 1_000_000);
-    if (lookMillis < Long.MAX_VALUE) {
-      due = Math.min(due, originNanos + lookMillis * 1_000_000);
+  private long dueNanos() {
+    long due = Long.MAX_VALUE;
+    for (FaultGenerator generator : generators) {
+      long next = generator.dueNanos(scheduleNanos());
+      due = next == FaultGenerator.NEVER ? due : Math.min(due, clockNanos(next));
     }
     long pollNanos = clock.nanos() + POLL_NANOS;
     for (ActiveFault activeFault : activeFaults) {
       due = Math.min(due, isBlocked(activeFault.fault) ? pollNanos : activeFault.dueNanos());
     }
-    boolean isPacing = failover.filter(watch -> watch.remainingNanos() > 0).isPresent();
-    return isPacing || !waiting.isEmpty() ? Math.min(due, pollNanos) : due;
-  }
-
-  private long startNanos(long originNanos) {
-    return originNanos + faults.get(nextFault).startMillis() * 1_000_000;
+    return waiting.isEmpty() ? due : Math.min(due, pollNanos);
   }
 
   /**
@@ -299,50 +290,46 @@ public final class NemesisRunner {
    * starts. When the lab is slow, a fault whose end has passed is skipped. Else all that is late
    * would start at once.
    */
-  private void runDue(long originNanos) {
+  private void runDue() {
     endAndTick();
-    if (nextFault < faults.size() && clock.nanos() >= startNanos(originNanos)) {
-      ScheduledFault scheduled = faults.get(nextFault++);
-      long endNanos = originNanos + scheduled.endMillis() * 1_000_000;
-      if (scheduled.startMillis() < scheduled.endMillis()) {
-        Fault fault = scheduled.resolve(lab.nodes(), knownLeaders());
-        waiting.add(
-            new DueFault(fault, scheduled.cause(), scheduled instanceof DrawnFault, endNanos));
-      }
+    for (FaultGenerator generator : generators) {
+      accept(generator.next(scheduleNanos()));
     }
-    List<Fault> ahead = new ArrayList<>();
-    for (DueFault due : List.copyOf(waiting)) {
-      if (clock.nanos() >= due.endNanos) {
-        waiting.remove(due);
-        skip(due, "the lab was busy until its end");
-      } else if (isBlocked(due.fault)
-          || ahead.stream().anyMatch(it -> needsNodeOf(due.fault, it))) {
-        ahead.add(due.fault);
-      } else {
-        waiting.remove(due);
-        startFault(due);
-      }
-    }
+    startWaiting();
+    observe(new FaultGenerator.FaultsHandled(List.copyOf(waiting)));
   }
 
-  /** The old cut ends after the new one has started, so that nothing passes in between. */
-  private void startStep(FailoverStep step) {
-    stepFaults.forEach(old -> old.endNanos = Math.min(old.endNanos, clock.nanos()));
-    stepFaults.clear();
-    if (maxNodes < lab.nodes().size()) {
-      endAndTick(); // Two minorities would be too many nodes.
+  /**
+   * Replaced faults end after the new ones have started, so that nothing passes between two cuts.
+   * They end first if both together would exceed a limit.
+   */
+  private void accept(FaultBatch batch) {
+    if (batch.equals(FaultBatch.NONE)) {
+      return;
     }
-    for (FailoverStep.StepFault next : step.faults()) {
-      long lengthNanos =
-          Math.min(next.lengthMillis() * 1_000_000, failover.orElseThrow().remainingNanos());
-      DueFault due = new DueFault(next.fault(), "", false, clock.nanos() + lengthNanos);
-      if (isBlocked(due.fault)) {
-        skip(due, "the lab was still restarting a node");
+    activeFaults.stream()
+        .filter(old -> batch.replaced().contains(old.due))
+        .forEach(old -> old.endNanos = Math.min(old.endNanos, clock.nanos()));
+    if (!batch.faults().stream().allMatch(it -> limits.admit(it.fault(), affected(false)))) {
+      endAndTick();
+    }
+    waiting.addAll(batch.faults());
+    startWaiting();
+    endAndTick();
+  }
+
+  private void startWaiting() {
+    List<Fault> ahead = new ArrayList<>();
+    for (DueFault due : List.copyOf(waiting)) {
+      Optional<FaultObstacle> obstacle = obstacle(due, ahead);
+      if (obstacle.filter(FaultObstacle::isTemporary).isPresent()
+          && due.origin() != FaultOrigin.MOMENTARY) {
+        ahead.add(due.fault());
       } else {
-        startFault(due).ifPresent(stepFaults::add);
+        waiting.remove(due);
+        obstacle.ifPresentOrElse(it -> skip(due, it.reason()), () -> startFault(due));
       }
     }
-    endAndTick();
   }
 
   /** Whether the lab is killing or restarting a node that the fault needs. */
@@ -351,12 +338,13 @@ public final class NemesisRunner {
   }
 
   private static boolean needsNodeOf(Fault fault, Fault other) {
-    return !OF_LINKS.contains(fault.kind()) && !Collections.disjoint(fault.nodes(), other.nodes());
+    return fault.kind().scope() != FaultScope.PEER_LINKS
+        && !Collections.disjoint(fault.nodes(), other.nodes());
   }
 
   /** Starts or ends a fault. The action that the work returns runs on this thread afterwards. */
   private void perform(ActiveFault activeFault, long waitMillis, Supplier<Runnable> work) {
-    if (IN_BACKGROUND.contains(activeFault.fault.kind())) {
+    if (activeFault.fault.kind().scope() == FaultScope.CRASH) {
       activeFault.work = clock.runInBackground(work, waitMillis);
       collectIfDone(activeFault);
     } else {
@@ -410,41 +398,67 @@ public final class NemesisRunner {
     }
   }
 
-  /** Drawn faults are only counted: the user has never seen them. */
   private void skip(DueFault due, String why) {
-    skipped.incrementAndGet();
-    LOG.debug("nemesis {} is skipped: {}", due.fault.description(), why);
-    if (!due.isDrawn || !listener.hasTimeFor(due.fault)) {
-      listener.onFaultSkipped(due.fault, why);
-    }
+    LOG.debug("nemesis {} is skipped: {}", due.fault().description(), why);
+    listener.onFaultSkipped(due, why);
   }
 
-  /** Why the fault must not start now; empty if it may. */
-  private String obstacle(DueFault due) {
-    Set<String> hit = new HashSet<>(due.fault.nodes());
-    activeFaults.stream().filter(it -> !it.isEnding).forEach(it -> hit.addAll(it.fault.nodes()));
-    if (hit.size() > maxNodes) {
-      return "it would hit " + hit.size() + " nodes at a time";
-    } else if (!listener.hasTimeFor(due.fault)) {
-      return "earlier faults have prolonged the test too much";
+  /**
+   * The one rule that admits the faults of all generators. Returns nothing if the fault may start.
+   *
+   * @param ahead the earlier faults that still wait
+   */
+  private Optional<FaultObstacle> obstacle(DueFault due, List<Fault> ahead) {
+    Fault fault = due.fault();
+    FaultObstacle obstacle = null;
+    if (scheduleNanos() >= due.endNanos() && due.origin() != FaultOrigin.MOMENTARY) {
+      obstacle = new FaultObstacle("it could not start before its end", false);
+    } else if (isBlocked(fault) || ahead.stream().anyMatch(it -> needsNodeOf(fault, it))) {
+      obstacle = new FaultObstacle("the lab was still restarting a node", true);
+    } else if (!limits.admit(fault, affected(false))) {
+      obstacle =
+          new FaultObstacle(
+              "it would affect too many nodes at a time", due.origin() == FaultOrigin.ISOLATION);
+    } else if (!listener.hasTimeFor(fault)) {
+      obstacle = new FaultObstacle("earlier faults have prolonged the test too much", false);
+    } else if (due.origin() == FaultOrigin.DRAWN && isTooEarly(fault)) {
+      obstacle = new FaultObstacle("the nodes were still recovering", false);
+    } else if (!limits.admit(fault, affected(true))) {
+      starting.refresh();
+      obstacle =
+          limits.admit(fault, affected(true))
+              ? null
+              : new FaultObstacle("another node was still starting", true);
     }
-    // Those of a file come as they are written.
-    return due.isDrawn && isTooEarly(due.fault) ? "the nodes still recover" : "";
+    return Optional.ofNullable(obstacle);
   }
 
-  /** Returns nothing if the fault is skipped. */
-  private Optional<ActiveFault> startFault(DueFault due) {
-    String obstacle = obstacle(due);
-    if (!obstacle.isEmpty()) {
-      skip(due, obstacle);
-      return Optional.empty();
+  /**
+   * The nodes that each kind of fault affects.
+   *
+   * @param untilListening whether a restarted node counts until it listens
+   */
+  private Map<FaultKind, Set<String>> affected(boolean untilListening) {
+    Map<FaultKind, Set<String>> nodes = new EnumMap<>(FaultKind.class);
+    for (ActiveFault each : activeFaults) {
+      if (!each.isEnding) {
+        nodes
+            .computeIfAbsent(each.fault.kind(), kind -> new HashSet<>())
+            .addAll(each.fault.nodes());
+      }
     }
-    Fault fault = due.fault;
-    long endNanos = due.endNanos;
+    if (untilListening) {
+      starting.addTo(nodes);
+    }
+    return nodes;
+  }
+
+  private void startFault(DueFault due) {
+    Fault fault = due.fault();
+    long endNanos = clockNanos(due.endNanos());
     ActiveFault activeFault =
         new ActiveFault(
-            fault,
-            due.cause,
+            due,
             lab.mechanism(fault.kind()),
             clock.nanos(),
             listener.runsAlone(fault) ? clock.nanos() : endNanos);
@@ -468,12 +482,12 @@ public final class NemesisRunner {
           KILL_WAIT_MILLIS,
           () -> {
             String noEffect = cause(fault, idleBecause);
-            return () -> listener.onFaultCaused(event, noEffect);
+            long effectNanos = clock.nanos();
+            return () -> listener.onFaultCaused(event, effectNanos, noEffect);
           });
     } else {
-      listener.onFaultCaused(event, "a quorum must keep intact disks");
+      listener.onFaultCaused(event, clock.nanos(), "a quorum must keep intact disks");
     }
-    return Optional.of(activeFault);
   }
 
   /** Returns why it changes nothing; empty if it does. */
@@ -532,7 +546,8 @@ public final class NemesisRunner {
 
   // Not by the end method of each fault: that may be the method that failed.
   private void healAll() {
-    failover.ifPresent(FailoverWatch::close);
+    generators.forEach(generator -> tryTo(() -> waiting.addAll(generator.finish(scheduleNanos()))));
+    waiting.forEach(due -> tryTo(() -> skip(due, "the test ended first")));
     for (ActiveFault activeFault : List.copyOf(activeFaults)) {
       if (activeFault.work != null) {
         tryTo(() -> collect(activeFault));

@@ -2,12 +2,15 @@ package ariadne.chaos.nemesis;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.faults.Fault;
+import ariadne.faults.FaultKind;
 import ariadne.faults.KillFault;
 import ariadne.faults.Majority;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * Nodes that were killed and do not serve yet. On a busy machine that takes so long that the next
@@ -15,7 +18,9 @@ import java.util.TreeSet;
  */
 final class StartingNodes {
   private final Lab lab;
-  private final Set<String> starting = new TreeSet<>();
+
+  /** The kind of fault that took each node down. */
+  private final Map<String, FaultKind> starting = new TreeMap<>();
 
   StartingNodes(Lab lab) {
     this.lab = lab;
@@ -24,7 +29,7 @@ final class StartingNodes {
   /** To be called when a fault has ended. */
   void add(Fault fault) {
     if (fault.kind().traits().restartsNodes()) {
-      starting.addAll(fault.nodes());
+      fault.nodes().forEach(node -> starting.put(node, fault.kind()));
     }
   }
 
@@ -34,14 +39,25 @@ final class StartingNodes {
    * @param fault that is due; it may take the majority away if there is one now
    */
   boolean makeTooEarly(Fault fault, List<Fault> active) {
-    starting.removeIf(lab::listens);
+    refresh();
     List<Fault> planned = new ArrayList<>(active);
     planned.add(fault);
     if (!Majority.isConnected(lab.nodes(), planned)) {
       planned.removeLast();
     }
     List<Fault> real = new ArrayList<>(planned);
-    real.add(new KillFault("starting", List.copyOf(starting)));
+    real.add(new KillFault("starting", List.copyOf(starting.keySet())));
     return Majority.isConnected(lab.nodes(), planned) && !Majority.isConnected(lab.nodes(), real);
+  }
+
+  /** Forgets the nodes that listen by now. Connects to each, which takes time. */
+  void refresh() {
+    starting.keySet().removeIf(lab::listens);
+  }
+
+  /** Adds each node to those that its kind of fault affects. */
+  void addTo(Map<FaultKind, Set<String>> affected) {
+    starting.forEach(
+        (node, kind) -> affected.computeIfAbsent(kind, it -> new HashSet<>()).add(node));
   }
 }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,7 @@ public final class LinkProxy implements AutoCloseable {
   private final Thread thread = new Thread(this::run, "link proxy");
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean closed;
+  private OptionalLong lastCloseNanos = OptionalLong.empty();
 
   /**
    * What happens to everything that one node sends to another.
@@ -134,6 +136,14 @@ public final class LinkProxy implements AutoCloseable {
           connections.forEach(ProxiedConnection::transfer);
           return null;
         });
+  }
+
+  /** Whether a connection was open since this value of {@link System#nanoTime}. */
+  boolean hadConnection(long sinceNanos) {
+    return onProxyThread(
+        () ->
+            !connections.isEmpty()
+                || lastCloseNanos.isPresent() && lastCloseNanos.getAsLong() - sinceNanos >= 0);
   }
 
   TrafficGate gate() {
@@ -228,7 +238,9 @@ public final class LinkProxy implements AutoCloseable {
         connection.transfer();
       }
     }
-    connections.removeIf(ProxiedConnection::isClosed);
+    if (connections.removeIf(ProxiedConnection::isClosed)) {
+      lastCloseNanos = OptionalLong.of(System.nanoTime());
+    }
   }
 
   private void accept(ServerSocketChannel server, LinkListener listener) throws IOException {

@@ -1,6 +1,7 @@
 package ariadne.chaos.network;
 
 import ariadne.chaos.lab.FaultCapability;
+import ariadne.chaos.lab.TrafficSource;
 import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
@@ -76,6 +77,14 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
   default void intercept() {}
 
   TrafficGate gate();
+
+  /** Whether a node has used a link to another; see {@link TrafficSource#peerTraffic}. */
+  boolean isUsed(long sinceNanos);
+
+  /** The packets that the network lost without a fault, since the last call. */
+  default long takeDroppedPackets() {
+    return 0;
+  }
 
   /** Throws a {@link ariadne.chaos.lab.LabException} if the network itself has failed. */
   default void requireWorking() {}

@@ -308,6 +308,18 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
+  public boolean isUsed(long sinceNanos) {
+    return relay.hasReceived()
+        || neighbourTables.values().stream()
+            .anyMatch(table -> addresses.values().stream().anyMatch(table::hasResolved));
+  }
+
+  @Override
+  public long takeDroppedPackets() {
+    return relay.takeDropped();
+  }
+
+  @Override
   public void requireWorking() {
     relay.requireWorking();
   }

@@ -25,6 +25,7 @@ final class NeighbourTable implements AutoCloseable {
   private final String namespace;
   private final Set<String> blocked = new HashSet<>();
   private final Map<String, String> redirections = new HashMap<>();
+  private final Set<String> resolved = new HashSet<>();
   private Process ip;
 
   NeighbourTable(String namespace) {
@@ -58,17 +59,40 @@ final class NeighbourTable implements AutoCloseable {
 
   /** Sends packets for the IP address to this MAC address whenever it is not blocked. */
   synchronized void redirect(String address, String macAddress) {
-    redirections.put(address, macAddress);
     if (!blocked.contains(address)) {
       replace(address, macAddress);
     }
+    redirections.put(address, macAddress);
+  }
+
+  /** Whether the node has ever looked the IP address up, as it must before it sends there. */
+  synchronized boolean hasResolved(String address) {
+    if (!resolved.contains(address)
+        && !blocked.contains(address)
+        && !redirections.containsKey(address)
+        && !query("neigh show to " + address).isEmpty()) {
+      resolved.add(address);
+    }
+    return resolved.contains(address);
   }
 
   private void replace(String address, String macAddress) {
+    if (resolved.isEmpty()) {
+      var unused = hasResolved(address); // The new entry hides the kernel's.
+    }
     execute("neigh replace " + address + " lladdr " + macAddress + " dev eth0 nud permanent");
   }
 
   private void execute(String command) {
+    List<String> errors = query(command);
+    if (!errors.isEmpty()) {
+      close();
+      throw new LabException(
+          "ip -n " + namespace + " " + command + ": " + String.join(" ", errors));
+    }
+  }
+
+  private List<String> query(String command) {
     try {
       if (ip == null || !ip.isAlive()) {
         ip =
@@ -78,15 +102,16 @@ final class NeighbourTable implements AutoCloseable {
       }
       ip.outputWriter().append(command + "\n" + END_COMMAND + "\n").flush();
       BufferedReader output = ip.inputReader();
-      List<String> errors = new ArrayList<>();
+      List<String> lines = new ArrayList<>();
       String line = output.readLine();
       while (line != null && !line.startsWith(END_OUTPUT)) {
-        errors.add(line);
+        lines.add(line);
         line = output.readLine();
       }
-      if (line == null || !errors.isEmpty()) {
-        throw new IOException(String.join(" ", errors));
+      if (line == null) {
+        throw new IOException(String.join(" ", lines));
       }
+      return lines;
     } catch (IOException e) {
       close();
       throw new LabException("ip -n " + namespace + " " + command + ": " + e.getMessage(), e);

@@ -9,8 +9,6 @@ import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Forwards packets between network namespaces, and holds or delays them without netem. Each link
@@ -20,7 +18,7 @@ import org.apache.logging.log4j.Logger;
  * dropped packets it would wait for its retransmission timer, which doubles throughout a cut.
  */
 final class PacketRelay implements AutoCloseable {
-  private static final Logger LOG = LogManager.getLogger(PacketRelay.class);
+
   private static final int MAX_QUEUED_BYTES = 4 << 20;
 
   private final Map<DirectedLink, RelayedLink> links = new HashMap<>();
@@ -29,6 +27,8 @@ final class PacketRelay implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("packet timer").factory());
   private PacketSocket socket;
+  private boolean hasReceived;
+  private long dropped;
   private volatile boolean closed;
   private volatile Throwable failure;
 
@@ -55,7 +55,7 @@ final class PacketRelay implements AutoCloseable {
         lane.advance();
         queuedBytes -= frame.bytes().length;
         if (!socket.send(frame.bytes())) {
-          LOG.debug("the kernel dropped a packet on {}", frame.link());
+          dropped++;
         }
       }
     }
@@ -89,6 +89,17 @@ final class PacketRelay implements AutoCloseable {
     stateOf(link).delayNanos = TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
+  synchronized boolean hasReceived() {
+    return hasReceived;
+  }
+
+  /** The packets lost since the last call, except those that overflowed a held link. */
+  synchronized long takeDropped() {
+    long count = dropped + (socket == null || closed ? 0 : socket.takeDropped());
+    dropped = 0;
+    return count;
+  }
+
   /** A failed relay cuts every link, which must not count against the database. */
   void requireWorking() {
     if (failure != null) {
@@ -112,6 +123,7 @@ final class PacketRelay implements AutoCloseable {
   }
 
   private synchronized void enqueue(RelayedFrame frame) {
+    hasReceived = true;
     RelayedLink link = stateOf(frame.link());
     if (link.queuedBytes < MAX_QUEUED_BYTES) {
       link.queue.add(new QueuedFrame(frame, System.nanoTime() + link.delayNanos));
@@ -120,6 +132,8 @@ final class PacketRelay implements AutoCloseable {
         deliverAfter(link.delayNanos);
       }
       link.deliver();
+    } else if (!link.held) {
+      dropped++;
     }
   }
 

@@ -19,7 +19,11 @@ final class PacketSocket implements AutoCloseable {
   static final int HEADER_BYTES = 10;
 
   private static final int MAX_FRAME_BYTES = 128 << 10;
-  private static final int RECEIVE_BUFFER_BYTES = 8 << 20;
+
+  /** Linux grants an ordinary user at most {@code net.core.rmem_max}. Tests ask for less. */
+  private static final int RECEIVE_BUFFER_BYTES =
+      Integer.getInteger("ariadne.relay.bytes", 8 << 20);
+
   private static final long RECEIVE_TIMEOUT_MICROS = 200_000;
 
   private static final int AF_PACKET = 17;
@@ -27,7 +31,9 @@ final class PacketSocket implements AutoCloseable {
   private static final int SOL_SOCKET = 1;
   private static final int SO_RCVBUF = 8;
   private static final int SO_RCVTIMEO = 20;
+  private static final int SO_RCVBUFFORCE = 33;
   private static final int SOL_PACKET = 263;
+  private static final int PACKET_STATISTICS = 6;
   private static final int PACKET_VNET_HDR = 15;
   private static final byte[] ETH_P_IP = {8, 0};
   private static final int SOCKADDR_LL_BYTES = 20;
@@ -43,6 +49,7 @@ final class PacketSocket implements AutoCloseable {
   private final MethodHandle send;
   private final MethodHandle close;
   private final MethodHandle setsockopt;
+  private final MethodHandle getsockopt;
   private final int descriptor;
 
   PacketSocket(int interfaceIndex) throws IOException {
@@ -54,6 +61,7 @@ final class PacketSocket implements AutoCloseable {
       send = function("send");
       close = function("close");
       setsockopt = function("setsockopt");
+      getsockopt = function("getsockopt");
       bind = function("bind");
       descriptor = call(function("socket"), AF_PACKET, SOCK_RAW, 0, 0, 0);
     } catch (ReflectiveOperationException e) {
@@ -62,6 +70,8 @@ final class PacketSocket implements AutoCloseable {
     require(descriptor, "socket");
     setOption(SOL_PACKET, PACKET_VNET_HDR, out.clear().putInt(1));
     setOption(SOL_SOCKET, SO_RCVBUF, out.clear().putInt(RECEIVE_BUFFER_BYTES));
+    // Only root may exceed the limit, so a failure is normal.
+    call(setsockopt, descriptor, SOL_SOCKET, SO_RCVBUFFORCE, outAddress, Integer.BYTES);
     setOption(SOL_SOCKET, SO_RCVTIMEO, out.clear().putLong(0).putLong(RECEIVE_TIMEOUT_MICROS));
     out.clear().putShort((short) AF_PACKET).put(ETH_P_IP).putInt(interfaceIndex).putLong(0);
     require(call(bind, descriptor, outAddress, SOCKADDR_LL_BYTES, 0, 0), "bind");
@@ -90,6 +100,17 @@ final class PacketSocket implements AutoCloseable {
   boolean send(byte[] frame) {
     out.put(0, frame);
     return call(send, descriptor, outAddress, frame.length, 0, 0) >= 0;
+  }
+
+  /**
+   * The frames that found the receive buffer full since the last call. Only for the sending thread.
+   */
+  long takeDropped() {
+    // The kernel fills in the numbers of received and of dropped frames; their size follows them.
+    out.clear().putLong(0).putInt(Long.BYTES);
+    call(
+        getsockopt, descriptor, SOL_PACKET, PACKET_STATISTICS, outAddress, outAddress + Long.BYTES);
+    return Integer.toUnsignedLong(out.getInt(Integer.BYTES));
   }
 
   /** No other thread may be using the socket. */

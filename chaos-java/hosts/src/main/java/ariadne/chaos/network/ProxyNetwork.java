@@ -95,6 +95,11 @@ public final class ProxyNetwork implements LocalNetwork {
   }
 
   @Override
+  public boolean isUsed(long sinceNanos) {
+    return proxy.hadConnection(sinceNanos);
+  }
+
+  @Override
   public void heal(String from, String to) {
     proxy.heal(from, to);
   }

@@ -75,7 +75,7 @@ public record ProcessTable(List<ProcessEntry> entries) {
   }
 
   /** The numbers of the sockets that a process has; empty where that can't be seen. */
-  static Set<Long> sockets(long pid) {
+  public static Set<Long> sockets(long pid) {
     Set<Long> sockets = new HashSet<>();
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(PROC.resolve(Long.toString(pid)).resolve("fd"))) {

@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOSupplier;
 
 /** The TCP sockets of a network namespace, as Linux lists them in /proc/PID/net. */
 public record TcpTable(List<TcpConnection> connections) {
+  private static final Pattern SPACES = Pattern.compile(" +");
   private static final long ACCEPT_NANOS = 300_000_000;
   private static final Set<String> ESTABLISHED_OR_LISTENING = Set.of("01", "0A");
 
@@ -28,20 +31,35 @@ public record TcpTable(List<TcpConnection> connections) {
    */
   public record TcpConnection(int localPort, int remotePort, long socket) {}
 
-  /** What the process sees; empty where there is no such list. */
+  /** The established and listening sockets that the process sees; empty where there is no list. */
   public static TcpTable of(long pid) {
-    return parse(
-        Stream.of("tcp", "tcp6")
-            .map(file -> Path.of("/proc", Long.toString(pid), "net", file))
-            .flatMap(file -> KernelFiles.read(file).lines()));
+    return parse(lines(pid, "tcp"));
+  }
+
+  /**
+   * The sockets of {@code tcp} or {@code udp} in any state, also connections closed within a
+   * minute.
+   */
+  public static TcpTable inAnyState(long pid, String protocol) {
+    return parse(lines(pid, protocol), state -> !state.equals("st"));
+  }
+
+  private static Stream<String> lines(long pid, String protocol) {
+    return Stream.of(protocol, protocol + "6")
+        .map(file -> Path.of("/proc", Long.toString(pid), "net", file))
+        .flatMap(file -> KernelFiles.read(file).lines());
   }
 
   /** Reads the lines of {@code tcp} and {@code tcp6} in /proc/PID/net. */
   public static TcpTable parse(Stream<String> lines) {
+    return parse(lines, ESTABLISHED_OR_LISTENING::contains);
+  }
+
+  private static TcpTable parse(Stream<String> lines, Predicate<String> states) {
     return new TcpTable(
         lines
-            .map(line -> line.strip().split("\\s+"))
-            .filter(words -> words.length > 9 && ESTABLISHED_OR_LISTENING.contains(words[3]))
+            .map(line -> SPACES.split(line.strip()))
+            .filter(words -> words.length > 9 && states.test(words[3]))
             .map(
                 words ->
                     new TcpConnection(port(words[1]), port(words[2]), Long.parseLong(words[9])))

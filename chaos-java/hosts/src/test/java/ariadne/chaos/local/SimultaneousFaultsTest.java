@@ -7,6 +7,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.faults.Fault;
+import ariadne.faults.FaultSchedule;
 import ariadne.faults.KillFault;
 import ariadne.faults.PauseFault;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class SimultaneousFaultsTest {
       long oneByOne = Long.MAX_VALUE;
       for (int round = 0; round < ROUNDS; round++) {
         together = Math.min(together, spreadMillis(lab, List.of(fault)));
-        oneByOne = Math.min(oneByOne, spreadMillis(lab, fault.ofEachNode()));
+        oneByOne = Math.min(oneByOne, spreadMillis(lab, ofEachNode(fault, lab.nodes())));
       }
       System.out.println(kind + ": " + together + " ms apart; one by one " + oneByOne + " ms");
       assertThat(together).isLessThan(oneByOne / 2);
@@ -69,5 +70,12 @@ class SimultaneousFaultsTest {
             .summaryStatistics();
     faults.forEach(fault -> fault.end(lab));
     return last.getMax() - last.getMin();
+  }
+
+  private static List<Fault> ofEachNode(Fault fault, List<String> nodes) {
+    return fault.nodes().stream()
+        .map(node -> FaultSchedule.FIRST_LINE + "\n0 " + fault.textFor(List.of(node)))
+        .map(text -> FaultSchedule.parse(text, 1_000).faults().getFirst().resolve(nodes, List.of()))
+        .toList();
   }
 }

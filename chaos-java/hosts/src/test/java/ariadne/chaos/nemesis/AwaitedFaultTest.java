@@ -2,6 +2,7 @@ package ariadne.chaos.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,7 +96,7 @@ final class AwaitedFaultTest {
         new NemesisRunner(
             lab,
             FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + String.join("\n", lines), 10_000),
-            9,
+            FaultLimits.none(9),
             () -> leaders,
             new NemesisListener() {
               @Override

@@ -2,24 +2,35 @@ package ariadne.chaos.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.lab.TrafficSource;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FailoverPacer;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class FaultTimelinessTest {
   private static final long SECOND = 1_000_000_000;
   private final List<String> started = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
+  private FaultLimits limits = FaultLimits.none(3);
   private final WatchedLab lab = new WatchedLab();
   private final SlowWorkClock clock = new SlowWorkClock();
 
@@ -65,6 +76,11 @@ final class FaultTimelinessTest {
     public void interceptTraffic() {}
 
     @Override
+    public PeerTraffic peerTraffic(long sinceNanos) {
+      return PeerTraffic.UNOBSERVED;
+    }
+
+    @Override
     public void watchTraffic(TrafficListener watcher) {
       listener = watcher;
     }
@@ -89,8 +105,14 @@ final class FaultTimelinessTest {
           public void onFaultStart(NemesisEvent event) {
             started.add(clock.nanos / SECOND + " " + event.fault().text());
           }
+
+          @Override
+          public void onFaultSkipped(FaultGenerator.DueFault due, String why) {
+            skipped.add(due.fault().text() + ": " + why);
+          }
         };
-    return new NemesisRunner(lab, FaultSchedule.parse(text, 60_000), 3, List::of, listener, clock);
+    return new NemesisRunner(
+        lab, FaultSchedule.parse(text, 60_000), limits, List::of, listener, clock);
   }
 
   @Test
@@ -107,7 +129,7 @@ final class FaultTimelinessTest {
 
     assertThat(started).containsExactly("0 kill n1", "1 cut n1-n2", "5 pause n2", "6 pause n1");
     assertThat(lab.calls).containsSubsequence("kill n1", "start n1", "pause n1");
-    assertThat(runner.skippedCount()).isEqualTo(1);
+    assertThat(skipped).containsExactly("pause n1: it could not start before its end");
     assertThat(lab.isHealthy()).isTrue();
   }
 
@@ -122,38 +144,101 @@ final class FaultTimelinessTest {
 
   @Test
   void anElectionWaitsUntilTheNextMinorityIsIsolated() {
-    FailoverPacer pacer =
-        new FailoverPacer(
-            1,
-            NemesisChoice.parse("partition:symmetric"),
-            FaultTiming.STANDARD,
-            lab.nodes(),
-            false,
-            20_500);
-    FailoverWatch watch = new FailoverWatch(pacer, lab, clock::nanos);
+    FailoverWatch watch = watch(1, "partition:symmetric", false, 20_500);
+    AtomicLong second = new AtomicLong();
     List<Long> interrupted = new ArrayList<>();
     clock.afterWait =
         () -> {
           assertThat(lab.isSuspended).isFalse();
-          if (clock.nanos % SECOND == 0) {
+          if (clock.nanos / SECOND > second.getAndSet(clock.nanos / SECOND)) {
             elect();
-            watch.onWrite("", clock.nanos);
+            write(watch);
+            write(watch);
+            write(watch);
           }
           if (lab.isSuspended) {
             interrupted.add(clock.nanos);
           }
         };
     NemesisRunner runner = runner();
-    runner.start(watch);
+    runner.add(watch);
+    runner.start();
     runner.await();
 
     assertThat(runner.failure()).isEmpty();
     assertThat(interrupted).isNotEmpty();
+    assertThat(watch.freezes())
+        .hasSameSizeAs(lab.cutsAtResume)
+        .extracting(FailoverWatch.LinkFreeze::startNanos)
+        .containsAll(interrupted);
     assertThat(lab.cutsAtResume)
         .filteredOn(cuts -> cuts > 0)
         .hasSize(watch.counts().isolations())
         .containsOnly(4);
     assertThat(lab.isHealthy()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill:one, false",
+    "'partition,kill:one', false",
+    "pause:one, false",
+    "'kill,pause', true"
+  })
+  void theFailoverPaceKeepsItsLimitsWhileNodesRestart(String faults, boolean sparesMajority) {
+    FailoverWatch watch = watch(1, faults, sparesMajority, 200_000);
+    Map<String, Long> lastDown = new HashMap<>();
+    Set<Long> downAtOnce = new HashSet<>();
+    clock.afterWait =
+        () -> {
+          // A node listens four seconds after its start.
+          lab.nodes().stream()
+              .filter(it -> !lab.isRunning(it))
+              .forEach(it -> lastDown.put(it, clock.nanos));
+          lab.slow.addAll(lastDown.keySet());
+          lab.slow.removeIf(node -> clock.nanos - lastDown.get(node) > 4 * SECOND);
+          downAtOnce.add(
+              lab.nodes().stream()
+                  .filter(it -> !lab.listens(it) || lab.paused.contains(it))
+                  .count());
+          write(watch);
+        };
+    NemesisRunner runner = runner();
+    runner.add(watch);
+    runner.start();
+    runner.await();
+
+    assertThat(runner.failure()).isEmpty();
+    assertThat(started).hasSizeGreaterThan(10);
+    assertThat(downAtOnce).containsOnly(0L, 1L);
+    assertThat(lab.cutsAtResume.isEmpty())
+        .as("never frozen")
+        .isEqualTo(!faults.contains("partition"));
+  }
+
+  @Test
+  void aFaultThatWasDueAtTheEndIsNamed() {
+    NemesisRunner runner = runner("1 pause n1 for 9", "1.8 kill n2 for 1", "3 kill n3 for 1");
+    clock.nanos = 2 * SECOND;
+    runner.stop();
+    runner.start(0);
+    runner.await();
+
+    assertThat(skipped)
+        .containsExactly("pause n1: the test ended first", "kill n2: the test ended first");
+  }
+
+  private FailoverWatch watch(long seed, String faults, boolean sparesMajority, long millis) {
+    limits = new FaultLimits(3, sparesMajority, NemesisChoice.parse(faults));
+    return new FailoverWatch(
+        new FailoverPacer(seed, limits, FaultTiming.STANDARD, lab.nodes(), millis, (from, to) -> 0),
+        limits,
+        lab,
+        clock::nanos);
+  }
+
+  private void write(FailoverWatch watch) {
+    watch.observe(new FaultGenerator.WriteAcknowledged("", clock.nanos, clock.nanos));
   }
 
   private void elect() {

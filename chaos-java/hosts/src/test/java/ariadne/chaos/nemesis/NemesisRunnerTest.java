@@ -10,6 +10,7 @@ import ariadne.faults.ClockStrobeFault;
 import ariadne.faults.CutDirection;
 import ariadne.faults.DrawnFault;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.KillFault;
@@ -43,7 +44,7 @@ class NemesisRunnerTest {
         }
 
         @Override
-        public void onFaultCaused(NemesisEvent event, String idleBecause) {
+        public void onFaultCaused(NemesisEvent event, long effectNanos, String idleBecause) {
           if (!idleBecause.isEmpty()) {
             idle.add(event.fault().text() + ": " + idleBecause);
           }
@@ -73,7 +74,8 @@ class NemesisRunnerTest {
 
   private NemesisRunner run(FaultSchedule schedule, List<String> leaders) {
     NemesisRunner runner =
-        new NemesisRunner(lab, schedule, 9, () -> leaders, listener, new FakeClock());
+        new NemesisRunner(
+            lab, schedule, FaultLimits.none(5), () -> leaders, listener, new FakeClock());
     runner.start();
     runner.await();
     return runner;
@@ -151,7 +153,8 @@ class NemesisRunnerTest {
           }
         };
     NemesisRunner runner =
-        new NemesisRunner(lab, schedule, 9, List::of, killListener, new FakeClock());
+        new NemesisRunner(
+            lab, schedule, FaultLimits.none(5), List::of, killListener, new FakeClock());
     runner.start();
     runner.await();
     assertThat(runsUnpaused).hasSize(5).doesNotContainValue(false);
@@ -273,7 +276,7 @@ class NemesisRunnerTest {
                 List.of(
                     scheduled(1000, 3000, FaultKind.PARTITION, "single-hub"),
                     scheduled(5000, 6000, FaultKind.KILL, "all"))),
-            9,
+            FaultLimits.none(5),
             List::of,
             listener,
             clock);
@@ -347,7 +350,14 @@ class NemesisRunnerTest {
             3 pause n1 n4 for 1
             """,
             10_000);
-    NemesisRunner runner = new NemesisRunner(lab, schedule, 2, List::of, listener, new FakeClock());
+    NemesisRunner runner =
+        new NemesisRunner(
+            lab,
+            schedule,
+            new FaultLimits(5, true, List.of()),
+            List::of,
+            listener,
+            new FakeClock());
     runner.start();
     runner.await();
     assertThat(started.stream().map(event -> event.fault().text()))
@@ -404,7 +414,13 @@ class NemesisRunnerTest {
 
   @Test
   void stopWithoutStartDoesNothing() {
-    new NemesisRunner(lab, new FaultSchedule(List.of()), 9, List::of, listener, new FakeClock())
+    new NemesisRunner(
+            lab,
+            new FaultSchedule(List.of()),
+            FaultLimits.none(5),
+            List::of,
+            listener,
+            new FakeClock())
         .stop();
     assertThat(lab.calls).isEmpty();
   }
@@ -415,7 +431,7 @@ class NemesisRunnerTest {
         new NemesisRunner(
             lab,
             new FaultSchedule(List.of(scheduled(1000, 3000, FaultKind.KILL, "primaries"))),
-            9,
+            FaultLimits.none(5),
             () -> {
               throw new IllegalStateException("all are dead");
             },
@@ -434,7 +450,9 @@ class NemesisRunnerTest {
         FaultSchedule.of(
             1, NemesisChoice.parse("kill,delay"), FaultTiming.STANDARD, lab.nodes(), 60_000);
     assertThatThrownBy(
-            () -> new NemesisRunner(lab, schedule, 9, List::of, listener, new FakeClock()))
+            () ->
+                new NemesisRunner(
+                    lab, schedule, FaultLimits.none(5), List::of, listener, new FakeClock()))
         .isInstanceOf(BadInput.class)
         .hasMessage("the lab \"recording\" cannot do delay: no netem");
   }
@@ -465,7 +483,8 @@ class NemesisRunnerTest {
     FaultSchedule schedule =
         FaultSchedule.parse(
             "ariadne schedule 1\n0 pause n2 for 5\n1 lag n1 for 1\n3 restart n1 for 1", 9_000);
-    NemesisRunner runner = new NemesisRunner(lab, schedule, 9, List::of, busy, clock);
+    NemesisRunner runner =
+        new NemesisRunner(lab, schedule, FaultLimits.none(5), List::of, busy, clock);
     runner.start();
     runner.await();
 

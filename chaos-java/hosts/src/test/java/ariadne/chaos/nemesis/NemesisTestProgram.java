@@ -8,6 +8,7 @@ import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.local.OwnNamespaces;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
@@ -76,7 +77,7 @@ final class NemesisTestProgram {
         new NemesisRunner(
             lab,
             schedule,
-            9,
+            FaultLimits.none(9),
             () -> List.of("n" + (1 + random.nextInt(5))),
             listener,
             NemesisClock.system());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.lab.Lab;
 import ariadne.faults.DelayFault;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.KillFault;
 import ariadne.faults.LossFault;
@@ -59,7 +60,7 @@ public final class OverlapCheck implements NemesisListener {
         new NemesisRunner(
             lab,
             FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + schedule, DURATION_MILLIS),
-            9,
+            FaultLimits.none(9),
             List::of,
             check,
             new FakeClock());
@@ -151,7 +152,7 @@ public final class OverlapCheck implements NemesisListener {
   }
 
   @Override
-  public void onFaultCaused(NemesisEvent event, String idleBecause) {
+  public void onFaultCaused(NemesisEvent event, long effectNanos, String idleBecause) {
     compare("after the start of " + event.fault().text());
   }
 

@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -63,17 +64,7 @@ public final class HuntCommand implements Subcommand {
 
   /** What any database must stand, if the lab can do it here. */
   private static final List<FaultKind> KINDS =
-      List.of(
-          FaultKind.PARTITION,
-          FaultKind.KILL,
-          FaultKind.PAUSE,
-          FaultKind.CLOCK,
-          FaultKind.POWER,
-          FaultKind.DISK,
-          FaultKind.RESTART,
-          FaultKind.LAG,
-          FaultKind.MAINTAIN,
-          FaultKind.LEAD);
+      Stream.of(FaultKind.values()).filter(FaultKind::isHuntedByDefault).toList();
 
   @Spec private CommandSpec spec;
 
@@ -429,7 +420,7 @@ public final class HuntCommand implements Subcommand {
                 it.startSeconds =
                     Math.min(TestSpec.MAX_START_SECONDS, it.startSeconds * cluster.startFactor());
               });
-      return TestProcess.run(test).directory();
+      return TestProcess.run(test.atHuntLevel()).directory();
     }
 
     @Override

@@ -43,7 +43,8 @@ record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starte
             .loadOf(TestOptions.parse(ShellQuotes.split(stored.options())))
             .replaceNemeses(List.of("none"))
             .seed(stored.seed())
-            .resolve();
+            .resolve()
+            .atHuntLevel();
     require(
         !stored.asksForServed() || base.contract().minAvailablePercent().isPresent(),
         "the hunt ran with --served; give that option again");

@@ -485,14 +485,9 @@ public final class TestOptions {
         "--nodes " + nodes + ": the inventory " + inventory + " names " + machines);
   }
 
-  /** A hunt also takes the level of the connections as a declaration; a test does not. */
   private IsolationLevel declaredLevel(TargetFolder folder, FaultPace paced) {
     IsolationLevel strictest = levelOfAll(paced);
-    String isolation = paced.isHunted() ? folder.property("isolation", "") : "";
-    String name =
-        folder.property(
-            "level",
-            isolation.matches("snapshot|repeatable-read") ? "snapshot-isolation" : isolation);
+    String name = folder.property("level", "");
     return name.isEmpty() ? strictest : IsolationLevel.named(name);
   }
 

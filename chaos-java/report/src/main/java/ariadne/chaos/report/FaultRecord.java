@@ -30,4 +30,10 @@ public record FaultRecord(
   String effect() {
     return notReal.isEmpty() ? measured : notReal;
   }
+
+  /** The same fault with a later start. */
+  public FaultRecord from(long nanos) {
+    return new FaultRecord(
+        kind, shape, target, nodes, mechanism, nanos, endNanos, notReal, look, measured);
+  }
 }

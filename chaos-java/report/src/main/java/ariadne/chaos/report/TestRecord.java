@@ -41,4 +41,18 @@ public record TestRecord(
     Objects.requireNonNull(unavailable);
     Objects.requireNonNull(exercise);
   }
+
+  public TestRecord withFaults(List<FaultRecord> others) {
+    return new TestRecord(
+        start,
+        workedNanos,
+        lab,
+        nodes,
+        others,
+        leaders,
+        samples,
+        finalStates,
+        unavailable,
+        exercise);
+  }
 }

@@ -12,4 +12,9 @@ public record TimeSpan(long startNanos, long endNanos) {
   public long lengthNanos() {
     return endNanos - startNanos;
   }
+
+  /** The length of its part between these times. */
+  public long overlapNanos(long fromNanos, long toNanos) {
+    return Math.max(0, Math.min(endNanos, toNanos) - Math.max(startNanos, fromNanos));
+  }
 }

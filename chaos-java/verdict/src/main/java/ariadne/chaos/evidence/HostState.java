@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param labFailure why the lab could not finish its work; empty if it could
  * @param labBroken whether that failure may have harmed the nodes, so that nothing can be concluded
  * @param unseenSyncs why the lab's disks may have missed a sync
+ * @param leakingCuts why no partition separated the nodes, although they talk to each other
  */
 public record HostState(
     double load,
@@ -17,9 +18,23 @@ public record HostState(
     long oomKills,
     String labFailure,
     boolean labBroken,
-    Optional<String> unseenSyncs) {
+    Optional<String> unseenSyncs,
+    Optional<String> leakingCuts) {
+  public HostState(
+      double load,
+      int cores,
+      long oomKills,
+      String labFailure,
+      boolean labBroken,
+      Optional<String> unseenSyncs) {
+    this(load, cores, oomKills, labFailure, labBroken, unseenSyncs, Optional.empty());
+  }
 
   public HostState(double load, int cores, long oomKills, String labFailure, boolean labBroken) {
     this(load, cores, oomKills, labFailure, labBroken, Optional.empty());
+  }
+
+  public HostState withLeakingCuts(Optional<String> reason) {
+    return new HostState(load, cores, oomKills, labFailure, labBroken, unseenSyncs, reason);
   }
 }

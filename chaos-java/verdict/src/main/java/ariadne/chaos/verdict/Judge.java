@@ -90,7 +90,8 @@ public final class Judge {
         !evidence.host().labBroken()
             && evidence.host().labFailure().isEmpty()
             && evidence.history().whole().validity() != Validity.UNKNOWN
-            && !evidence.availability().tooLow());
+            && !evidence.availability().tooLow()
+            && evidence.host().leakingCuts().isEmpty());
   }
 
   /**

@@ -1,0 +1,101 @@
+package ariadne.chaos.analysis;
+
+import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/**
+ * The times during which the lab's clients could not run, because the lab got no processor or was
+ * stopped. The database is not charged with them.
+ *
+ * @param stalls in the order of time, without overlaps
+ */
+public record LabDelays(List<TimeSpan> stalls) {
+  public static final LabDelays NONE = new LabDelays(List.of());
+
+  private static final long OVERLOAD_NANOS = 1_000_000_000;
+  private static final double OVERLOAD_SHARE = 0.05;
+
+  public LabDelays {
+    stalls = List.copyOf(stalls);
+  }
+
+  /** For how long the lab stalled between these times. */
+  public long within(long fromNanos, long toNanos) {
+    int found =
+        Collections.binarySearch(
+            stalls,
+            new TimeSpan(fromNanos, fromNanos),
+            Comparator.comparingLong(TimeSpan::endNanos));
+    long sum = 0;
+    for (int i = found < 0 ? -found - 1 : found;
+        i < stalls.size() && stalls.get(i).startNanos() < toNanos;
+        i++) {
+      sum += stalls.get(i).overlapNanos(fromNanos, toNanos);
+    }
+    return sum;
+  }
+
+  /** Whether the lab stalled for most of this time. */
+  boolean dominate(long fromNanos, long toNanos) {
+    return 2 * within(fromNanos, toNanos) > toNanos - fromNanos;
+  }
+
+  public long totalNanos() {
+    return stalls.stream().mapToLong(TimeSpan::lengthNanos).sum();
+  }
+
+  public long longestNanos() {
+    return stalls.stream().mapToLong(TimeSpan::lengthNanos).max().orElse(0);
+  }
+
+  /** Whether the stalls distort the figures of a workload of this length. */
+  public boolean isOverload(long workedNanos) {
+    return longestNanos() >= OVERLOAD_NANOS
+        || totalNanos() >= Math.max(OVERLOAD_NANOS, OVERLOAD_SHARE * workedNanos);
+  }
+
+  /** The longest time of the workload without a successful operation, shortened by its stalls. */
+  public TimeSpan longestOutage(List<Op> ops, long workedNanos) {
+    LongStream successes =
+        ops.stream()
+            .filter(op -> op.byClient() && op.type() == OpType.OK && op.timeNanos() < workedNanos)
+            .mapToLong(Op::timeNanos);
+    TimeSpan longest = new TimeSpan(0, 0);
+    long from = 0;
+    for (long to : LongStream.concat(successes, LongStream.of(workedNanos)).toArray()) {
+      long length = to - from - within(from, to);
+      longest = length > longest.lengthNanos() ? new TimeSpan(from, from + length) : longest;
+      from = to;
+    }
+    return longest;
+  }
+
+  /** Counts the requests, except those that did not succeed while the lab stalled. */
+  Evidence.RequestTally tally(List<Op> ops) {
+    Map<Object, Long> invoked = new HashMap<>();
+    long ok = 0;
+    long total = 0;
+    for (Op op : ops) {
+      if (!op.byClient()) {
+        continue;
+      }
+      if (op.type() == OpType.INVOKE) {
+        invoked.put(op.process(), op.timeNanos());
+        total++;
+      } else if (op.type() == OpType.OK) {
+        ok++;
+      } else if (dominate(invoked.get(op.process()), op.timeNanos())) {
+        total--;
+      }
+    }
+    return new Evidence.RequestTally(ok, total);
+  }
+}

@@ -1,0 +1,89 @@
+package ariadne.chaos.analysis;
+
+import ariadne.chaos.lab.PeerTraffic;
+import ariadne.chaos.nemesis.NemesisEvent;
+import ariadne.faults.FaultKind;
+import ariadne.faults.Grudge;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides from the observed traffic which partitions, delays and losses affected the nodes.
+ *
+ * @param hasProxies whether the lab sees only the connections to the addresses in {@code LAB_PEERS}
+ */
+public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
+  public static final LinkEffects UNOBSERVED = new LinkEffects(PeerTraffic.UNOBSERVED, false);
+
+  private static final String REMEDY =
+      "use --lab namespaces, or let the nodes connect only to the TCP addresses in LAB_PEERS";
+
+  /** The fault, marked as ineffective if the nodes' traffic did not use its links. */
+  public NemesisEvent judged(NemesisEvent event) {
+    Grudge links = event.fault().links();
+    if (!event.notReal().isEmpty()
+        || links.cuts().isEmpty()
+        || traffic.usesLinks() && !isBypassed(links)) {
+      return event;
+    }
+    String reason =
+        traffic.isSilent()
+            ? "the lab saw no traffic between the nodes"
+            : "the nodes' traffic bypassed the proxies";
+    return new NemesisEvent(
+        event.fault(),
+        event.mechanism(),
+        event.startNanos(),
+        event.endNanos(),
+        event.fault().kind().label() + " had no effect: " + reason,
+        event.cause());
+  }
+
+  /** Whether nodes could still reach each other on these links while the lab cut them. */
+  public boolean isBypassed(Grudge links) {
+    return traffic.usesLinks()
+        ? !Collections.disjoint(links.cuts(), traffic.directLinks())
+        : !traffic.isSilent();
+  }
+
+  /** Why the test cannot pass: traffic bypassed its partitions, and none had an effect. */
+  public Optional<String> leakingCuts(List<NemesisEvent> judged) {
+    List<NemesisEvent> cuts =
+        judged.stream().filter(it -> it.fault().kind() == FaultKind.PARTITION).toList();
+    return cuts.stream().noneMatch(it -> it.notReal().isEmpty())
+            && cuts.stream().anyMatch(it -> isBypassed(it.fault().links()))
+        ? Optional.of("the partitions had no effect, because " + bypass())
+        : Optional.empty();
+  }
+
+  /** Why faults of links may not count; empty if all traffic used the links. */
+  public Optional<String> remark() {
+    if (traffic.isSilent()) {
+      return Optional.of(
+          "the lab saw no traffic between the nodes, so faults of their links had no effect"
+              + (hasProxies ? "; if they do talk to each other, " + REMEDY : ""));
+    }
+    return traffic.usesLinks() && traffic.directLinks().isEmpty()
+        ? Optional.empty()
+        : Optional.of(bypass());
+  }
+
+  private String bypass() {
+    String evidence =
+        traffic.directLinks().stream()
+            .findFirst()
+            .map(link -> link.from() + " and " + link.to() + " connected directly")
+            .orElseGet(
+                () -> {
+                  PeerTraffic.SidePort port = traffic.sidePorts().getFirst();
+                  return "none used them, and "
+                      + port.node()
+                      + " used "
+                      + port.protocol()
+                      + " port "
+                      + port.port();
+                });
+    return "the nodes bypassed the proxies (" + evidence + "); " + REMEDY;
+  }
+}

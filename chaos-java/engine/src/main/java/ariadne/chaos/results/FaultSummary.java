@@ -1,0 +1,139 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.LabDelays;
+import ariadne.chaos.analysis.SkippedFault;
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.faults.FailoverCounts;
+import ariadne.faults.FaultKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes what the faults of a test did, and where the lab itself fell short. */
+record FaultSummary(JudgedTest result) {
+  private static final int MAX_SKIPPED = 10;
+
+  /** The number of effective faults, by the name of their kind. */
+  Map<String, Integer> counts() {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    result.test().faults().stream()
+        .filter(fault -> fault.notReal().isEmpty())
+        .forEach(fault -> counts.merge(fault.kind(), 1, Integer::sum));
+    return counts;
+  }
+
+  String faults() {
+    List<String> counts = new ArrayList<>();
+    counts().forEach((kind, count) -> counts.add(kind + " " + count));
+    long idle = result.test().faults().stream().filter(fault -> !fault.notReal().isEmpty()).count();
+    if (idle > 0) {
+      counts.add(idle + " without effect");
+    }
+    if (!result.recorded().skippedFaults().isEmpty()) {
+      counts.add(result.recorded().skippedFaults().size() + " skipped");
+    }
+    List<String> absent =
+        result.plan().choices().stream()
+            .map(choice -> choice.kind().label())
+            .filter(kind -> result.test().faults().stream().noneMatch(it -> it.kind().equals(kind)))
+            .toList();
+    if (!absent.isEmpty()) {
+      counts.add("none of " + String.join(", ", absent) + ": a longer --time-limit injects more");
+    }
+    return String.join(", ", counts);
+  }
+
+  Optional<String> failovers() {
+    FailoverCounts counts = result.recorded().failovers();
+    if (counts.isolations() == 0) {
+      return Optional.empty();
+    }
+    String isolations =
+        " in " + ReportFormatter.counted(counts.isolations(), "isolation") + " of a minority";
+    String seen =
+        counts.failovers() == 0
+            ? "none seen" + isolations
+            : "%d seen%s (slowest recovery: %s)"
+                .formatted(
+                    counts.failovers(), isolations, seconds(counts.slowestMillis() * 1_000_000));
+    long frozenNanos =
+        result.recorded().freezes().stream().mapToLong(it -> it.endNanos() - it.startNanos()).sum();
+    return Optional.of(
+        seen
+            + (frozenNanos == 0
+                ? ""
+                : "; changing the cuts froze all links for "
+                    + ReportFormatter.duration(frozenNanos)
+                    + " in total"));
+  }
+
+  /** Whether the pace was to cause failovers, and saw none. */
+  boolean lacksFailovers() {
+    return result.plan().pacesFailovers() && result.recorded().failovers().failovers() == 0;
+  }
+
+  /** Everything that makes the test weaker than its options suggest. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>(skippedLines());
+    if (result.test().faults().stream()
+            .anyMatch(it -> FaultKind.of(it.kind()).scope() == FaultKind.FaultScope.PEER_LINKS)
+        && !explainsVerdictByLeak()) {
+      result.recorded().links().remark().ifPresent(warnings::add);
+    }
+    if (lacksFailovers() && result.validity() == Validity.VALID) {
+      warnings.add(
+          "there was no sign of a failover in isolations of up to "
+              + seconds(result.recorded().failovers().longestMillis() * 1_000_000)
+              + "; if the database elects a leader, shorten its timeouts or raise --time-limit");
+    }
+    LabDelays delays = result.recorded().delays();
+    if (delays.isOverload(result.test().workedNanos())) {
+      warnings.add(
+          ("the lab was overloaded: its clients stalled for %s in total, and for %s at most."
+                  + " That time counts as no outage, but it is part of the latencies")
+              .formatted(seconds(delays.totalNanos()), seconds(delays.longestNanos())));
+    }
+    long dropped = result.recorded().links().traffic().droppedPackets();
+    if (dropped > 0) {
+      warnings.add(
+          "the lab's relay dropped "
+              + ReportFormatter.counted(dropped, "packet")
+              + " that no fault asked it to drop; lower --rate, or raise the sysctl"
+              + " net.core.rmem_max");
+    }
+    return warnings;
+  }
+
+  private boolean explainsVerdictByLeak() {
+    return result.decisive().isEmpty() && result.evidence().host().leakingCuts().isPresent();
+  }
+
+  private List<String> skippedLines() {
+    List<SkippedFault> written =
+        result.recorded().skippedFaults().stream().filter(SkippedFault::isWritten).toList();
+    List<String> lines = new ArrayList<>();
+    written.stream()
+        .limit(MAX_SKIPPED)
+        .forEach(
+            it ->
+                lines.add(
+                    FindingText.plain(it.text())
+                        + " at "
+                        + seconds(it.dueNanos())
+                        + " was skipped: "
+                        + it.reason()));
+    if (written.size() > MAX_SKIPPED) {
+      lines.add("results.edn lists all " + written.size() + " skipped faults under :skipped");
+    }
+    return lines;
+  }
+
+  private static String seconds(long nanos) {
+    return ReportFormatter.time(nanos, 1);
+  }
+}

@@ -1,0 +1,79 @@
+package ariadne.chaos.runner;
+
+import ariadne.chaos.analysis.LabDelays;
+import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.report.TimeSpan;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+/** Measures the lab's own delays by how late a thread wakes that is scheduled like a client. */
+final class StallMeter implements AutoCloseable {
+  private static final long PERIOD_NANOS = 50_000_000;
+
+  /** Shorter delays are ordinary scheduling. */
+  private static final long MIN_STALL_NANOS = 50_000_000;
+
+  private final TestClock clock;
+  private final Deque<TimeSpan> stalls = new ConcurrentLinkedDeque<>();
+  private final Thread thread = Thread.ofVirtual().name("stall meter").unstarted(this::run);
+  private volatile long dueNanos = Long.MAX_VALUE;
+
+  StallMeter(TestClock clock) {
+    this.clock = clock;
+  }
+
+  /** Measures from the clock's time 0. */
+  void start() {
+    dueNanos = 0;
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        long now = clock.getAsLong();
+        overdue(now).ifPresent(stalls::add);
+        dueNanos = now + PERIOD_NANOS;
+        clock.waitUntil(dueNanos);
+      }
+    } catch (InterruptedException e) {
+      overdue(clock.getAsLong()).ifPresent(stalls::add);
+      dueNanos = Long.MAX_VALUE;
+    }
+  }
+
+  private Optional<TimeSpan> overdue(long nowNanos) {
+    long due = dueNanos;
+    return due <= nowNanos - MIN_STALL_NANOS
+        ? Optional.of(new TimeSpan(due, nowNanos))
+        : Optional.empty();
+  }
+
+  /** The stalls between these times, including one that still lasts. Does not block. */
+  LabDelays between(long fromNanos, long toNanos) {
+    Map<Long, TimeSpan> byStart = new TreeMap<>();
+    overdue(clock.getAsLong()).ifPresent(stall -> byStart.put(stall.startNanos(), stall));
+    for (TimeSpan stall : stalls.reversed()) {
+      if (stall.endNanos() < fromNanos) {
+        break;
+      }
+      byStart.put(stall.startNanos(), stall);
+    }
+    return new LabDelays(
+        byStart.values().stream()
+            .filter(it -> it.overlapNanos(fromNanos, toNanos) > 0)
+            .map(
+                it ->
+                    new TimeSpan(
+                        Math.max(fromNanos, it.startNanos()), Math.min(toNanos, it.endNanos())))
+            .toList());
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}
