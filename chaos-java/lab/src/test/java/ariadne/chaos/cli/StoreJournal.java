@@ -1,0 +1,95 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.faults.DirectedLink;
+import ariadne.faults.Grudge;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The journal of journal_store.py: what really happened in a test, on the test's clock. */
+record StoreJournal(List<JournalEntry> entries) {
+  /**
+   * @param subject the written value, or the sender of a heartbeat
+   * @param sentNanos of a heartbeat
+   */
+  record JournalEntry(long nanos, String node, String event, String subject, long sentNanos) {}
+
+  /**
+   * Aligns the clocks. Fails unless one offset puts every write between its two history entries.
+   */
+  static StoreJournal read(Path test, List<Op> history) throws IOException {
+    List<String> lines = Files.readAllLines(test.resolve("shared/journal"));
+    Map<String, JournalEntry> writes = parse(lines, 0).writes();
+    long earliest = Long.MIN_VALUE;
+    long latest = Long.MAX_VALUE;
+    for (Op op : history) {
+      JournalEntry write = op.f().equals("write") ? writes.get("" + op.value()) : null;
+      if (write != null && op.type() == OpType.INVOKE) {
+        latest = Math.min(latest, write.nanos - op.timeNanos());
+      } else if (write != null && op.type() == OpType.OK) {
+        earliest = Math.max(earliest, write.nanos - op.timeNanos());
+      }
+    }
+    assertThat(writes).hasSizeGreaterThan(10);
+    assertThat(earliest).as("the offset between the clocks").isLessThanOrEqualTo(latest);
+    return parse(lines, latest);
+  }
+
+  private static StoreJournal parse(List<String> lines, long offset) {
+    return new StoreJournal(
+        lines.stream()
+            .map(line -> line.split(" "))
+            .map(
+                it ->
+                    new JournalEntry(
+                        Long.parseLong(it[0]) - offset,
+                        it[1],
+                        it[2],
+                        it[3],
+                        Long.parseLong(it[4]) - offset))
+            .sorted(Comparator.comparingLong(JournalEntry::nanos))
+            .toList());
+  }
+
+  /** The acknowledgement of each written value. */
+  Map<String, JournalEntry> writes() {
+    return entries.stream()
+        .filter(it -> it.event.equals("answers") && !it.subject.equals("-"))
+        .collect(Collectors.toMap(JournalEntry::subject, it -> it));
+  }
+
+  List<JournalEntry> between(String event, long fromNanos, long toNanos) {
+    return entries.stream()
+        .filter(it -> it.event.equals(event) && fromNanos < it.nanos && it.nanos < toNanos)
+        .toList();
+  }
+
+  /** The heartbeats that were both sent and received on these links within this time. */
+  List<JournalEntry> crossing(Grudge links, long fromNanos, long toNanos) {
+    return between("heard", fromNanos, toNanos).stream()
+        .filter(
+            it ->
+                it.sentNanos > fromNanos
+                    && links.cuts().contains(new DirectedLink(it.subject, it.node)))
+        .toList();
+  }
+
+  /** The longest time in which no node answered a request. */
+  long longestGapNanos(long untilNanos) {
+    long last = 0;
+    long longest = 0;
+    for (JournalEntry answer : between("answers", 0, untilNanos)) {
+      longest = Math.max(longest, answer.nanos - last);
+      last = answer.nanos;
+    }
+    return Math.max(longest, untilNanos - last);
+  }
+}
