@@ -182,7 +182,9 @@ class SshMachine implements AutoCloseable {
    * @throws LabException if another lab has the lock
    */
   synchronized void reserve() {
-    String command = "flock -w 3 /run/systemd/system sh -c 'echo locked; exec cat'";
+    // Only by writing does the machine notice a connection that was lost instead of closed.
+    String hold = "echo locked; while echo >&2; do timeout 2 cat && break; done";
+    String command = "flock -w 3 /run/systemd/system sh -c '" + hold + "'";
     run("[ -d /run/systemd/system ] || { echo systemd does not run here; exit 1; }");
     try {
       if (new RootCommand(connection(), isSudoNeeded(), command, null).output().read() < 0) {
