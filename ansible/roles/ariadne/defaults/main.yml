@@ -67,3 +67,6 @@ ariadne_open_files: 65536
 ariadne_one_at_a_time: false
 # How many seconds a node may take to become healthy again.
 ariadne_patience_seconds: 60
+
+# How long site.yml waits for a running test to end before it fails.
+ariadne_test_wait_seconds: 150

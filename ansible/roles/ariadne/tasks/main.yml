@@ -2,6 +2,11 @@
 - name: Check the settings
   ansible.builtin.import_tasks: settings.yml
 
+# An upgrade may be part of a test.
+- name: Restore the deployment after a test that was killed
+  ansible.builtin.import_tasks: end_test.yml
+  when: not ariadne_one_at_a_time | bool
+
 # With "serial", run_once would run for each node, and could change the release during an upgrade.
 - name: Build the default archive
   ansible.builtin.import_tasks: build.yml
