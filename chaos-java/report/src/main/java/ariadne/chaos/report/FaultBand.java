@@ -17,6 +17,10 @@ record FaultBand(FaultRecord fault, String label, int lane, long endNanos) {
     return fault.look().colour();
   }
 
+  boolean isIneffective() {
+    return !fault.notReal().isEmpty();
+  }
+
   static List<FaultBand> of(List<FaultRecord> faults, long runEndNanos) {
     List<FaultRecord> sorted = new ArrayList<>(faults);
     sorted.sort(Comparator.comparingLong(FaultRecord::startNanos));

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A time in which a node first under one ballot.
+ * A time in which a node led under one ballot.
  *
  * @param startNanos its first sample as the leader
  * @param endNanos its last sample as the leader
  */
-record Leadership(String node, long startNanos, long endNanos, String ballot) {
+public record Leadership(String node, long startNanos, long endNanos, String ballot) {
   /** All leaderships in the samples, ordered by their end. */
   static List<Leadership> of(List<NodeState> samples) {
     List<Leadership> leaderships = new ArrayList<>();

@@ -10,18 +10,20 @@ import java.util.Optional;
  * @param processes of all nodes, each node's in the order of their starts
  * @param downtimes when nodes were not there for their clients
  * @param clockReadings occasional measurements, for a test that did not sample the nodes' status
+ * @param leaderships for such a test; otherwise they are derived from the samples
  */
 public record NodeFacts(
     List<FindingCard> findings,
     List<ProcessRow> processes,
     List<Downtime> downtimes,
-    List<MeasuredOffset> clockReadings) {
+    List<MeasuredOffset> clockReadings,
+    List<Leadership> leaderships) {
   public static final NodeFacts NONE = new NodeFacts(List.of(), List.of(), List.of());
 
-  /** The facts of a test whose clock offsets are in its {@link TestRecord#samples}. */
+  /** The facts of a test whose clock offsets and leaders are in its {@link TestRecord#samples}. */
   public NodeFacts(
       List<FindingCard> findings, List<ProcessRow> processes, List<Downtime> downtimes) {
-    this(findings, processes, downtimes, List.of());
+    this(findings, processes, downtimes, List.of(), List.of());
   }
 
   /** A node's wall clock minus the correct time. */

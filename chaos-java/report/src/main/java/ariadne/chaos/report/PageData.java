@@ -31,9 +31,10 @@ final class PageData {
     tree.put("allPoints", operations.stream().filter(OperationSpan::returned).count());
     tree.put("windows", windows(ThroughputWindows.of(operations, endNanos)));
     tree.put("faults", bands.stream().map(PageData::fault).toList());
-    tree.put(
-        "leaderships",
-        Leadership.of(page.test().samples()).stream().map(PageData::leadership).toList());
+    tree.put("phases", page.phases().stream().map(PageData::phase).toList());
+    List<Leadership> leaderships = new ArrayList<>(page.nodes().leaderships());
+    leaderships.addAll(Leadership.of(page.test().samples()));
+    tree.put("leaderships", leaderships.stream().map(PageData::leadership).toList());
     tree.put("down", page.nodes().downtimes().stream().map(it -> down(it, endNanos)).toList());
     List<MeasuredOffset> readings = page.nodes().clockReadings();
     tree.put("clocks", readings.isEmpty() ? clocks(page.test().samples()) : sparseClocks(readings));
@@ -65,10 +66,15 @@ final class PageData {
     tree.put("kind", band.fault().kind());
     tree.put("colour", band.colour());
     tree.put("description", ReportFormatter.joined(band.fault().shape(), band.fault().target()));
+    tree.put("ineffective", band.isIneffective());
     tree.put("lane", band.lane());
     tree.put("start", band.fault().startNanos() / 1000);
     tree.put("end", band.endNanos() / 1000);
     return tree;
+  }
+
+  private static Map<String, Object> phase(PhaseMark mark) {
+    return Map.of("label", mark.label(), "time", mark.timeNanos() / 1000);
   }
 
   private static Map<String, Object> leadership(Leadership leadership) {

@@ -74,7 +74,7 @@ final class PageTables {
     <td class="long">%s</td><td class="long">%s</td></tr>
     """
         .formatted(
-            band.colour(),
+            band.colour() + (band.isIneffective() ? " ineffective" : ""),
             fault.startNanos() / 1000,
             band.endNanos() / 1000,
             html(band.label()),

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param commands command lines that repeat the test or its check
  * @param files next to the page
  * @param nodes their processes, and the findings
+ * @param phases in the order of time
  */
 public record ReportData(
     TestTitle title,
@@ -26,7 +27,8 @@ public record ReportData(
     List<String> findings,
     List<String> commands,
     List<FileLink> files,
-    NodeFacts nodes) {
+    NodeFacts nodes,
+    List<PhaseMark> phases) {
   public ReportData {
     Objects.requireNonNull(title);
     Objects.requireNonNull(test);
@@ -38,6 +40,35 @@ public record ReportData(
     findings = List.copyOf(findings);
     commands = List.copyOf(commands);
     files = List.copyOf(files);
+    phases = List.copyOf(phases);
+  }
+
+  /** A page whose charts mark only the end of the workload. */
+  public ReportData(
+      TestTitle title,
+      TestRecord test,
+      ReportVerdict verdict,
+      Optional<CounterexampleDrawing> counterexample,
+      TestFacts facts,
+      List<OperationSpan> operations,
+      boolean chainsAgree,
+      List<String> findings,
+      List<String> commands,
+      List<FileLink> files,
+      NodeFacts nodes) {
+    this(
+        title,
+        test,
+        verdict,
+        counterexample,
+        facts,
+        operations,
+        chainsAgree,
+        findings,
+        commands,
+        files,
+        nodes,
+        List.of(PhaseMark.workloadEnd(test.workedNanos())));
   }
 
   /** End of the time axis: the time limit, or later if anything happened later. */

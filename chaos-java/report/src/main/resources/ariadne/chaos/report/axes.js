@@ -22,6 +22,21 @@ const Axes = (() => {
       .attr("y", bottom + 15).text(d => d[1]);
   }
 
+  // Each label has its own row, because the phases at the end of a test are short.
+  function phases(g, x, { range, top, bottom }, labelled) {
+    Data.phases.forEach(({ label, time }, row) => {
+      const at = x(time);
+      if (at < range[0] || at > range[1]) return;
+      const y = top + 12 * row;
+      g.append("line").attr("class", "phase")
+        .attr("x1", at).attr("x2", at).attr("y1", y).attr("y2", bottom);
+      if (!labelled) return;
+      const fitsRight = at + label.length * 6 + 4 < range[1];
+      g.append("text").attr("class", "ink halo").attr("text-anchor", fitsRight ? "start" : "end")
+        .attr("x", at + (fitsRight ? 4 : -4)).attr("y", y + 9).text(label);
+    });
+  }
+
   function values(g, y, ticks, range, label) {
     g.selectAll(null).data(ticks).join("line").attr("class", t => t === 0 ? "zero" : "grid")
       .attr("x1", range[0]).attr("x2", range[1]).attr("y1", t => y(t)).attr("y2", t => y(t));
@@ -45,5 +60,5 @@ const Axes = (() => {
       .filter(v => v >= low && v <= high);
   }
 
-  return { time, values, latencies, decades };
+  return { time, phases, values, latencies, decades };
 })();

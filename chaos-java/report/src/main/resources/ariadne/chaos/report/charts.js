@@ -46,6 +46,7 @@ const Charts = (() => {
       Axes.time(background, x, range, Bands.top, bottom);
       Bands.draw(background, x, range, bottom, chart === charts[0]);
       chart.draw(chart.svg.append("g"), x, size, `url(#clip-${chart.id})`);
+      Axes.phases(chart.svg.append("g"), x, size, !chart.hasLanes);
       chart.selection = chart.svg.append("rect").attr("class", "zoom-area").attr("y", 0)
         .attr("height", bottom);
       chart.crosshair = chart.svg.append("line").attr("class", "crosshair")

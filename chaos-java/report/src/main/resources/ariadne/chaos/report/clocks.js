@@ -64,6 +64,7 @@
     : "";
   Charts.add({
     id: "clocks",
+    hasLanes: true,
     title: "Clock offsets",
     note: "each node on its own scale" + (skewed[0].sparse ? "; measured only at the dots" : ""),
     label: "Offset of each node's clock over time. "

@@ -57,6 +57,7 @@
 
   Charts.add({
     id: "nodes",
+    hasLanes: true,
     title: hasLeaders ? "Leaders and nodes that were down" : "Nodes that were down",
     note: (hasLeaders ? "solid: leader, with its ballot; " : "") + "hatched: down, as observed",
     label: (hasLeaders ? `Leaders over time; terms: ${Data.leaderships.length}. ` : "")

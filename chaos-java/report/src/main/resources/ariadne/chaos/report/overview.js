@@ -83,7 +83,7 @@ const Overview = (() => {
     if (t === null) {
       return `Showing ${Format.time(from, to - from)} to ${Format.time(to, to - from)}.`;
     }
-    const faults = Bands.activeAt(t).map(f => `${f.label} ${f.kind} ${f.description}`);
+    const faults = Bands.activeAt(t).map(f => `${Bands.title(f)} ${f.description}`);
     return [Format.time(t, to - from), ...faults].join(" · ");
   }
 

@@ -13,6 +13,12 @@
       .style("font-style", "normal").text(faults[0].label.replace(/\d+$/, ""));
     entry.append("span").text(kind);
   }
+  if (Data.faults.some(f => f.ineffective)) {
+    const entry = legend.append("span");
+    entry.append("i").attr("class", "letter ineffective").attr("aria-hidden", "true")
+      .text("\u2003");
+    entry.append("span").text("fault without an observed effect");
+  }
 
   Counterexample.draw();
   Messages.draw();

@@ -73,6 +73,55 @@ final class ReportPageBrowserTest {
   }
 
   @Test
+  void phasesLeadersAndIneffectiveFaultsAreDrawn() throws Exception {
+    ReportData empty = ReportPageTest.empty();
+    FaultLook look = SampleReports.look("clock");
+    List<FaultRecord> faults =
+        List.of(
+            new FaultRecord("clock", "", "n1", List.of(), "", 0, 100_000_000, "", look, ""),
+            new FaultRecord("clock", "", "n2", List.of(), "", 0, 200_000_000, "undone", look, ""));
+    TestRecord test = empty.test();
+    ReportData page =
+        new ReportData(
+            empty.title(),
+            new TestRecord(
+                test.start(),
+                test.workedNanos(),
+                "",
+                List.of("n1", "n2"),
+                faults,
+                List.of(),
+                List.of(),
+                List.of(),
+                test.unavailable(),
+                test.exercise()),
+            empty.verdict(),
+            empty.counterexample(),
+            empty.facts(),
+            List.of(),
+            true,
+            List.of(),
+            List.of(),
+            List.of(),
+            new NodeFacts(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(new Leadership("n2", 0, 500_000_000, "1.2.3"))),
+            List.of(PhaseMark.workloadEnd(600_000_000), PhaseMark.finalReads(900_000_000)));
+    String dom = domOf(ReportPage.of(page));
+    int start = dom.indexOf("id=\"chart-nodes\"");
+    String chart = dom.substring(start, dom.indexOf("</figure>", start));
+    assertThat(dom).contains(">workload ends<", ">final reads begin<");
+    assertThat(count(chart, "class=\"phase\"")).isEqualTo(2);
+    assertThat(chart).contains(">leads 1.2.3<", "C1 clock: n1", "C2 clock (no effect): n2");
+    assertThat(count(chart, "class=\"band ")).isEqualTo(1);
+    assertThat(count(chart, "class=\"tab earth ineffective\"")).isEqualTo(1);
+    assertThat(count(dom, "badge earth ineffective")).isEqualTo(1);
+  }
+
+  @Test
   void anEmptyRunIsDrawn() throws Exception {
     String body = body(domOf(ReportPage.of(ReportPageTest.empty())));
     assertThat(body).contains("data-ready=\"true\"").doesNotContain("data-error");
