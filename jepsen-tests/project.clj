@@ -42,7 +42,10 @@
   :java-cmd ~java-21
   :main jepsen.ariadne.core
   ;; For machines that can't reach Clojars: Leiningen's own base profile needs it.
-  :aliases {"bare" ["with-profile" "-base,-dev"]}
+  :aliases {"bare" ["with-profile" "-base,-dev"]
+            ;; Otherwise Ctrl-C ends Leiningen, and the test's output with it, before the test has
+            ;; restored the machines.
+            "run"  ["trampoline" "run"]}
   :test-selectors {:default (constantly true)
                    ;; tests that need no Jepsen
                    :plain   :plain}

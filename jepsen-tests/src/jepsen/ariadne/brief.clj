@@ -4,7 +4,8 @@
   (:require
    [clojure.string :as str]
    [jepsen.ariadne.coverage :as coverage]
-   [jepsen.ariadne.effects :as effects])
+   [jepsen.ariadne.effects :as effects]
+   [jepsen.ariadne.scenarios :as scenarios])
   (:import
    (ariadne.chaos.evidence InjectedFault)
    (ariadne.chaos.results FailureLead)
@@ -72,8 +73,10 @@
   [test ops results]
   (when (true? (:valid? results))
     (let [tested (set (map :kind (coverage/windows ops)))
-          untested (map name (sort (remove tested coverage/kinds)))]
-      [["not tested" (str (when (seq untested) (str "--nemesis " (str/join "," untested) "; "))
+          untested (map name (sort (remove tested coverage/kinds)))
+          requested (set (keys (:by-fault (:coverage results))))]
+      [["not tested" (str (str/join (map #(str % "; ") (scenarios/untested test requested ops)))
+                          (when (seq untested) (str "--nemesis " (str/join "," untested) "; "))
                           "power cuts; I/O errors")]
        ["next" (cond (not (tested :partition))     "lein run test, on deployed nodes"
                      (not= :failover (:pace test)) "repeat the command with --pace failover"

@@ -2,12 +2,14 @@
   "Checkers for Jepsen that run Ariadne's own checker, next to Knossos and Elle."
   (:require [clojure.java.io :as io]
             [clojure.string :as str]
-            [clojure.tools.logging :refer [info warn]]
+            [clojure.tools.logging :refer [warn]]
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.logs :as logs]
             [jepsen.ariadne.own-checker :as own-checker]
+            [jepsen.ariadne.remote :as remote]
+            [jepsen.ariadne.terminal :as terminal]
             [jepsen.checker :as checker]
             [jepsen.history :as h]
             [jepsen.store :as store]))
@@ -199,10 +201,12 @@
   [composed last-conclusion]
   (reify checker/Checker
     (check [_ test history opts]
+      ;; An interrupted test stops here.
+      (remote/through-gate #(terminal/say "Checking the history ...\n"))
       (let [results (checker/check composed test (with-indices history) opts)
             directory (.getCanonicalPath (store/path test))
             page (try (write-page! directory test history results)
                       (catch Throwable e (warn e "can't write the report") e))]
-        (info (reset! last-conclusion
-                      (conclusion test (operations history) results directory page)))
+        (terminal/say (reset! last-conclusion
+                              (conclusion test (operations history) results directory page)))
         results))))

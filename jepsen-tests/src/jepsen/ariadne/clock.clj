@@ -7,6 +7,7 @@
   node's process, or the lab clock file if libfaketime is missing. Other machines are refused."
   (:require [clojure.string :as str]
             [jepsen.ariadne.chains :as chains]
+            [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.effects :as effects]
             [jepsen.ariadne.targets :as targets]
             [jepsen.control :as c]
@@ -16,7 +17,6 @@
             [jepsen.random :as rand]
             [jepsen.util :as util]))
 
-(def lab-env "/etc/ariadne/lab.env")
 (def directory "/run/ariadne-lab")
 (def clock-file (str directory "/clock"))
 (def faketime-file (str directory "/faketime"))
@@ -100,13 +100,19 @@
    "vboxadd-service" "virtualbox-guest-utils" "open-vm-tools" "vmtoolsd"])
 
 (def ^:private stopped-services
-  "This list is on the machine, so that the next test restores the services of an aborted one."
+  "This list is on the machine, where the script end-test finds it even after a killed test."
   (str directory "/stopped"))
 
 (defn- stop-time-services! []
   (c/exec :sh :-ec (str "for s in " (str/join " " time-services) "; do "
                         "if systemctl is-active --quiet $s; then "
                         "echo $s >> " stopped-services "; systemctl stop $s; fi; done")))
+
+(defn- save-true-time!
+  "The script end-test restores the clock from this reading and the uptime since."
+  []
+  (c/exec :sh :-ec (str "read up idle < /proc/uptime; echo $(date +%s.%N) $up > "
+                        directory "/anchor")))
 
 (defn prepare!
   "Call this before the node of the current machine starts."
@@ -116,9 +122,12 @@
     (when machine? (nt/install!))
     (c/su (c/exec :mkdir :-p directory)
           (c/exec :chmod "755" directory)
-          (when machine? (stop-time-services!))
+          (when machine?
+            (stop-time-services!)
+            (save-true-time!))
           (write! (merge (drift 1.0) (when library (jump true 0))))
-          (c/exec :sh :-c (str "printf '%s\\n' '" (environment library) "' > " lab-env)))))
+          (c/exec :sh :-c (str "printf '%s\\n' '" (environment library) "' > "
+                               deployment/environment-file)))))
 
 (defn- jump-mechanism
   "What makes the wall clock of the current node jump: :machine, :faketime or :file."
@@ -131,14 +140,6 @@
   "Sets the clock by that of the control machine, since the lab can't reach a time server."
   []
   (c/su (c/exec :date :-s (decimals "@%.3f" (/ (System/currentTimeMillis) 1000.0)))))
-
-(defn clear!
-  "Restarts the time services and removes the files of the lab after a test. The nemesis has
-  already reset the machine's clock."
-  []
-  (c/su (c/exec :sh :-c (str "[ ! -s " stopped-services " ] || xargs systemctl start --no-block < "
-                             stopped-services))
-        (c/exec :rm :-rf lab-env directory)))
 
 (defn wall-millis
   "The wall clock as the node's process sees it; nil if the node does not answer."
@@ -167,6 +168,7 @@
 
 (def ^:private hold-millis "A jump must last this long to count. timesyncd undoes one sooner." 300)
 (def ^:private measure-nanos "How long to look for the effect of a fault after that." 700000000)
+(def ^:private measure-drift-nanos "The smallest drift gains only 50 ms in a second." 3000000000)
 
 (defn- measure
   "Reads the clocks until they show the fault `op`, or the time is up. Returns the completion.
@@ -174,7 +176,7 @@
   [cluster {:keys [f value] :as op} before]
   (let [baseline (if (= :drift-clock f) (readings cluster (keys before)) before)
         _ (Thread/sleep (long hold-millis))
-        deadline (+ (System/nanoTime) measure-nanos)]
+        deadline (+ (System/nanoTime) (if (= :drift-clock f) measure-drift-nanos measure-nanos))]
     (loop []
       (let [now (readings cluster (keys baseline))
             shifts (into {} (for [[node plan] value :when (now node)]
@@ -282,5 +284,6 @@
   {:nemesis         (->ClockNemesis cluster nil (atom nil))
    :generator       {:type :info, :f :check-clock-offsets}
    :kinds           {:clock {:variants [bump (partial rewind-leader interval) strobe drift-clocks]
+                             :opening  (partial rewind-leader interval)
                              :stop     reset-clocks}}
    :final-generator (gen/once (fn [test _] (reset-clocks test)))})

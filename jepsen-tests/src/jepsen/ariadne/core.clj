@@ -9,6 +9,7 @@
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.last-reads :as last-reads]
+            [jepsen.ariadne.machines :as machines]
             [jepsen.ariadne.nemesis :as nemesis]
             [jepsen.ariadne.net :as net]
             [jepsen.ariadne.options :as options]
@@ -16,6 +17,7 @@
             [jepsen.ariadne.remote :as remote]
             [jepsen.ariadne.set :as set]
             [jepsen.ariadne.preflight :as preflight]
+            [jepsen.ariadne.terminal :as terminal]
             [jepsen.ariadne.transactions :as transactions]
             [jepsen.checker :as checker]
             [jepsen.cli :as cli]
@@ -40,9 +42,8 @@
          (gen/stagger (/ rate))
          (gen/nemesis (gen/phases (gen/sleep 3) (:generator nemesis)))
          (gen/time-limit time-limit))
-    (gen/log "Healing")
+    (gen/nemesis (gen/log "the workload has ended; healing all faults"))
     (gen/nemesis (:final-generator nemesis))
-    (gen/log "Each node reads all keys")
     (gen/clients (last-reads/generator (count nodes) (:last-reads workload)))
     (gen/nemesis (gen/once nemesis/collect-chains))))
 
@@ -99,13 +100,13 @@
            opts
            (:test workload)
            {:name      (str/join "-" (map name (list* :ariadne (:workload opts) (:title opts))))
-            :remote    (remote/remote machines)
+            :remote    (remote/gated machines)
             :net       (net/iptables cluster)
             :db        db
             :client    (cond-> (:client workload)
                          (:brief-sessions opts) client/brief)
             :nemesis   (:nemesis nemesis)
-            :generator (generator opts workload nemesis)
+            :generator (terminal/with-progress (generator opts workload nemesis))
             :checker   (test-checker faults)})))
 
 (def fault-sets
@@ -129,28 +130,37 @@
                          :title    (or (seq faults) [:calm])))))
 
 (defn- with-preflight
-  "Lets the command check the machines first. If it can't work, it prints the reasons and exits."
+  "Lets the command check and lock the machines first. If that fails, it prints why and exits."
   [{:keys [run] :as command}]
   (assoc command :run
          (fn [{:keys [options] :as parsed}]
-           (let [[errors tested] (preflight/check! options)]
+           (machines/restore-on-signals!)
+           (let [[errors tested] (preflight/check! options)
+                 errors (or (seq errors)
+                            (when-not (:dummy? (:ssh options)) (machines/reserve! options)))]
              (when (seq errors)
                (binding [*out* *err*]
                  (run! println errors))
                (System/exit 254))
              (run (assoc-in parsed [:options :tested] tested))))))
 
-(defn- conclude-at-exit!
-  "Jepsen prints thousands of lines of results after the checker, and then exits by itself."
-  []
-  (.addShutdownHook (Runtime/getRuntime)
-                    (Thread. #(some->> @last-conclusion (str "\n") println))))
+(defn- with-output
+  "Applies --verbose. Jepsen then prints thousands of lines of results after the checker, and exits
+  by itself, so the conclusion of a single test is repeated at the exit."
+  [{:keys [run] :as command} single-test?]
+  (assoc command :run
+         (fn [{{:keys [verbose]} :options, :as parsed}]
+           (when-not verbose (terminal/be-brief!))
+           (.addShutdownHook (Runtime/getRuntime)
+                             (Thread. (fn []
+                                        (when (and verbose single-test?)
+                                          (some->> @last-conclusion (str "\n") println))
+                                        (machines/report-at-exit!))))
+           (run parsed))))
 
 (defn -main
   "Exit codes as in Jepsen: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the lab failed."
   [& args]
-  (when (#{"test" "analyze"} (first args))
-    (conclude-at-exit!))
   (let [spec (fn [workload faults]
                (conj options/common
                      (options/workload-option (keys workloads) workload)
@@ -164,5 +174,9 @@
                                             :opt-fn*  options/parsed})
                          (cli/serve-cmd))
                   (update "test" with-preflight)
-                  (update "test-all" with-preflight))
+                  (update "test-all" with-preflight)
+                  (update-in ["analyze" :opt-spec] conj options/verbose)
+                  (update "test" with-output true)
+                  (update "test-all" with-output false)
+                  (update "analyze" with-output true))
               args)))

@@ -5,14 +5,14 @@
    [clojure.string :as str]
    [jepsen.ariadne.conversions :as conversions]))
 
-(def ^:private kind-started-by
+(def kind-started-by
   {:start-partition :partition, :kill :kill, :pause :pause, :start-packet :packet
    :bump-clock :clock, :strobe-clock :clock, :drift-clock :clock, :damage :damage
    :replace-member :membership, :remove-member :membership, :add-member :membership})
 
 (def kinds "All kinds of faults." (set (vals kind-started-by)))
 
-(def ^:private kind-stopped-by
+(def kind-stopped-by
   {:stop-partition :partition, :start :kill, :resume :pause, :stop-packet :packet
    :reset-clock :clock})
 
@@ -20,7 +20,9 @@
   "No operation ends a corruption or a membership change, so each counts as active for this long."
   5000000000)
 
-(defn- nemesis-calls [history]
+(defn nemesis-calls
+  "Pairs of an invocation and its completion."
+  [history]
   (partition 2 (filter #(= :nemesis (:process %)) history)))
 
 (defn injected?
@@ -54,22 +56,23 @@
   (for [[[request fault] & later] (take-while seq (iterate rest (nemesis-calls history)))
         :let [kind (kind-started-by (:f fault))]
         :when (and kind (injected? fault))
-        :let [[end healed] (if (#{:damage :membership} kind)
+        :let [[stop stopped] (ending-call kind fault later)
+              [end healed] (if (#{:damage :membership} kind)
                              (repeat (+ (:time fault) aftermath-nanos))
-                             (map :time (or (ending-call kind fault later)
-                                            (repeat (last history)))))]]
+                             (map #(:time (or % (last history))) [stop stopped]))]]
     {:kind      kind
      :op        fault
      :observed? (observed? fault later)
      :requested (:time request)
-     :start     (:time fault)
-     :end       end
+     :start     (:replaced-at fault (:time fault))
+     :end       (:replaced-at stopped end)
      :healed    healed}))
 
 (defn windows
   "The faults whose effect was observed, as {:kind :op :start :end}, in nanoseconds. A fault is
   active from :op, the completion of its operation, to the invocation of the one that ends it.
-  It may also be active during those two operations: from :requested, and until :healed."
+  It may also be active during those two operations: from :requested, and until :healed. A
+  partition that replaces another takes over from it at the time :replaced-at."
   [history]
   (filter :observed? (injected-faults history)))
 
@@ -96,10 +99,35 @@
 (defn- during? [{:keys [start end]} [invocation completion]]
   (<= start (:time invocation) (:time completion) end))
 
-(defn- no-effect [kind]
-  (str (name kind) " faults were injected, but "
-       (case kind
-         :clock      "no node's clock moved measurably (is a time service running?)"
+(defn mechanism
+  "The kind of a fault, but :jump or :drift for a clock. The node simulates a drift itself, so that
+  works even where no jump does."
+  [{:keys [kind op]}]
+  (cond (not= :clock kind)       kind
+        (= :drift-clock (:f op)) :drift
+        :else                    :jump))
+
+(def ^:private measurable-jump-millis 1000)
+
+(defn- jumps-undone?
+  "Whether no single jump lasted, not even a large one. A strobe does not disprove that: it sets the
+  clock again after a time service has corrected it."
+  [faults]
+  (let [bumps (filter #(= :bump-clock (:f (:op %))) faults)]
+    (and (not-any? :observed? bumps)
+         (some #(<= measurable-jump-millis (abs (:expected %)))
+               (mapcat (comp vals :effect :op) bumps)))))
+
+(defn- ineffective-mechanisms [faults]
+  (sort (for [[used faults] (group-by mechanism faults)
+              :when (or (not-any? :observed? faults) (jumps-undone? faults))]
+          used)))
+
+(defn- no-effect [used]
+  (str (if (#{:jump :drift} used) "clock" (name used)) " faults were injected, but "
+       (case used
+         :jump       "no jump moved a node's clock measurably (is a time service running?)"
+         :drift      "no drift changed the rate of a node's clock measurably"
          :partition  "no link was cut (does a firewall rule accept the packets first?)"
          :packet     "pings showed no effect (is ping missing, or ICMP blocked?)"
          :kill       "no process died"
@@ -110,26 +138,31 @@
 (defn successes
   "Counts the operations that began and succeeded during a fault. For each requested kind,
   :by-fault has their number, :ok, and that of each single fault, :ok-per-fault. Faults without
-  an observed effect count only as :unobserved. The result is unknown if a kind has only those, or
-  if faults were requested and nothing succeeded during any."
+  an observed effect count only as :unobserved. The result is unknown if a mechanism has only those,
+  or if faults were requested and nothing succeeded during any. :by-clock-fault has the same counts
+  for jumps and for drift."
   [requested history]
   (let [ok (filter (fn [[_ op]] (and (= :ok (:type op)) (not (:last-read? op))))
                    (conversions/calls history))
         ok-during (fn [faults] (count (filter (fn [call] (some #(during? % call) faults)) ok)))
-        by-kind (group-by :kind (windows history))
-        unobserved (frequencies (map :kind (remove :observed? (injected-faults history))))
-        ineffective (sort (remove by-kind (filter unobserved requested)))
-        by-fault (into (sorted-map)
-                       (for [kind requested]
-                         [kind {:ok           (ok-during (by-kind kind))
-                                :ok-per-fault (mapv #(ok-during [%]) (by-kind kind))
-                                :unobserved   (unobserved kind 0)}]))
+        injected (injected-faults history)
+        counts (fn [faults]
+                 (let [observed (filter :observed? faults)]
+                   {:ok           (ok-during observed)
+                    :ok-per-fault (mapv #(ok-during [%]) observed)
+                    :unobserved   (- (count faults) (count observed))}))
+        counts-by (fn [classify classes]
+                    (into (sorted-map)
+                          (for [c classes] [c (counts (filter #(= c (classify %)) injected))])))
+        ineffective (ineffective-mechanisms (filter (comp (set requested) :kind) injected))
+        by-fault (counts-by :kind requested)
         why (cond (empty? requested) nil
                   (seq ineffective)  (str/join "; " (map no-effect ineffective))
-                  (empty? by-kind)   "no fault was injected; raise --time-limit"
+                  (empty? injected)  "no fault was injected; raise --time-limit"
                   (every? (comp zero? :ok) (vals by-fault))
                   "no operation succeeded during any fault")]
     (cond-> {:valid? true, :ok (count ok), :by-fault by-fault}
+      (:clock by-fault) (assoc :by-clock-fault (counts-by mechanism [:jump :drift]))
       why (assoc :valid? :unknown, :why why))))
 
 (defn- failure [{:keys [exception error value]}]
@@ -169,7 +202,7 @@
       why (assoc :valid? :unknown, :why why))))
 
 (defn- fault-line [[kind {:keys [ok ok-per-fault unobserved], :or {unobserved 0}}]]
-  (str "  under " (name kind) ": "
+  (str "  under " ({:jump "clock jumps", :drift "clock drift"} kind (name kind)) ": "
        (cond (seq ok-per-fault)
              (str ok ", in " (count (filter pos? ok-per-fault)) " of " (count ok-per-fault)
                   " faults"
@@ -189,6 +222,7 @@
   [{:keys [coverage snapshots], compared :chains}]
   (concat (when (:by-fault coverage)
             (cons (str "Successful operations: " (:ok coverage))
-                  (map fault-line (:by-fault coverage))))
+                  (map fault-line (concat (:by-clock-fault coverage)
+                                          (dissoc (:by-fault coverage) :clock)))))
           (when (:heights compared) (chain-lines compared))
           (when (:transfers snapshots) [(str "Snapshot transfers: " (:transfers snapshots))])))

@@ -2,12 +2,12 @@
   "The node that Ansible deployed. During a test its systemd unit runs with another config, data
   directory and log."
   (:require [clojure.string :as str]
-            [clojure.tools.logging :refer [info]]
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]
-            [jepsen.ariadne.net :as net]
+            [jepsen.ariadne.machines :as machines]
+            [jepsen.ariadne.terminal :as terminal]
             [jepsen.control :as c]
             [jepsen.control.util :as cu]
             [jepsen.core :as jepsen]
@@ -16,7 +16,6 @@
 
 (def unit "ariadne.service")
 (def program "/opt/ariadne/current/bin/ariadne-node")
-(def drop-in "/run/systemd/system/ariadne.service.d/jepsen.conf")
 
 (defn- systemctl [& args] (c/su (apply c/exec :systemctl args)))
 
@@ -30,22 +29,27 @@
           (c/exec :mv :-f new deployment/config))))
 
 (defn- install-test-node!
-  "Makes the unit run the node of the test, without any data."
+  "Makes the unit run the node of the test, without any data. The config and the drop-in come first,
+  because they tell the script end-test what to undo."
   [test secret]
   (let [own-secret (str deployment/home "/cluster.secret")]
-    (c/su (c/exec :rm :-rf deployment/home deployment/log-file)
+    (write-config! test nil)
+    (c/su (doseq [[file text] [[deployment/drop-in-file
+                                (deployment/drop-in (c/exec :cat deployment/unit-file))]
+                               [deployment/backup-drop-in-file deployment/backup-drop-in]]]
+            (c/exec :mkdir :-p (str/replace file #"/[^/]*$" ""))
+            (cu/write-file! text file))
+          (c/exec :rm :-f deployment/log-file)
           (c/exec :install :-d :-o :ariadne :-g :ariadne :-m "750" deployment/home)
           (cu/write-file! secret own-secret)
           (c/exec :chown "ariadne:ariadne" own-secret)
           (c/exec :chmod "600" own-secret)
-          (c/exec :mkdir :-p (str/replace drop-in #"/[^/]*$" ""))
-          (cu/write-file! (deployment/drop-in (c/exec :cat deployment/unit-file)) drop-in))
-    (write-config! test nil)
-    (systemctl :daemon-reload)))
-
-(defn- remove-test-node! []
-  (c/su (c/exec :rm :-rf drop-in deployment/config deployment/home deployment/log-file))
-  (systemctl :daemon-reload))
+          (systemctl :daemon-reload)
+          (c/exec :sh :-c "systemctl stop ariadne-backup.service || [ $? = 5 ]"))
+    (when-not (str/includes? (systemctl :show :-p :ExecStart unit) deployment/config)
+      (throw (ex-info (str "another drop-in overrides ExecStart, so the test would use the deployed"
+                           " data; see systemctl cat " unit)
+                      {})))))
 
 (defn- format! []
   (c/su (c/exec :sudo :-u :ariadne program :format :--config deployment/config)))
@@ -84,13 +88,15 @@
 
 ;; db/Process is an alias of db/Kill. The record must implement it here: if it is extended
 ;; elsewhere, Jepsen finds only one of the two and skips kill faults without a message.
-(defrecord Ariadne [cluster faults secret installed]
+(defrecord Ariadne [cluster faults secret]
   db/DB
   (setup! [_ test node]
-    (swap! installed conj node)
-    (stop!)
-    (net/remove!)
+    (when (= node (jepsen/primary test))
+      (terminal/say (str "Setting up " (:name test) " on " (str/join ", " (:nodes test))
+                         "; the deployed nodes stop until it ends")))
+    (machines/claim! test node)
     (install-test-node! test secret)
+    (stop!)
     (when (:clock faults) (clock/prepare!))
     (format!)
     (when (= node (jepsen/primary test))
@@ -101,16 +107,7 @@
       (await-leader! @cluster (:nodes test)))
     (jepsen/synchronize test))
 
-  (teardown! [_ _ node]
-    ;; Jepsen also calls this before setup!, when nothing is installed yet.
-    (when (contains? @installed node)
-      (swap! installed disj node)
-      (stop!)
-      (net/remove!)
-      (clock/clear!)
-      (remove-test-node!)
-      (info "healed;" unit "runs the deployed node again")
-      (systemctl :start unit)))
+  (teardown! [_ test node] (machines/release! test node))
 
   db/Kill
   (kill! [_ _ _]
@@ -140,7 +137,7 @@
 (defn ariadne
   "`cluster` is an atom that setup! sets for the clients."
   [cluster {:keys [faults]}]
-  (->Ariadne cluster (set faults) (deployment/secret) (atom #{})))
+  (->Ariadne cluster (set faults) (deployment/secret)))
 
 (defn replace-node!
   "Restarts a node with an empty directory, as a new member `id`. The old process uses the old

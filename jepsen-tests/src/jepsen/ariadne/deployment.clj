@@ -10,6 +10,13 @@
 (def config "/etc/ariadne/jepsen.properties")
 (def home "/var/lib/ariadne/jepsen")
 (def log-file "/var/log/ariadne/jepsen.log")
+(def drop-in-file "/run/systemd/system/ariadne.service.d/jepsen.conf")
+(def backup-drop-in-file "/run/systemd/system/ariadne-backup.service.d/jepsen.conf")
+(def environment-file "It is in /run, so that a reboot removes it." "/run/ariadne-lab/environment")
+
+(def backup-drop-in
+  "Makes systemd skip backups during the test."
+  (str "[Unit]\nConditionPathExists=!" drop-in-file "\n"))
 
 (defn data-directory
   "A new member gets a new directory, because the old process may still write to the old one."
@@ -21,7 +28,8 @@
   [deployed {:keys [nodes snapshot-blocks short-log]} id]
   (let [deployed-properties (database/properties deployed)
         line (fn [k v] (str k "=" v "\n"))]
-    (str (line "cluster" "jepsen")
+    ;; The name makes each of the two clusters reject the clients of the other.
+    (str (line "cluster" (if (= "jepsen" (deployed-properties "cluster")) "jepsen-test" "jepsen"))
          (apply str (for [key ["node" "listen" "admin" "tls.ca" "tls.cert" "tls.key"
                                "administrators"]
                           :when (deployed-properties key)]
@@ -50,6 +58,7 @@
   nodes that it killed, and a node that stopped by itself stays down."
   [unit]
   (str "[Service]\nRestart=no\nStandardOutput=append:" log-file
+       "\nEnvironmentFile=-" environment-file
        "\nExecStart=\nExecStart=" (str/replace (start-line unit) deployed-config config) "\n"))
 
 (defn tested

@@ -17,6 +17,7 @@
             [jepsen.ariadne.members :as members]
             [jepsen.ariadne.net :as links]
             [jepsen.ariadne.schedule :as schedule]
+            [jepsen.ariadne.statuses :as statuses]
             [jepsen.ariadne.targets :as targets]
             [jepsen.control :as c]
             [jepsen.db :as jdb]
@@ -51,6 +52,14 @@
 
 ;; Partitions
 
+(defn- cut!
+  "Cuts the links of a grudge. A `previous` one is healed only then, so that there is no gap."
+  [cluster test op previous grudge]
+  (net/drop-all! test grudge)
+  (let [op (cond-> op previous (assoc :replaced-at (util/relative-time-nanos)))]
+    (when previous (links/keep-only! cluster test grudge))
+    (effects/record op effects/cut? (links/measure-cuts cluster test grudge))))
+
 ;; observe: returns the state of targets for a test. current: an atom with the active grudge.
 ;; In an operation, a vector of nodes to isolate can take the place of the shape.
 (defrecord Partitioner [cluster observe current]
@@ -64,15 +73,14 @@
       :start-partition
       (let [[shape direction] value
             state (observe test)
-            draw #(if (vector? shape)
-                    (grudge/isolating shape (:nodes test))
-                    (grudge/draw shape direction (:nodes test) (:leaders state)
-                                 (rand/long Integer/MAX_VALUE)))]
-        (if-let [grudge (targets/partition-grudge state keep-quorum? draw)]
-          (do (when @current (net/heal! (:net test) test))
-              (net/drop-all! test (reset! current grudge))
-              (effects/record (assoc op :value [shape direction grudge])
-                              effects/cut? (links/measure-cuts @cluster test grudge)))
+            draw #(grudge/draw shape direction (:nodes test) (:leaders state)
+                               (rand/long Integer/MAX_VALUE))]
+        (if-let [grudge (if (vector? shape)
+                          (grudge/isolating shape (:nodes test))
+                          (when (or (not= :primaries shape) (seq (:leaders state)))
+                            (targets/partition-grudge state keep-quorum? draw)))]
+          (cut! @cluster test (assoc op :value [shape direction grudge], :leaders (:leaders state))
+                (first (reset-vals! current grudge)) grudge)
           (assoc op :value :not-now)))
       :stop-partition (do (net/heal! (:net test) test)
                           (reset! current nil)
@@ -269,12 +277,14 @@
   (fs [_] #{:settle :collect-chains})
 
   nemesis/Nemesis
-  (setup! [this _] this)
+  (setup! [this test]
+    (assoc this :stop-polling (statuses/record! @cluster (:nodes test) util/relative-time-nanos
+                                                (store/path! test statuses/file-name))))
   (invoke! [_ test {:keys [f] :as op}]
     (case f
       :settle         (assoc op :value (settle! @cluster (remove @damaged-nodes (:nodes test))))
       :collect-chains (collect! @cluster test op)))
-  (teardown! [_ _]))
+  (teardown! [this _] ((:stop-polling this))))
 
 (defn collector [cluster damaged-nodes]
   {:nemesis         (->Collector cluster damaged-nodes)

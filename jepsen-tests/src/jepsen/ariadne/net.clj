@@ -18,24 +18,33 @@
 (defn- flush! []
   (c/su (c/exec :sh :-c (str "iptables -w -F " chain " 2>/dev/null || true"))))
 
-(defn- drop-from! [ips]
-  (c/su (c/exec :sh :-c
+(defn- drop-from!
+  "Adds rules to the chain of the current machine, or replaces its rules, in one atomic step."
+  [ips replace?]
+  (c/su (c/exec :sh :-ec
                 (str "iptables -w -n -L " chain " >/dev/null 2>&1 || iptables -w -N " chain "; "
                      "iptables -w -C INPUT -j " chain " 2>/dev/null || iptables -w -I INPUT -j "
-                     chain))
-        (doseq [ip ips]
-          (c/exec :iptables :-w :-A chain :-s ip :-j :DROP))))
+                     chain "; printf '%s\\n' '*filter' " (when replace? (str "'-F " chain "' "))
+                     (str/join (for [ip ips] (str "'-A " chain " -s " ip " -j DROP' ")))
+                     "COMMIT | iptables-restore -w --noflush"))))
 
-(defn remove!
-  "Removes the chain from the current machine."
-  []
-  (c/su (c/exec :sh :-c (str "iptables -w -D INPUT -j " chain " 2>/dev/null; iptables -w -F " chain
-                             " 2>/dev/null; iptables -w -X " chain " 2>/dev/null; true"))))
+(defn keep-only!
+  "Heals all links but those of the grudge, which stay cut throughout."
+  [cluster test grudge]
+  (c/on-nodes test (fn [_ node] (drop-from! (map #(ip cluster %) (grudge node)) true))))
 
 (defn- device-to
   "The current machine's interface to an address. Jepsen would take the first: Vagrant's NAT."
   [address]
   (second (re-find #" dev (\S+)" (c/su (c/exec :ip :-o :route :get address)))))
+
+(defn own-queue?
+  "Whether the owner of the current machine has set up a root qdisc on the interface to its peers.
+  The kernel's default has the handle 0, and the other patterns match the leftovers of tests."
+  [cluster node]
+  (when-let [peer (first (keys (dissoc (:members cluster) node)))]
+    (not (re-find #" (0|a41): root|netem 40: parent 1:4"
+                  (c/su (c/exec :tc :qdisc :show :dev (device-to (ip cluster peer))))))))
 
 (defn- on-peer-devices
   "Calls (f net test node) for each node that has a peer, with Jepsen's net for the interface to the
@@ -78,7 +87,7 @@
       proto/PartitionAll
       (drop-all! [_ test grudge]
         (c/on-nodes test (keys grudge)
-                    (fn [_ node] (drop-from! (map #(ip @cluster %) (grudge node)))))))))
+                    (fn [_ node] (drop-from! (map #(ip @cluster %) (grudge node)) false)))))))
 
 (defn- ping-replies [output]
   (for [[_ number millis] (re-seq #"icmp_seq=(\d+) .*time=([\d.]+) ms" output)]

@@ -19,8 +19,12 @@
                         [(keyword word)])))
         (str/split text #",")))
 
+(def verbose
+  [nil "--verbose" "Print all of jepsen.log: the test map, each operation and all results."])
+
 (def common
-  [[nil "--inventory FILE" (str "Ansible's inventory: machines, SSH user and key. Default: "
+  [verbose
+   [nil "--inventory FILE" (str "Ansible's inventory: machines, SSH user and key. Default: "
                                 default-inventory ", if it exists.")]
    [nil "--cluster-file FILE" "With --no-ssh: the cluster.properties of a running cluster."]
    [nil "--nemesis-interval SECONDS" "Mean time between two faults of the same kind."

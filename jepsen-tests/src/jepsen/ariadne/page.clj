@@ -7,10 +7,11 @@
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.own-checker :as own-checker]
-   [jepsen.ariadne.page-faults :as page-faults])
+   [jepsen.ariadne.page-faults :as page-faults]
+   [jepsen.ariadne.statuses :as statuses])
   (:import
    (ariadne.chaos.page CounterexampleOperations HistorySpans)
-   (ariadne.chaos.report Exercise FileLink ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief RunReport$CoverageNote TestFacts TestRecord TestTitle TimeSpan VerdictKind)
+   (ariadne.chaos.report Exercise FileLink PhaseMark ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief RunReport$CoverageNote TestFacts TestRecord TestTitle TimeSpan VerdictKind)
    (java.time OffsetDateTime)
    (java.util Optional OptionalLong)))
 
@@ -46,10 +47,16 @@
   (let [{found :counterexample, :keys [history model]} (meta (:ariadne results))]
     (Optional/ofNullable (some-> found (CounterexampleOperations/drawing history model)))))
 
+(defn- workload-end
+  "The time limit counts from the first operation."
+  [test ops]
+  (min (+ (:time (first ops) 0) (long (* 1e9 (:time-limit test))))
+       (:time (first (filter :last-read? ops)) Long/MAX_VALUE)))
+
 (defn- longest-outage
-  "The longest time without a successful operation, from the first of `ops` to the last."
-  [ops]
-  (let [times (map #(:time % 0)
+  "The longest time without a successful operation, from the first of `ops` to the last or `end`."
+  [ops end]
+  (let [times (map #(min end (:time % 0))
                    (concat [(first ops)] (filter #(= :ok (:type %)) ops) [(last ops)]))
         [from to] (apply max-key (fn [[from to]] (- to from)) (partition 2 1 times))]
     (TimeSpan. from to)))
@@ -58,8 +65,13 @@
   (TestRecord. (.toInstant (OffsetDateTime/parse (str (:start-time test))))
                (long (* 1e9 (:time-limit test)))
                "Jepsen" (vec (:nodes test)) (page-faults/records history) [] [] []
-               (longest-outage (remove :last-read? client-ops))
+               (longest-outage (remove :last-read? client-ops) (workload-end test client-ops))
                Exercise/NOT_MEASURED))
+
+(defn- phases [test ops]
+  (let [final-read (:time (first (filter :last-read? ops)))]
+    (cond-> [(PhaseMark/workloadEnd (workload-end test ops))]
+      final-read (conj (PhaseMark/finalReads final-read)))))
 
 (defn- remarks [ops results]
   (concat (coverage/lines results)
@@ -108,5 +120,6 @@
                    (remarks ops results)
                    []
                    (links directory)
-                   (page-faults/node-facts history)))
+                   (page-faults/node-facts history (statuses/stored directory))
+                   (phases test ops)))
     file))

@@ -2,11 +2,12 @@
   "Converts the nemesis's operations to the faults, downtimes and clock offsets of the lab's report.
   Needs no Jepsen."
   (:require
-   [clojure.string :as str]
    [jepsen.ariadne.coverage :as coverage]
-   [jepsen.ariadne.effects :as effects])
+   [jepsen.ariadne.effects :as effects]
+   [jepsen.ariadne.fault-text :as text]
+   [jepsen.ariadne.statuses :as statuses])
   (:import
-   (ariadne.chaos.report FaultLook FaultRecord NodeFacts NodeFacts$Downtime NodeFacts$MeasuredOffset)
+   (ariadne.chaos.report FaultLook FaultRecord Leadership NodeFacts NodeFacts$Downtime NodeFacts$MeasuredOffset)
    (ariadne.faults FaultKind)))
 
 (defn- look
@@ -18,49 +19,6 @@
                                         (name kind))))]
     (FaultLook. (.letter traits) (.toLowerCase (.name (.colour traits)) java.util.Locale/ROOT))))
 
-(defn- listed [nodes]
-  (str/join ", " (sort nodes)))
-
-(defn- by-node
-  "Describes each value of a map by node. Nodes with the same description share it."
-  [describe values]
-  (->> (group-by (comp describe values) (keys values))
-       (keep (fn [[text nodes]] (when text (str (listed nodes) " " text))))
-       sort
-       (str/join "; ")))
-
-(defn- offset [millis]
-  (format "%+,d ms" (Math/round (double millis))))
-
-(defn- shape [{:keys [f value]}]
-  (case f
-    :start-partition (str/join ", " (map name (filter keyword? value)))
-    :start-packet    (str/join " " (map #(cond-> % (keyword? %) name) (last value)))
-    (:kill :pause :damage) ""
-    (first (str/split (name f) #"-"))))
-
-(defn- target [{:keys [f value effect]}]
-  (case f
-    :start-partition (by-node #(some->> (seq %) listed (str "cannot hear ")) (last value))
-    :start-packet    (listed (keys effect))
-    :bump-clock      (by-node offset value)
-    :strobe-clock    (by-node #(str (offset (:delta %)) " every " (:period %) " ms") value)
-    :drift-clock     (by-node #(str "×" %) value)
-    (if (map? value) (listed (keys value)) (str value))))
-
-(defn- measurement [kind {:keys [dropped shift after] :as measured}]
-  (case kind
-    :partition (when (effects/cut? measured)
-                 (str "dropped " dropped (if (= 1 dropped) " packet" " packets")))
-    :kill      (when (effects/killed? measured) "died")
-    :pause     (when (effects/paused? measured) "stopped")
-    :damage    (when (effects/corrupted? measured) "has a changed byte")
-    :clock     (when (effects/shifted? measured) (str "moved by " (offset shift)))
-    :packet    (when-let [millis (:millis after)]
-                 (str "ping " millis " ms, " (:lost after) " lost, "
-                      (:duplicates after) " duplicated"))
-    nil))
-
 (defn- stopped-nodes [{:keys [kind op]}]
   (when-let [stopped? ({:kill effects/killed?, :pause effects/paused?} kind)]
     (sort (for [[node measured] (:effect op) :when (stopped? measured)] node))))
@@ -69,19 +27,35 @@
   "All injected faults. Those without an observed effect say so, and the page does not count them."
   [history]
   (for [{:keys [kind op start end observed?] :as fault} (coverage/injected-faults history)]
-    (FaultRecord. (name kind) (shape op) (target op) (vec (stopped-nodes fault)) "" start end
+    (FaultRecord. (name kind) (text/shape op) (text/target op) (vec (stopped-nodes fault)) ""
+                  start end
                   (if observed? "" "no effect was observed")
                   (look kind)
-                  (by-node #(measurement kind %) (:effect op)))))
+                  (text/effect kind op))))
+
+(defn- offsets
+  "The nemesis's clock readings. For a node that it could not read after a reset, the next sample
+  shows when the skew was over."
+  [history samples-by-node]
+  (->> (for [[_ {:keys [f value time clock-offsets]}] (coverage/nemesis-calls history)
+             node (when (= :reset-clock f) (remove (set (keys clock-offsets)) value))
+             sample (take 1 (filter #(and (:offset %) (< time (:time %))) (samples-by-node node)))]
+         (NodeFacts$MeasuredOffset. node (:time sample) (:offset sample)))
+       (concat (for [op (coverage/plotted history)
+                     [node seconds] (:clock-offsets op)]
+                 (NodeFacts$MeasuredOffset. node (:time op) (Math/round (* 1e3 seconds)))))
+       distinct
+       (sort-by #(.timeNanos %))))
 
 (defn node-facts
-  "When each node was dead or stopped, and the measured offsets of its clock."
-  [history]
+  "When each node was down or led, and the measured offsets of its clock."
+  [history samples-by-node]
   (NodeFacts. [] []
               (vec (for [{:keys [kind start end] :as fault} (coverage/windows history)
                          node (stopped-nodes fault)]
-                     (NodeFacts$Downtime. node start end (name kind) (look kind))))
-              (vec (distinct
-                     (for [op (coverage/plotted history)
-                           [node seconds] (:clock-offsets op)]
-                       (NodeFacts$MeasuredOffset. node (:time op) (Math/round (* 1e3 seconds))))))))
+                     (NodeFacts$Downtime. node start
+                                          (statuses/down-until (samples-by-node node) end)
+                                          (name kind) (look kind))))
+              (vec (offsets history samples-by-node))
+              (vec (for [{:keys [node start end ballot]} (statuses/leaderships samples-by-node)]
+                     (Leadership. node start end ballot)))))

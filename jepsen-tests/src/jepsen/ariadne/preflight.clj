@@ -5,6 +5,7 @@
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.net :as net]
             [jepsen.ariadne.remote :as remote]
             [jepsen.control :as c]
             [jepsen.util :as util]))
@@ -26,18 +27,23 @@
 
 (defn- inspect
   "Reads what is installed on the current machine."
-  [faults]
+  [node faults]
   (let [text #(c/exec :sh :-c (str "cat " % " 2>/dev/null || true"))
+        config (text deployment/deployed-config)
         unit (text deployment/unit-file)
         program (second (re-find #"(?m)^ExecStart=(\S+)/bin/" (or unit "")))]
-    {:config (text deployment/deployed-config)
+    {:config config
+     :foreign-home? (seq (c/su (c/exec :sh :-c (str "[ -e " deployment/config " ] || [ ! -e "
+                                                    deployment/home " ] || echo yes"))))
+     :own-queue? (when (and (:packet faults) (seq config))
+                   (net/own-queue? (database/cluster-of config) node))
      :tested (deployment/tested unit (text (str program "/release.properties")))
      :clock  (when (:clock faults) (or (clock/ask-mechanism) :none))
      :netem? (when (:packet faults) (= "yes" (c/su (c/exec :sh :-c netem-command))))}))
 
 (defn errors-on-machine
   "Why a machine can't be used for the test."
-  [node nodes {:keys [config clock netem?]}]
+  [node nodes {:keys [config clock netem? foreign-home? own-queue?]}]
   (let [undeployed (remove (set (keys (:members (when-not (str/blank? config)
                                                   (database/cluster-of config)))))
                            nodes)]
@@ -50,6 +56,11 @@
       (= :none clock)
       (conj (str "clock faults are refused on " node ": it is neither a container nor a virtual"
                  " machine, and tests never set a real clock; remove clock from --nemesis"))
+      foreign-home?
+      (conj (str node " has a " deployment/home " that no test created; move it away"))
+      own-queue?
+      (conj (str node " has a root qdisc of its own, which packet faults would replace; remove"
+                 " packet from --nemesis"))
       (false? netem?)
       (conj (str "packet faults need netem, and the kernel of " node " lacks it; remove"
                  " packet from --nemesis")))))
@@ -63,7 +74,8 @@
           :else
           (let [inspected (c/with-remote (remote/remote machines)
                             (c/with-ssh ssh
-                              (util/real-pmap (fn [node] (c/on node (inspect nemesis))) nodes)))
+                              (util/real-pmap (fn [node] (c/on node (inspect node nemesis)))
+                                              nodes)))
                 tested (distinct (map :tested inspected))
                 tls-problem (when (some #((database/properties (:config %)) "tls.cert") inspected)
                               (database/tls-problem client-file))]

@@ -7,6 +7,7 @@
     :variants  functions of the test that return a start operation. All are used, in random order,
                before any is repeated
     :stop      the same for the operation that ends the fault
+    :opening   optional: a variant that is the first fault of the test, while all nodes are up
 
   A start operation may have :seconds, its duration, and :then, a pair [kind operation] that starts
   immediately after it if the test has that kind. No other fault starts during this follow-up: a
@@ -18,6 +19,7 @@
    [jepsen.random :as rand]))
 
 (def ^:private max-retries "Then the variant is dropped: it may be impossible in this cluster." 3)
+(def ^:private max-sequence-retries "With a follow-up, which may have to wait for restarts." 10)
 
 (defn- nanos [seconds]
   (long (* 1e9 seconds)))
@@ -41,7 +43,7 @@
   (assoc state :retry nil, :skips 0, :deck (or (next deck) (rand/shuffle variants))))
 
 (defn- postponed [{:keys [skips] :as state} op]
-  (if (< skips max-retries)
+  (if (< skips (if (:then op) max-sequence-retries max-retries))
     (assoc state :retry op, :skips (inc skips))
     (next-variant state)))
 
@@ -101,10 +103,15 @@
           invoked?       (after-completion this event)
           :else          (assoc this :invoked? true))))
 
+(defn- initial [{:keys [opening] :as kind} interval]
+  (if opening
+    (-> (next-variant kind) (update :deck #(cons opening %)) (assoc :due 0))
+    (assoc (next-variant kind) :due (nanos (about interval)))))
+
 (defn generator
   "`kinds` maps names to kinds. Faults, and the gaps between them, last about `interval` seconds."
   [kinds interval]
   (when (seq kinds)
     (map->Schedule
       {:interval interval
-       :kinds    (update-vals kinds #(assoc (next-variant %) :due (nanos (about interval))))})))
+       :kinds    (update-vals kinds #(initial % interval))})))

@@ -80,8 +80,31 @@
       (is (re-find (re-pattern (str "^" (name kind) " faults were injected, but ")) (:why never)))
       (is (true? (:valid? once)))
       (is (some #{(str "  under " (name kind)
+                       (when (= :clock kind) (if (= :drift-clock f) " drift" " jumps"))
                        ": 1, in 1 of 1 faults; 1 more had no observed effect")}
                 (coverage/lines {:coverage once}))))))
+
+(deftest jumps-and-drift-are-judged-separately
+  (are [why faults]
+       (= why (some->> (for [[f millis observed?] faults]
+                         [:nemesis f {"n1" millis}
+                          {:observed? observed?, :effect {"n1" {:expected millis}}}])
+                       (#(apply serial (concat % [ok])))
+                       (coverage/successes [:clock])
+                       :why
+                       (re-find #"no \w+")))
+       nil        [[:bump-clock 9000 true] [:drift-clock 50 true]]
+       "no jump"  [[:bump-clock 9000 false] [:drift-clock 50 true]]
+       "no jump"  [[:strobe-clock 9000 false] [:drift-clock 50 true]]
+       "no drift" [[:bump-clock 9000 true] [:drift-clock 50 false]]
+       "no jump"  [[:bump-clock -1000 false] [:strobe-clock 9000 true]]
+       nil        [[:bump-clock -999 false] [:strobe-clock 9000 true]]))
+
+(deftest a-partition-lasts-until-the-next-has-replaced-it
+  (is (= [[1 2.5] [2.5 4]]
+         (map (juxt :start :end)
+              (coverage/windows (serial cut (conj cut {:replaced-at 2.5})
+                                        [:nemesis :stop-partition :healed]))))))
 
 (deftest a-membership-change-counts-once-it-is-confirmed
   (are [valid? confirmed]

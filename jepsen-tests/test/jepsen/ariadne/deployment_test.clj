@@ -73,3 +73,6 @@
   (testing "systemd refuses"
     (is (= {:exit 1, :err "SIGSTOP was not sent: unrecognized option\n"}
            (select-keys (signalled [7 7] "echo unrecognized option; false") [:exit :err])))))
+
+(deftest the-test-never-has-the-name-of-the-deployed-cluster
+  (is (str/starts-with? (deployment/test-config "cluster=jepsen\n" {} nil) "cluster=jepsen-test")))

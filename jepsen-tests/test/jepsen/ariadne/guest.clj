@@ -6,6 +6,7 @@
    [jepsen.ariadne.clock :as clock]
    [jepsen.ariadne.db :as db]
    [jepsen.ariadne.grudge :as grudge]
+   [jepsen.ariadne.machines :as machines]
    [jepsen.ariadne.nemesis :as nemesis]
    [jepsen.ariadne.net :as net]
    [jepsen.ariadne.remote :as remote]
@@ -39,11 +40,15 @@
         (is (observed? nemesis test :bump-clock {"n1" -120000}))
         (Thread/sleep 5000)
         (is (< -130 (nt/current-offset) -110)))
-      (testing "the clock and timesyncd are restored"
+      (testing "the nemesis resets the clock"
         (n/teardown! nemesis test)
+        (is (< -10 (nt/current-offset) 10)))
+      (testing "the clock and timesyncd are restored after an interruption, without a time server"
+        (shell "systemctl kill -s STOP time-server; rm -f /run/systemd/timesync/synchronized")
+        (is (observed? nemesis test :bump-clock {"n1" 120000}))
+        (is (= "clock, systemd-timesyncd" (machines/end-test!)))
         (is (< -10 (nt/current-offset) 10))
-        (shell "rm -f /run/systemd/timesync/synchronized")
-        (clock/clear!)
+        (shell "systemctl kill -s CONT time-server")
         (await-sync!)
         (is (= "active" (shell "systemctl is-active systemd-timesyncd")))))))
 
@@ -51,6 +56,16 @@
   (let [nemesis (n/setup! (:nemesis (nemesis/packet-package {:cluster cluster})) test)]
     (doseq [behavior nemesis/packet-behaviors]
       (is (observed? nemesis test :start-packet [["n2"] behavior]) behavior))
+    (testing "the queue of an interrupted test is removed, and the owner's stays"
+      (shell (str "tc qdisc add dev eth0 root handle 1: prio; cd /run/systemd/system; "
+                  "printf '[Service]\\nExecStart=true\\n' > ariadne.service; "
+                  "mkdir ariadne.service.d; touch ariadne.service.d/jepsen.conf"))
+      (is (false? (net/own-queue? @cluster "n1")))
+      (is (= "packet queue of eth1, ariadne.service with its own data" (machines/end-test!)))
+      (is (not (re-find #"netem" (shell "tc qdisc show"))))
+      (with-redefs [net/device-to (constantly "eth0")]
+        (is (net/own-queue? @cluster "n1")))
+      (shell "rm /run/systemd/system/ariadne.service; systemctl daemon-reload"))
     (n/teardown! nemesis test)
     (testing "on the first interface"
       (with-redefs [net/device-to (constantly "eth0")]
@@ -62,6 +77,7 @@
     (with-redefs [grudge/draw (constantly {"n1" #{"n2"}})]
       (is (observed? nemesis test :start-partition [:one :symmetric]))
       (testing "behind a rule that accepts everything"
+        (n/invoke! nemesis test nemesis/stop-partition)
         (shell "iptables -I INPUT -j ACCEPT")
         (is (false? (observed? nemesis test :start-partition [:one :symmetric])))))))
 

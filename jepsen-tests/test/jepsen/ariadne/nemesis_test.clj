@@ -9,7 +9,8 @@
             [jepsen.generator.test :as gen.test]
             [jepsen.nemesis :as n]
             [jepsen.net.proto :as net]
-            [jepsen.random :as rand]))
+            [jepsen.random :as rand]
+            [jepsen.util :as util]))
 
 (def nodes ["n1" "n2" "n3" "n4" "n5"])
 
@@ -64,6 +65,9 @@
                     (take-while #(not= :stop-partition (:f %)) later))]
     (is (= #{[:start-partition [:primaries :symmetric]]}
            (set (map (comp (juxt :f :value) first) sequences))))
+    (testing "and the test opens with that"
+      (is (= [:bump-clock :start-partition]
+             (take 2 (remove #{:check-clock-offsets} (map :f ops))))))
     (is (not-any? #(= :kill (:f %)) (apply concat sequences)))))
 
 (deftest a-skipped-isolation-is-repeated-when-the-other-faults-have-ended
@@ -137,6 +141,25 @@
     (is (= :healed (:value (n/invoke! partitioner test {:type :info, :f :stop-partition}))))
     (n/teardown! partitioner test)
     (is (= [:heal :heal] (drop 2 @calls)))))
+
+(deftest the-isolation-of-a-leader-waits-for-one
+  (let [state {:nodes nodes, :up (set nodes), :voters (set nodes), :leaders []}]
+    (is (= :not-now (:value (n/invoke! (nemesis/->Partitioner nil (constantly state) (atom nil))
+                                       {:nodes nodes}
+                                       {:f :start-partition, :value [:primaries :symmetric]}))))))
+
+(deftest a-cut-moves-without-a-gap-even-if-no-node-answers-in-time
+  (let [calls (atom [])
+        test {:nodes ["n1" "n2" "n3"], :net (recording-net calls)}
+        partitioner (nemesis/->Partitioner (atom nil) (constantly {:up #{}}) (atom nil))
+        cut! #(n/invoke! partitioner test {:f :start-partition, :value [[%] :symmetric]})
+        ops (with-redefs [links/measure-cuts (constantly {})
+                          links/keep-only! #(swap! calls conj [:only %3])
+                          util/relative-time-nanos #(count @calls)]
+              (mapv cut! ["n1" "n2"]))
+        [before after] (map (comp last :value) ops)]
+    (is (= [before after [:only after]] @calls))
+    (is (= [nil 2] (map :replaced-at ops)))))
 
 (deftest a-majority-is-never-damaged
   (doseq [[n faults most] [[3 #{} 1] [5 #{} 2] [7 #{} 3] [5 #{:membership} 1]]]

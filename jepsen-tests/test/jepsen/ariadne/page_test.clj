@@ -79,7 +79,8 @@
                       (-> (assoc op :last-read? true)
                           (update :index + 6)
                           (update :time + 60000000000))))]
-    (is (nil? (missing (page-of ops true {:valid? true}) "successful operation, from 1.0")))))
+    (is (nil? (missing (page-of ops true {:valid? true}) "successful operation, from 1.0"
+                       "\"time\":10000000" "\"time\":60000000")))))
 
 (def ^:private faults
   (history [:nemesis :kill {"n1" :killed, "n2" :killed}
@@ -97,6 +98,31 @@
           ["n1, n2 cannot hear n3" "" "n1 dropped 4 packets"]]
          (for [fault (page-faults/records faults)]
            [(.target fault) (.notReal fault) (.measured fault)])))
-  (is (= ["n1"] (map #(.node %) (.downtimes (page-faults/node-facts faults)))))
+  (is (= ["n1"] (map #(.node %) (.downtimes (page-faults/node-facts faults {})))))
   (is (nil? (missing (page-of faults true {:valid? true})
                      "1 kill, 1 partition; 1 more had no" "\"millis\":[2]"))))
+
+(deftest a-node-is-down-until-it-answers-and-leads-while-it-says-so
+  (let [facts #(page-faults/node-facts
+                 faults {"n1" (for [[seconds up? ballot] %]
+                                {:time (* seconds 1000000000), :up? up?, :ballot ballot})})
+        seconds (partial map #(vector (/ (.startNanos %) 1e9) (/ (.endNanos %) 1e9)))
+        restarted (facts [[0 true "a"] [1 true "a"] [3 false] [9 true] [10 true "b"]])]
+    (is (= [[1.0 9.0]] (seconds (.downtimes restarted))))
+    (is (= [[0.0 1.0] [10.0 10.0]] (seconds (.leaderships restarted))))
+    (is (= [[1.0 20.0]] (seconds (.downtimes (facts [[0 true] [3 false] [20 false]])))))
+    (is (= [[1.0 2.0]] (seconds (.downtimes (facts [])))))))
+
+(deftest a-request-that-outlasts-the-workload-is-an-outage-only-until-its-end
+  (let [ops (update (vec (history [:ok :write [7 1]] [:info :write [7 2]])) 3 update :time * 9)]
+    (is (re-find #"unavailable.:\{[^}]*end.:10000000\b" (page-of ops true {:valid? true})))))
+
+(deftest a-sample-ends-the-skew-of-a-node-that-missed-the-reading-after-a-reset
+  (is (= [-9000 1]
+         (->> {"n1" [{:time 2000000000, :offset -9001} {:time 4000000000}
+                     {:time 5000000000, :offset 1}]}
+              (page-faults/node-facts
+                (history [:nemesis :bump-clock {"n1" -9000} {:clock-offsets {"n1" -9.0}}]
+                         [:nemesis :reset-clock ["n1"]]))
+              .clockReadings
+              (map #(.offsetMillis %))))))

@@ -20,6 +20,8 @@
   (is (= [] (errors {:clock :file, :netem? true})))
   (is (= ["packet faults need netem, and the kernel of n1 lacks it; remove packet from --nemesis"]
          (errors {:netem? false})))
+  (is (re-find #"^n1 has a root qdisc" (first (errors {:own-queue? true}))))
+  (is (re-find #"that no test created" (first (errors {:foreign-home? true}))))
   (is (re-find #"^clock faults are refused on n1" (first (errors {:clock :none}))))
   (is (re-find #"^n1 is not deployed: " (first (errors {:config nil}))))
   (is (re-find #"^n1 was deployed without n3"

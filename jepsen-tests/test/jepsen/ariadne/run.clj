@@ -6,9 +6,9 @@
             [clojure.test :as test]))
 
 (def without-jepsen '[anomalies brief conversions coverage database deployment effects grudge
-                      inventory logs operations own-checker page targets])
+                      inventory logs operations own-checker page scenarios targets])
 (def with-jepsen '[checker client clock generator knossos last-reads members nemesis options outside
-                   preflight transactions])
+                   preflight terminal transactions])
 
 (defn- namespaces [names]
   (map #(symbol (str "jepsen.ariadne." % "-test")) names))

@@ -1,0 +1,46 @@
+(ns jepsen.ariadne.scenarios
+  "Finds the scenarios that a test planned, but that never happened. Needs no Jepsen."
+  (:require
+   [jepsen.ariadne.coverage :as coverage]
+   [jepsen.ariadne.effects :as effects]
+   [jepsen.ariadne.fault-text :as fault-text]))
+
+(defn- isolated-leaders
+  "The leaders that a partition cut off from a quorum. Histories before 0.6.0 have no :leaders."
+  [nodes {[shape direction grudge] :value, :keys [leaders effect]}]
+  (for [node (or leaders (when (= :primaries shape) nodes))
+        :when (and (= :symmetric direction)
+                   (<= (count nodes) (* 2 (count (get grudge node))))
+                   (some-> (get effect node) effects/cut?))]
+    node))
+
+(def ^:private min-rewind-millis "A smaller jump hardly prolongs a lease." 1000)
+
+(defn- rewound? [{{:keys [f effect]} :op, :keys [start end]} node nanos]
+  (when-let [measured (and (= :bump-clock f) (<= start nanos end) (get effect node))]
+    (and (effects/shifted? measured) (<= (:expected measured) (- min-rewind-millis)))))
+
+(defn- rewound-leader-isolated? [nodes faults]
+  (seq (for [{:keys [kind op start]} faults
+             :when (= :partition kind)
+             leader (isolated-leaders nodes op)
+             :when (some #(rewound? % leader start) faults)]
+         leader)))
+
+(defn- always-postponed [history]
+  (sort (for [[plan calls] (group-by (comp fault-text/plan first) (coverage/nemesis-calls history))
+              :when (and plan (every? #(= :not-now (:value (second %))) calls))]
+          plan)))
+
+(defn untested
+  "A phrase for each such scenario. `requested` is the set of the test's kinds of faults."
+  [{:keys [nodes]} requested history]
+  (let [faults (coverage/windows history)
+        tested (set (map coverage/mechanism faults))]
+    (distinct
+      (concat (when (and (requested :clock) (requested :partition)
+                         (not (rewound-leader-isolated? nodes faults)))
+                ["isolating the leader with its clock set back"])
+              (when (and (tested :drift) (not (tested :jump))) ["clock jumps"])
+              (when (and (tested :jump) (not (tested :drift))) ["clock drift"])
+              (always-postponed history)))))

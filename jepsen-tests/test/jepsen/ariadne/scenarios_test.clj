@@ -1,0 +1,52 @@
+(ns jepsen.ariadne.scenarios-test
+  {:plain true}
+  (:require
+   [clojure.test :refer [are deftest is]]
+   [jepsen.ariadne.brief :as brief]
+   [jepsen.ariadne.histories :refer [serial]]
+   [jepsen.ariadne.scenarios :as scenarios]))
+
+(def ^:private test-map {:nodes ["n1" "n2" "n3"]})
+
+(defn- jump [node expected shift]
+  [:nemesis :bump-clock {node expected}
+   {:effect {node {:expected expected, :shift shift, :error 1}}}])
+
+(defn- isolate-n1 [leader replies]
+  [:nemesis :start-partition [:one :symmetric {"n1" #{"n2" "n3"}, "n2" #{"n1"}, "n3" #{"n1"}}]
+   {:leaders [leader], :effect {leader {:dropped 1, :replies replies}}}])
+
+(def ^:private rewind (jump "n1" -9000 -9000))
+
+(deftest a-pass-says-if-no-leader-was-isolated-with-its-clock-set-back
+  (are [listed? calls]
+       (= listed? (->> {:valid? true, :coverage {:by-fault {:clock {}, :partition {}}}}
+                       (brief/limits test-map (apply serial calls))
+                       first
+                       second
+                       (re-find #"^isolating the leader")
+                       some?))
+       false [rewind (isolate-n1 "n1" 0)]
+       true  []
+       true  [rewind [:nemesis :start-partition :not-now]]
+       true  [rewind (isolate-n1 "n1" 1)]
+       true  [rewind (isolate-n1 "n2" 0)]
+       true  [rewind [:nemesis :reset-clock ["n1"]] (isolate-n1 "n1" 0)]
+       true  [(isolate-n1 "n1" 0) rewind]
+       true  [(jump "n2" -9000 -9000) (isolate-n1 "n2" 0)]
+       true  [(jump "n1" -9000 0) (isolate-n1 "n1" 0)]
+       true  [(jump "n1" -50 -50) (isolate-n1 "n1" 0)]
+       true  [(jump "n1" 9000 9000) (isolate-n1 "n1" 0)]))
+
+(deftest one-clock-mechanism-does-not-cover-the-other
+  (are [untested calls] (= untested (scenarios/untested test-map #{:clock} (apply serial calls)))
+    ["clock drift"] [rewind]
+    ["clock jumps"] [[:nemesis :drift-clock {"n1" 1.25}]]
+    []              [rewind [:nemesis :drift-clock {"n1" 1.25}]]))
+
+(deftest a-postponed-fault-is-listed-unless-it-happened-later
+  (is (= ["kill (primaries)"]
+         (scenarios/untested test-map #{:kill}
+                             (serial [:nemesis :kill :primaries {:value :not-now}]
+                                     [:nemesis :kill :one {:value :not-now}]
+                                     [:nemesis :kill :one {:value {"n1" :killed}}])))))
