@@ -54,6 +54,7 @@ final class ScheduleParser {
   private static final Pattern LASTING = Pattern.compile("(.+?)\\s+for\\s+(\\d+(?:\\.\\d+)?)s?");
   private static final Pattern REPEAT = Pattern.compile("repeat\\s+(\\d+(?:\\.\\d+)?)s?");
 
+  private static final String FIXED_LENGTH = " (no line ends a fault that has a \"for\")";
   private static final int MAX_NAMED_LINES = 10;
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\u200b\\ufeff]+");
 
@@ -299,13 +300,11 @@ final class ScheduleParser {
           .forEach(
               node ->
                   remarks.add(
-                      "%s %s%sdoes nothing: no %s of %s without \"for\" lasts until then"
-                          .formatted(verb, node, at, begin, node)));
+                      "%s %s%sdoes nothing: no %s of %s lasts until then%s"
+                          .formatted(verb, node, at, begin, node, FIXED_LENGTH)));
     } else if (ended.isEmpty()) {
       remarks.add(
-          line.text()
-              + at
-              + "does nothing: no fault that it could end lasts until then without \"for\"");
+          line.text() + at + "does nothing: no matching fault lasts until then" + FIXED_LENGTH);
     } else if (verb.equals("heal") && words.size() > 1 && !HealLine.hasTargets(words)) {
       remarks.add(line.text() + at + "names no node or link, so it heals everything");
     }

@@ -135,6 +135,7 @@ final class ScheduleParserTest {
 
   @Test
   void linesThatCanDoNothingAreTold() {
+    String fixed = " (no line ends a fault that has a \"for\")";
     String schedule =
         """
         ariadne schedule 1
@@ -151,10 +152,10 @@ final class ScheduleParserTest {
         """;
     assertThat(FaultSchedule.parse(schedule, 10_000).remarks())
         .containsExactly(
-            "start n1 at 1.5 s does nothing: no kill of n1 without \"for\" lasts until then",
-            "start n1 at 2.25 s does nothing: no kill of n1 without \"for\" lasts until then",
-            "start n1 at 4 s does nothing: no kill of n1 without \"for\" lasts until then",
-            "resume n1 at 7 s does nothing: no pause of n1 without \"for\" lasts until then",
+            "start n1 at 1.5 s does nothing: no kill of n1 lasts until then" + fixed,
+            "start n1 at 2.25 s does nothing: no kill of n1 lasts until then" + fixed,
+            "start n1 at 4 s does nothing: no kill of n1 lasts until then" + fixed,
+            "resume n1 at 7 s does nothing: no pause of n1 lasts until then" + fixed,
             "kill n3 at 10 s never happens: the test ends at 10 s");
     assertThat(FaultSchedule.parse(schedule + "seed 1\n", 20_000).remarks()).isEmpty();
     assertThatThrownBy(() -> FaultSchedule.parse(schedule, 500))

@@ -86,7 +86,8 @@ public final class ExerciseMeter {
   /**
    * Measures a test.
    *
-   * @param faults that have ended, with times of the test
+   * @param faults that may explain an outage, with times of the test; only effective ones are
+   *     counted
    * @param elections as {@link Exercise} has them
    * @param restarts that were observed
    */
@@ -106,12 +107,13 @@ public final class ExerciseMeter {
     boolean tooLittle = (double) meter.served.cardinality() / windows < LEAST_PART * possible;
     meter.served.andNot(meter.silences.silent());
     meter.stalled.andNot(meter.served);
+    List<NemesisEvent> counted = faults.stream().filter(it -> it.notReal().isEmpty()).toList();
     return new Exercise(
         (double) meter.served.cardinality() / Math.max(1, windows - meter.stalled.cardinality()),
         majority,
         tooLittle,
-        faults.size(),
-        (int) faults.stream().filter(fault -> !meter.unmet.contains(fault.startNanos())).count(),
+        counted.size(),
+        (int) counted.stream().filter(fault -> !meter.unmet.contains(fault.startNanos())).count(),
         elections,
         restarts,
         meter.silences.servedShare(),

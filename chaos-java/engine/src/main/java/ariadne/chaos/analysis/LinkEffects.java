@@ -36,8 +36,16 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
         event.mechanism(),
         event.startNanos(),
         event.endNanos(),
-        event.fault().kind().label() + " had no effect: " + reason,
+        event.fault().kind().label()
+            + (traffic.usesLinks() ? " leaked: " : " had no effect: ")
+            + reason,
         event.cause());
+  }
+
+  /** Whether the fault may explain an outage. A leaking cut still stops what uses the proxies. */
+  public boolean mayHaveHindered(NemesisEvent judged) {
+    return judged.notReal().isEmpty()
+        || traffic.usesLinks() && !judged.fault().links().cuts().isEmpty();
   }
 
   /** Whether nodes could still reach each other on these links while the lab cut them. */
@@ -53,7 +61,10 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
         judged.stream().filter(it -> it.fault().kind() == FaultKind.PARTITION).toList();
     return cuts.stream().noneMatch(it -> it.notReal().isEmpty())
             && cuts.stream().anyMatch(it -> isBypassed(it.fault().links()))
-        ? Optional.of("the partitions had no effect, because " + bypass())
+        ? Optional.of(
+            (traffic.usesLinks() ? "every partition leaked" : "the partitions had no effect")
+                + ", because "
+                + bypass())
         : Optional.empty();
   }
 
@@ -64,9 +75,20 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
           "the lab saw no traffic between the nodes, so faults of their links had no effect"
               + (hasProxies ? "; if they do talk to each other, " + REMEDY : ""));
     }
-    return traffic.usesLinks() && traffic.directLinks().isEmpty()
-        ? Optional.empty()
-        : Optional.of(bypass());
+    if (!traffic.usesLinks() || !traffic.directLinks().isEmpty()) {
+      return Optional.of(bypass());
+    }
+    return udpPort()
+        .map(
+            it ->
+                it.node()
+                    + " has UDP port "
+                    + it.port()
+                    + ", which no proxy cuts; if the nodes talk by UDP, use --lab namespaces");
+  }
+
+  private Optional<PeerTraffic.SidePort> udpPort() {
+    return traffic.sidePorts().stream().filter(it -> it.protocol().equals("UDP")).findFirst();
   }
 
   private String bypass() {
@@ -76,7 +98,7 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
             .map(link -> link.from() + " and " + link.to() + " connected directly")
             .orElseGet(
                 () -> {
-                  PeerTraffic.SidePort port = traffic.sidePorts().getFirst();
+                  PeerTraffic.SidePort port = udpPort().orElse(traffic.sidePorts().getFirst());
                   return "none used them, and "
                       + port.node()
                       + " used "
@@ -84,6 +106,10 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
                       + " port "
                       + port.port();
                 });
-    return "the nodes bypassed the proxies (" + evidence + "); " + REMEDY;
+    return (traffic.directLinks().isEmpty() ? "the nodes apparently" : "the nodes")
+        + " bypassed the proxies ("
+        + evidence
+        + "); "
+        + REMEDY;
   }
 }

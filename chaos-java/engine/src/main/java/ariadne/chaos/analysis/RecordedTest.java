@@ -7,9 +7,9 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import ariadne.faults.FailoverCounts;
@@ -38,7 +38,7 @@ public record RecordedTest(
     List<String> missedEvents,
     List<SkippedFault> skippedFaults,
     FailoverCounts failovers,
-    List<FailoverWatch.LinkFreeze> freezes,
+    List<TimeSpan> freezes,
     LinkEffects links,
     LabDelays delays,
     Map<String, Long> events,

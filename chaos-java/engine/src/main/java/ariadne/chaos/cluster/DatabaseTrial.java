@@ -43,6 +43,7 @@ public final class DatabaseTrial {
   /** The errors that were printed while the nodes were starting, without their numbers. */
   private final Set<String> startErrors = new HashSet<>();
 
+  private long mayLagSeconds;
   private int problems;
   private String lastLine = "";
 
@@ -54,6 +55,12 @@ public final class DatabaseTrial {
     this.labs = labs;
     this.directory = directory;
     this.output = output;
+  }
+
+  /** Gives the nodes so much longer to show a write. */
+  public DatabaseTrial allowingLag(long seconds) {
+    mayLagSeconds = seconds;
+    return this;
   }
 
   /**
@@ -95,7 +102,7 @@ public final class DatabaseTrial {
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
       ReplicationCheck replication =
-          new ReplicationCheck(lab.nodes(), cluster::connect, new RoundClock(), 0);
+          new ReplicationCheck(lab.nodes(), cluster::connect, new RoundClock(), mayLagSeconds);
       int node = 0;
       Database client = cluster.connect(lab.nodes().getFirst());
       try {

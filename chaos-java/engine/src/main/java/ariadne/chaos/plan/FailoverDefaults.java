@@ -27,16 +27,12 @@ public final class FailoverDefaults {
 
   /** A multiple of the number of nodes, so that a client stays with its node after a timeout. */
   public static int concurrency(Target target, int nodes) {
-    int clients = hasCostlyClients(target) ? PROCESS_CLIENTS : CLIENTS;
+    int clients = target.program().hasCostlyClients() ? PROCESS_CLIENTS : CLIENTS;
     return nodes < 1 ? clients : Math.ceilDiv(clients, nodes) * nodes;
   }
 
   public static int rate(Target target) {
-    return hasCostlyClients(target) ? PROCESS_RATE : RATE;
-  }
-
-  private static boolean hasCostlyClients(Target target) {
-    return target.program().clients() != null && !target.program().clients().isLightweight();
+    return target.program().hasCostlyClients() ? PROCESS_RATE : RATE;
   }
 
   /** The default faults. The clocks of remote machines are set only on request. */

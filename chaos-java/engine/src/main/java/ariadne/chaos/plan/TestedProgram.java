@@ -97,4 +97,11 @@ public record TestedProgram(
         startOrder,
         timing);
   }
+
+  /**
+   * Whether each client is a process, a JDBC connection or a user's class, and not just a socket.
+   */
+  public boolean hasCostlyClients() {
+    return clients != null && !clients.isLightweight();
+  }
 }

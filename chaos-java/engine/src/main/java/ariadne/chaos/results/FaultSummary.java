@@ -5,6 +5,7 @@ import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultKind;
@@ -61,8 +62,7 @@ record FaultSummary(JudgedTest result) {
             : "%d seen%s (slowest recovery: %s)"
                 .formatted(
                     counts.failovers(), isolations, seconds(counts.slowestMillis() * 1_000_000));
-    long frozenNanos =
-        result.recorded().freezes().stream().mapToLong(it -> it.endNanos() - it.startNanos()).sum();
+    long frozenNanos = result.recorded().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
     return Optional.of(
         seen
             + (frozenNanos == 0

@@ -13,6 +13,7 @@ import java.util.List;
  * @param target the folder of the tested programs; empty if there is none
  * @param options of {@code ./ariadne test}, without target, time limit, seed and faults
  * @param asksForServed whether the test required a minimum availability
+ * @param hasImpliedLevel whether it is from before 0.6, when the paces of hunts implied their level
  */
 public record StoredSettings(
     String name,
@@ -25,7 +26,8 @@ public record StoredSettings(
     long seconds,
     long seed,
     String options,
-    boolean asksForServed) {
+    boolean asksForServed,
+    boolean hasImpliedLevel) {
   static final String FILE = "test.edn";
 
   /**
@@ -48,6 +50,7 @@ public record StoredSettings(
         test.number("time-limit"),
         test.number("seed"),
         test.text("options"),
-        test.has("served"));
+        test.has("served"),
+        !test.has("level"));
   }
 }

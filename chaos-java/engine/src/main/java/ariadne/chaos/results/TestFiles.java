@@ -48,6 +48,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     map.put(Keyword.of("nemesis"), plan.nemeses());
     map.put(Keyword.of("seed"), plan.seed());
     map.put(Keyword.of("snapshot-blocks"), (long) plan.snapshotBlocks());
+    map.put(Keyword.of("level"), plan.level().label());
     map.put(Keyword.of("lab"), lab.name());
     map.put(Keyword.of("mutant"), plan.mutant().isEmpty() ? null : plan.mutant());
     map.put(Keyword.of("command"), plan.command());

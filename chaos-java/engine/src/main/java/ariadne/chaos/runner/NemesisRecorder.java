@@ -17,6 +17,7 @@ import ariadne.chaos.nemesis.NemesisRunner;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
@@ -219,8 +220,10 @@ final class NemesisRecorder implements NemesisListener {
     return failover.map(FailoverWatch::counts).orElse(FailoverCounts.NONE);
   }
 
-  List<FailoverWatch.LinkFreeze> freezes() {
-    return failover.map(FailoverWatch::freezes).orElse(List.of());
+  List<TimeSpan> freezes() {
+    return failover.map(FailoverWatch::freezes).orElse(List.of()).stream()
+        .map(it -> new TimeSpan(it.startNanos(), it.endNanos()))
+        .toList();
   }
 
   synchronized List<SkippedFault> skipped() {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** Measures the lab's own delays by how late a thread wakes that is scheduled like a client. */
+/** Measures the lab's own delays by how late a sleeping thread wakes. */
 final class StallMeter implements AutoCloseable {
   private static final long PERIOD_NANOS = 50_000_000;
 
@@ -18,10 +18,16 @@ final class StallMeter implements AutoCloseable {
 
   private final TestClock clock;
   private final Deque<TimeSpan> stalls = new ConcurrentLinkedDeque<>();
-  private final Thread thread = Thread.ofVirtual().name("stall meter").unstarted(this::run);
+  private final Thread thread;
   private volatile long dueNanos = Long.MAX_VALUE;
 
-  StallMeter(TestClock clock) {
+  /**
+   * @param isVirtual whether to wait with the clients' virtual threads. Code of a user can block
+   *     all of those while it waits for the database, which is no stall of the lab
+   */
+  StallMeter(TestClock clock, boolean isVirtual) {
+    Thread.Builder builder = isVirtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    this.thread = builder.name("stall meter").unstarted(this::run);
     this.clock = clock;
   }
 

@@ -119,7 +119,7 @@ final class TestRunner {
     this.workload = workload;
     this.clock = clock;
     this.recorder = new HistoryRecorder(clock);
-    this.stalls = new StallMeter(clock);
+    this.stalls = new StallMeter(clock, !plan.program().hasCostlyClients());
     this.output = output;
     this.roundRuns = roundRuns;
     this.supervisor = new Supervisor(plan, lab, serving.prober(), clock, this::event);
@@ -341,7 +341,7 @@ final class TestRunner {
     int restarts = (int) runs.stream().filter(run -> run.startNanos() > 0).count();
     return ExerciseMeter.measure(
         ops,
-        faults.stream().filter(fault -> fault.notReal().isEmpty()).toList(),
+        faults.stream().filter(links::mayHaveHindered).toList(),
         lab.nodes(),
         leaders.isEmpty() ? Exercise.UNKNOWN : leaders.size() - 1,
         restarts,

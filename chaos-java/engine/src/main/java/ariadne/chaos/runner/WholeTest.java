@@ -264,7 +264,7 @@ public final class WholeTest {
     new TestSummary(judged)
         .caveats().without(output.caveats()).warnings().stream()
             .filter(it -> !judged.recorded().missedEvents().contains(it))
-            .forEach(it -> output.print("warning", it));
+            .forEach(it -> output.print("warning", "in round " + (round.number() + 1) + ": " + it));
     return true;
   }
 }

@@ -50,5 +50,7 @@ final class LinkEffectsTest {
     assertThat(judged).filteredOn(it -> it.notReal().isEmpty()).hasSize(counted);
     assertThat(effects.leakingCuts(judged).isPresent()).isEqualTo(isUnknown);
     assertThat(effects.leakingCuts(List.of())).isEmpty();
+    assertThat(judged).extracting(effects::mayHaveHindered).containsOnly(usesProxies);
+    assertThat(effects.remark().isEmpty()).isEqualTo(usesProxies && direct.isEmpty() && !hasUdp);
   }
 }

@@ -65,7 +65,7 @@ final class FaultLookTest {
             null,
             new HistoryRecorder(() -> nanos),
             () -> nanos,
-            new StallMeter(new RoundClock()),
+            new StallMeter(new RoundClock(), false),
             told::add);
   }
 

@@ -14,7 +14,7 @@ public final class InterruptHandler {
   private static final long ECHO_NANOS = 250_000_000;
 
   private static volatile boolean hasCaller;
-  private static volatile boolean wasCancelled;
+  private static volatile boolean wasInterrupted;
 
   private InterruptHandler() {}
 
@@ -30,7 +30,7 @@ public final class InterruptHandler {
    * Whether SIGINT has cut short the work for another command, which must not count it as a pass.
    */
   public static boolean wasCancelled() {
-    return wasCancelled;
+    return wasInterrupted && hasCaller;
   }
 
   /** The first SIGINT runs {@code action}. The second one closes all labs and exits. */
@@ -39,7 +39,7 @@ public final class InterruptHandler {
     onEach(
         () -> {
           if (firstNanos.compareAndSet(null, System.nanoTime())) {
-            wasCancelled = hasCaller;
+            wasInterrupted = true;
             action.run();
           } else if (!hasCaller && System.nanoTime() - firstNanos.get() > ECHO_NANOS) {
             // What fails from now on fails because of the exit. Nobody needs to read it.
@@ -49,7 +49,7 @@ public final class InterruptHandler {
             System.exit(EXIT_CODE);
           }
         });
-    if (wasCancelled) { // The signal came between two rounds.
+    if (wasInterrupted) { // The signal came between two rounds.
       action.run();
     }
   }

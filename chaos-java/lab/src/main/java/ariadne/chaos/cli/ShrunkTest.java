@@ -81,13 +81,14 @@ final class ShrunkTest {
       TestListener listener,
       int finding) {
     this.test = test;
-    this.spec =
+    TestSpec parsed =
         TestOptions.parse(ShellQuotes.split(test.options()))
             .target(test.target())
             .nemesis("none")
             .seed(test.seed())
             .store(test.result().directory().resolve("shrink-tests"))
             .resolve();
+    this.spec = parsed.isHunted() && test.hasImpliedLevel() ? parsed.atHuntLevel() : parsed;
     this.output = output;
     this.starter = starter;
     this.listener = listener;

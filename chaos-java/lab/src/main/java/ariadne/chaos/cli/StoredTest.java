@@ -21,7 +21,8 @@ record StoredTest(
     long seed,
     int seconds,
     List<String> nodes,
-    FaultSchedule schedule) {
+    FaultSchedule schedule,
+    boolean hasImpliedLevel) {
   /**
    * Reads the folder of a test.
    *
@@ -43,8 +44,8 @@ record StoredTest(
           test.seed(),
           seconds,
           test.nodes(),
-          FaultSchedule.parse(
-              Files.readString(directory.resolve("schedule.txt")), seconds * 1000L));
+          FaultSchedule.parse(Files.readString(directory.resolve("schedule.txt")), seconds * 1000L),
+          test.hasImpliedLevel());
     } catch (ArithmeticException | IllegalArgumentException e) {
       throw new BadInput("the files in " + directory + " can't be read: " + e.getMessage());
     }

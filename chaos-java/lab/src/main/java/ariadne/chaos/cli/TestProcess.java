@@ -35,6 +35,8 @@ public final class TestProcess {
   /** In the environment of a test: the file into which it writes the name of its folder. */
   private static final String RESULT = "ARIADNE_RESULT";
 
+  private static volatile boolean wasInterrupted;
+
   private TestProcess() {}
 
   private static void stopAll() {
@@ -47,6 +49,7 @@ public final class TestProcess {
 
   /** Sends SIGINT to the running tests, which then check what they have recorded. */
   static void interruptAll() {
+    wasInterrupted = true;
     RUNNING.forEach(
         test -> SystemTool.attempt(List.of("/bin/sh", "-c", "kill -INT " + test.pid())));
   }
@@ -58,8 +61,9 @@ public final class TestProcess {
    */
   static TestResult runReporting(TestSpec test, Consumer<RunResult> listener)
       throws IOException, InterruptedException {
-    return run(
-        LabLauncher.child(LabLauncher.arguments(test)), test.command(), test.store(), listener);
+    ProcessBuilder child = LabLauncher.child(LabLauncher.arguments(test));
+    // Only its output says whether a cancelled test has restored the user's machines.
+    return run(child, test.command(), test.store(), listener, test.hosts().isRemote());
   }
 
   /** Runs a test and blocks until it has ended, as {@link #run(TestSpec)} does. */
@@ -104,14 +108,18 @@ public final class TestProcess {
       throws IOException, InterruptedException {
     JvmExit.blockIfBegun();
     try {
-      return run(builder, description, store, result -> {});
+      return run(builder, description, store, result -> {}, false);
     } finally {
       JvmExit.blockIfBegun(); // A test that the exit has ended says nothing about the database.
     }
   }
 
   private static TestResult run(
-      ProcessBuilder builder, String description, Path store, Consumer<RunResult> listener)
+      ProcessBuilder builder,
+      String description,
+      Path store,
+      Consumer<RunResult> listener,
+      boolean printsIfCancelled)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     Files.createDirectories(store);
@@ -130,6 +138,9 @@ public final class TestProcess {
       RUNNING.remove(process);
     }
     String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    if (printsIfCancelled && (wasInterrupted || JvmExit.hasBegun())) {
+      System.out.print(output);
+    }
     String directory = Files.readString(result);
     Files.delete(log);
     Files.delete(result);

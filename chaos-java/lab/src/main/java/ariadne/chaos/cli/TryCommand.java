@@ -9,7 +9,6 @@ import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.OwnTarget;
-import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
@@ -67,17 +66,19 @@ public final class TryCommand implements Subcommand {
         () -> LocalLabChoice.of("auto"),
         DataDisks.ORDINARY,
         arguments,
-        labs -> tryIn(labs, tried.program()));
+        labs -> tryIn(labs, tried));
   }
 
-  private int tryIn(LabFactory labs, TestedProgram program)
-      throws IOException, InterruptedException {
+  private int tryIn(LabFactory labs, Target tried) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("ariadne-try");
     try (TestOutput output = TestOutput.ofSystem()) {
       if (labs.name().equals("proxy")) { // A fixed port fails there; the reason has the remedy.
         output.print("lab", labs.name() + ": " + labs.reason());
       }
-      boolean works = new DatabaseTrial(program, labs, directory, output).run(nodes);
+      boolean works =
+          new DatabaseTrial(tried.program(), labs, directory, output)
+              .allowingLag(tried.contract().mayLagSeconds())
+              .run(nodes);
       if (works) {
         FileTrees.delete(directory);
       }

@@ -61,14 +61,18 @@ public final class HuntSummary {
     return result;
   }
 
-  /** Stores the findings of a hunt that an error or a signal has ended, with an unknown verdict. */
+  /** Stores the findings of a hunt that an error or a signal has ended. It never passes. */
   public static JsonResult writeUnfinished(
       HuntRecord record, Path folder, String reason, TestOutput output) throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
+    Validity validity =
+        summary.validity() == Validity.INVALID ? Validity.INVALID : Validity.UNKNOWN;
     ReportVerdict verdict =
         new ReportVerdict(
-            VerdictKind.UNKNOWN, "Unfinished hunt", "The hunt did not finish: " + reason);
-    return summary.store(summary.report(verdict), Validity.UNKNOWN, output);
+            VerdictKind.valueOf(validity.name()),
+            "Unfinished hunt",
+            "The hunt did not finish: " + reason);
+    return summary.store(summary.report(verdict), validity, output);
   }
 
   private RunReport report(ReportVerdict verdict) {

@@ -71,7 +71,8 @@ final class ShrunkTestTest {
             1,
             10,
             List.of("n1", "n2", "n3"),
-            faults);
+            faults,
+            false);
     List<String> lines = new ArrayList<>();
     TestProcess.TestStarter starter =
         spec -> {
