@@ -139,6 +139,10 @@ final class PatchedProcess implements Closeable {
    */
   boolean change(WallClock clock, boolean mayStop) throws IOException {
     boolean changed = !clock.equals(shown);
+    boolean isLookDue = mayStop && System.nanoTime() - nextLookNanos > 0;
+    if (changed || isLookDue) {
+      requireSameMemory();
+    }
     if (changed) {
       for (SettingPlace place : settings) {
         place.change(memory, clock);
@@ -147,12 +151,21 @@ final class PatchedProcess implements Closeable {
     } else {
       memory.read(settings.getFirst().address(), 1);
     }
-    if (mayStop && System.nanoTime() - nextLookNanos > 0) {
+    if (isLookDue) {
       int before = settings.size();
       patch(clock);
       changed |= settings.size() > before;
     }
     return changed;
+  }
+
+  /** The memory of a vforked child is its parent's, so it stays readable after the child's exec. */
+  private void requireSameMemory() throws IOException {
+    try (ProcessMemory current = new ProcessMemory(pid)) {
+      if (!settings.getFirst().isThere(current)) {
+        throw new IOException("the process executes another program");
+      }
+    }
   }
 
   @Override
