@@ -9,14 +9,16 @@
 
 (def file-name "statuses.edn")
 (def ^:private poll-millis 250)
+(def ^:private max-error-millis "A slower answer, as after a pause, would look like skew." 10)
 
 (defn- sample [cluster node now]
   (let [sent (System/currentTimeMillis)
         {:strs [wall-millis] :as status} (chains/status cluster node)
         reading (when wall-millis
-                  (effects/clock-reading sent (parse-long wall-millis) (System/currentTimeMillis)))]
+                  (effects/clock-reading sent (parse-long wall-millis) (System/currentTimeMillis)))
+        precise? (some-> reading :error (<= max-error-millis))]
     (cond-> {:node node, :time (now), :up? (some? status)}
-      reading                (assoc :offset (long (:offset reading)))
+      precise?               (assoc :offset (long (:offset reading)))
       (chains/leads? status) (assoc :ballot (status "leads")))))
 
 (defn record!

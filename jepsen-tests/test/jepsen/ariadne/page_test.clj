@@ -4,10 +4,13 @@
    [clojure.java.io :as io]
    [clojure.string :as str]
    [clojure.test :refer [deftest is]]
+   [jepsen.ariadne.chains :as chains]
+   [jepsen.ariadne.effects :as effects]
    [jepsen.ariadne.histories :as histories]
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page :as page]
-   [jepsen.ariadne.page-faults :as page-faults])
+   [jepsen.ariadne.page-faults :as page-faults]
+   [jepsen.ariadne.statuses :as statuses])
   (:import
    (java.nio.file Files)
    (java.nio.file.attribute FileAttribute)))
@@ -126,3 +129,9 @@
                          [:nemesis :reset-clock ["n1"]]))
               .clockReadings
               (map #(.offsetMillis %))))))
+
+(deftest a-slow-answer-gives-no-clock-offset
+  (doseq [[error offset] [[10 445] [11 nil]]]
+    (with-redefs [chains/status (constantly {"wall-millis" "1"})
+                  effects/clock-reading (constantly {:offset 445.0, :error error})]
+      (is (= offset (:offset (#'statuses/sample nil "n1" (constantly 0))))))))
