@@ -55,6 +55,14 @@ final class JudgeTest {
   }
 
   @Test
+  void leakingCutsPreventAPassButHideNoAnomaly() {
+    HostState host = new HostState(1, 2, 0, "", false).withLeakingCuts(Optional.of("a bypass"));
+    assertThat(new Scenario().on(host).verdict()).isEqualTo("unknown");
+    assertThat(new Scenario().on(host).checked(check(Validity.INVALID), List.of()).verdict())
+        .startsWith("invalid");
+  }
+
+  @Test
   void weakEvidenceNeitherPassesNorFails() {
     assertThat(new Scenario().available(0, true).verdict()).isEqualTo("unknown");
     assertThat(new Scenario().checked(check(Validity.UNKNOWN), List.of()).verdict())
