@@ -96,7 +96,7 @@
        (map-indexed #(assoc %2 :index %1))
        vec))
 
-(defn- during? [{:keys [start end]} [invocation completion]]
+(defn during? [{:keys [start end]} [invocation completion]]
   (<= start (:time invocation) (:time completion) end))
 
 (defn mechanism

@@ -1,6 +1,7 @@
 (ns jepsen.ariadne.scenarios
   "Finds the scenarios that a test planned, but that never happened. Needs no Jepsen."
   (:require
+   [jepsen.ariadne.conversions :as conversions]
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.effects :as effects]
    [jepsen.ariadne.fault-text :as fault-text]))
@@ -20,11 +21,27 @@
   (when-let [measured (and (= :bump-clock f) (<= start nanos end) (get effect node))]
     (and (effects/shifted? measured) (<= (:expected measured) (- min-rewind-millis)))))
 
-(defn- rewound-leader-isolated? [nodes faults]
-  (seq (for [{:keys [kind op start]} faults
+(defn- updated-during?
+  "An isolated leader can only become stale if the other nodes accept an update."
+  [fault history]
+  (some (fn [[_ {:keys [type f]} :as call]]
+          (and (= :ok type) (not= :read f) (coverage/during? fault call)))
+        (conversions/calls history)))
+
+(defn- while-running
+  "Ends a partition where the node was killed or paused."
+  [cut node faults]
+  (reduce #(update %1 :end min (:requested %2)) cut
+          (filter (fn [{:keys [kind op end]}]
+                    (and (#{:kill :pause} kind) (get (:value op) node) (< (:start cut) end)))
+                  faults)))
+
+(defn- rewound-leader-isolated? [nodes faults history]
+  (seq (for [{:keys [kind op start] :as fault} faults
              :when (= :partition kind)
              leader (isolated-leaders nodes op)
-             :when (some #(rewound? % leader start) faults)]
+             :when (and (some #(rewound? % leader start) faults)
+                        (updated-during? (while-running fault leader faults) history))]
          leader)))
 
 (defn- always-postponed [history]
@@ -39,7 +56,7 @@
         tested (set (map coverage/mechanism faults))]
     (distinct
       (concat (when (and (requested :clock) (requested :partition)
-                         (not (rewound-leader-isolated? nodes faults)))
+                         (not (rewound-leader-isolated? nodes faults history)))
                 ["isolating the leader with its clock set back"])
               (when (and (tested :drift) (not (tested :jump))) ["clock jumps"])
               (when (and (tested :jump) (not (tested :drift))) ["clock drift"])

@@ -21,13 +21,16 @@
 (deftest a-pass-says-if-no-leader-was-isolated-with-its-clock-set-back
   (are [listed? calls]
        (= listed? (->> {:valid? true, :coverage {:by-fault {:clock {}, :partition {}}}}
-                       (brief/limits test-map (apply serial calls))
+                       (brief/limits test-map (apply serial (conj calls [:ok :write 1])))
                        first
                        second
                        (re-find #"^isolating the leader")
                        some?))
        false [rewind (isolate-n1 "n1" 0)]
+       false [rewind (isolate-n1 "n1" 0) [:nemesis :pause {"n2" :paused}]]
+       true  [rewind (isolate-n1 "n1" 0) [:nemesis :pause {"n1" :paused}]]
        true  []
+       true  [rewind (isolate-n1 "n1" 0) [:ok :read 1] [:nemesis :stop-partition :healed]]
        true  [rewind [:nemesis :start-partition :not-now]]
        true  [rewind (isolate-n1 "n1" 1)]
        true  [rewind (isolate-n1 "n2" 0)]
