@@ -216,7 +216,8 @@ public final class FailoverDraw {
   /** A step back makes a lease that the wall clock measures outlast the failover. */
   private Fault clockStep(long failoverMillis) {
     List<FaultShape> allowed = shapes.get(FaultKind.CLOCK);
-    if (!allowed.contains(new FaultShape(ClockShape.JUMP.label()))) {
+    boolean namesShapes = !allowed.equals(NemesisChoice.of(FaultKind.CLOCK, List.of()).shapes());
+    if (namesShapes && !allowed.contains(new FaultShape(ClockShape.JUMP.label()))) {
       return FaultKind.CLOCK.traits().draw(oneOf(allowed), minority, List.of(), random);
     }
     long millis = Math.max(MIN_CLOCK_STEP_MILLIS, 4 * failoverMillis);

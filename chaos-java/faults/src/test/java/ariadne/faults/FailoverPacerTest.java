@@ -304,4 +304,13 @@ final class FailoverPacerTest {
     assertThat(pacer.counts(4_000))
         .isEqualTo(new FailoverCounts(1, 1, 2_000 - stallMillis, failovers, 2_000));
   }
+
+  @ParameterizedTest
+  @CsvSource({"clock, jump", "clock:jump, jump", "clock:drift, drift"})
+  void clocksStepUnlessOtherShapesAreNamed(String clock, String shape) {
+    assertThat(new ModelCluster(pacer(1, "partition," + clock, THREE, false), THREE, 300).faults())
+        .filteredOn(it -> it.kind() == FaultKind.CLOCK)
+        .extracting(Fault::shape)
+        .containsOnly(shape);
+  }
 }
