@@ -46,16 +46,19 @@ final class FailoverSigns {
 
   /** The shortest wait for a write that counts as an outage. */
   long outageMillis() {
+    // Most recent writes may have waited for the last election, so only the fast ones are usual.
+
     return Math.max(
         MIN_FAILOVER_MILLIS,
-        UNUSUAL_GAPS * median(ObservedWrite::gapMillis) + 2 * median(ObservedWrite::latencyMillis));
+        UNUSUAL_GAPS * quantile(ObservedWrite::gapMillis, 0.5)
+            + 2 * quantile(ObservedWrite::latencyMillis, 0.1));
   }
 
-  private long median(ToLongFunction<ObservedWrite> figure) {
+  private long quantile(ToLongFunction<ObservedWrite> figure, double share) {
     return recent.stream()
         .mapToLong(figure)
         .sorted()
-        .skip(Math.max(0, recent.size() - 1) / 2)
+        .skip((long) (Math.max(0, recent.size() - 1) * share))
         .findFirst()
         .orElse(0);
   }
