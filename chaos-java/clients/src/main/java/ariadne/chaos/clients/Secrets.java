@@ -91,6 +91,9 @@ public final class Secrets {
 
   /** Replaces each secret in a message, and each piece of one, by asterisks. */
   public static String mask(String text) {
+    if (VALUES.isEmpty()) {
+      return text;
+    }
     String lowerCase = text.toLowerCase(Locale.ROOT);
     String quoted =
         VALUES.values().stream()

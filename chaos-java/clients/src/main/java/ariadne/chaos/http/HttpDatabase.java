@@ -166,7 +166,7 @@ final class HttpDatabase implements Database {
   }
 
   private HttpAnswer noted(HttpAnswer answer) {
-    rawAnswer = transport.lastExchange().answer().intern(); // Most are equal, and all are kept.
+    rawAnswer = answer.shown().intern(); // Most are equal, and all are kept.
     return answer;
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
@@ -23,7 +24,10 @@ final class HttpTransport {
   private final HttpApi api;
   private final HttpPool pool;
   private final ClientSite site;
-  private Exchange lastExchange;
+
+  /** Formats the request only if somebody asks for it. */
+  private Supplier<Exchange> lastExchange = () -> null;
+
   private String responder;
 
   HttpTransport(HttpApi api, HttpPool pool, ClientSite site) {
@@ -33,7 +37,7 @@ final class HttpTransport {
   }
 
   Exchange lastExchange() {
-    return lastExchange;
+    return lastExchange.get();
   }
 
   /** The node that gave the last final response; null if there was none. */
@@ -89,13 +93,13 @@ final class HttpTransport {
                 new String(response.body(), StandardCharsets.UTF_8),
                 values,
                 response.headers());
-        lastExchange = new Exchange(template.text(values), answer.shown());
+        lastExchange = () -> new Exchange(template.text(values), answer.shown());
         responder = site.nodeNames().get(uri.getRawAuthority());
         return answer;
       }
       throw new NoHttpAnswer("more than " + MAX_REDIRECTS + " redirects", false);
     } catch (NoHttpAnswer e) {
-      lastExchange = new Exchange(template.text(values), e.getMessage());
+      lastExchange = () -> new Exchange(template.text(values), e.getMessage());
       throw e;
     }
   }

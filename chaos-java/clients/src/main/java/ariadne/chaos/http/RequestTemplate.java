@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * suffix {@code :base64} encodes any of them.
  */
 record RequestTemplate(String method, String path, String body) {
+  private static final Pattern FORM = Pattern.compile("[\\w.-]+=[^\\s]*");
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{(key|old|value|version)(:base64)?}");
 
@@ -69,7 +70,7 @@ record RequestTemplate(String method, String path, String body) {
       return Optional.empty();
     }
     return Optional.of(
-        sample.matches("(?s)[{\\[\"].*") && JsonValues.isJson(sample)
+        "{[\"".indexOf(sample.charAt(0)) >= 0 && JsonValues.isJson(sample)
             ? "application/json"
             : isForm() ? "application/x-www-form-urlencoded" : "text/plain");
   }
@@ -79,7 +80,7 @@ record RequestTemplate(String method, String path, String body) {
   }
 
   private boolean isForm() {
-    return body.matches("[\\w.-]+=[^\\s]*");
+    return FORM.matcher(body).matches();
   }
 
   String path(RequestValues values) {

@@ -101,7 +101,7 @@ public final class AnyCluster implements ClusterUnderTest {
         program.answerMillis(),
         addresses,
         names,
-        () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
+        breaks(node) < 0 ? () -> 0 : () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
         this::remark);
   }
 

@@ -22,6 +22,9 @@ record MappedFile(String name, long start, long end, long offset, String identit
     List<MappedFile> found = new ArrayList<>();
     for (String line :
         Files.readAllLines(Path.of("/proc/" + pid + "/maps"), StandardCharsets.ISO_8859_1)) {
+      if (!line.contains(" r-x")) {
+        continue;
+      }
       String[] words = line.split(" +", 6);
       if (words.length == 6 && words[1].startsWith("r-x")) {
         String[] ends = words[0].split("-");
