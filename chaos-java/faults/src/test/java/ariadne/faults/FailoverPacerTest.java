@@ -297,7 +297,7 @@ final class FailoverPacerTest {
         new FailoverPacer(
             1, limits, FaultTiming.STANDARD, THREE, MINUTE, (from, to) -> stallMillis);
     pacer.onWrite("", 1, 2);
-    pacer.poll(2_000).orElseThrow();
+    assertThat(pacer.poll(2_000)).isPresent();
     pacer.began(2_000);
     pacer.onWrite("", 2_001, 4_000);
 
