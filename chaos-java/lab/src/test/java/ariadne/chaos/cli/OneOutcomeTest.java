@@ -121,7 +121,7 @@ final class OneOutcomeTest {
     signalWhen("HUP", () -> read("terminal").contains("new: "));
     String folder = "store/" + place.resolve("store").toFile().list()[0];
     assertThat(process.waitFor()).isEqualTo(129);
-    assertThat(read(folder + "/results.json")).contains("\"verdict\":\"unknown", "proved");
+    assertThat(read(folder + "/results.json")).contains("\"verdict\":\"invalid", "proved");
     assertThat(read("junit.xml")).contains("cause 1", "errors=\"1\"", "a signal ended the run");
     start(hunt + " --recheck --tries=1 --env=BUG=aged");
     assertOutcome(1, folder + "/recheck", "Still fails");
