@@ -19,6 +19,11 @@ public interface ChainSource extends AutoCloseable {
   /** The newest decided block. */
   BlockId head() throws ChainException, IOException;
 
+  /** Whether nodes that did not respond may have later blocks than the head. */
+  default boolean mayLag() {
+    return false;
+  }
+
   /** Streams at least the wanted blocks that this source has. It does not check their links. */
   void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException;
 

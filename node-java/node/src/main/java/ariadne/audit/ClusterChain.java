@@ -72,6 +72,7 @@ public final class ClusterChain extends RetainedChain {
   private long decided;
   private List<Block> part = List.of();
   private SnapshotOffer offer;
+  private boolean mayLag;
 
   /**
    * Asks each node for its height.
@@ -153,6 +154,16 @@ public final class ClusterChain extends RetainedChain {
     return cluster;
   }
 
+  /** Records that no quorum has confirmed the heights of the nodes. */
+  public void onNoQuorum() {
+    mayLag = true;
+  }
+
+  @Override
+  public boolean mayLag() {
+    return mayLag;
+  }
+
   @Override
   public List<String> nodesRead() {
     return List.copyOf(nodesRead);
@@ -181,6 +192,7 @@ public final class ClusterChain extends RetainedChain {
         && height <= part.getLast().height()) {
       return part.get((int) (height - part.getFirst().height()));
     }
+    retainOffer(height);
     long nextStart = Long.MAX_VALUE;
     IOException failure = null;
     for (Endpoint node : List.copyOf(reachable)) {
@@ -208,9 +220,16 @@ public final class ClusterChain extends RetainedChain {
     return nextStart == Long.MAX_VALUE ? null : blockFrom(nextStart);
   }
 
+  /** A node retains a snapshot only for a minute after the last request for it. */
+  private void retainOffer(long height) {
+    if (offer != null && height <= offer.snapshot.height()) {
+      offer = askForSnapshot(offer.node, offer.snapshot.height()).join();
+    }
+  }
+
   /** Older nodes list no snapshots, so this tries the exact height and each node's newest. */
   @Override
-  Snapshot snapshotFrom(long height) {
+  SnapshotCopy snapshotFrom(long height) {
     List<CompletableFuture<SnapshotOffer>> offers = new ArrayList<>();
     for (Endpoint node : reachable) {
       AriadneClient client = snapshotClients.computeIfAbsent(node, connect);
@@ -223,7 +242,7 @@ public final class ClusterChain extends RetainedChain {
             .filter(each -> each != null && each.snapshot.height() >= height)
             .min(Comparator.comparingLong(each -> each.snapshot.height()))
             .orElse(null);
-    return offer == null ? null : offer.snapshot;
+    return offer == null ? null : copyOf("", offer);
   }
 
   private static CompletableFuture<SnapshotOffer> askForSnapshot(AriadneClient node, long height) {
@@ -245,9 +264,9 @@ public final class ClusterChain extends RetainedChain {
             });
   }
 
-  @Override
-  InputStream open(Snapshot snapshot) throws IOException {
-    return open(snapshot, offer.node);
+  private SnapshotCopy copyOf(String node, SnapshotOffer found) {
+    return new SnapshotCopy(
+        node, BlockId.of(found.snapshot), () -> open(found.snapshot, found.node));
   }
 
   private InputStream open(Snapshot snapshot, AriadneClient node) throws IOException {
@@ -319,9 +338,7 @@ public final class ClusterChain extends RetainedChain {
           SnapshotOffer found = askForSnapshot(client, height).join();
           if (found != null) {
             decided = Math.max(decided, found.snapshot.height());
-            copies.add(
-                new SnapshotCopy(
-                    node, BlockId.of(found.snapshot), () -> open(found.snapshot, client)));
+            copies.add(copyOf(node, found));
           } else if (listed.isPresent()) {
             problems.accept(
                 snapshotHeights().orElse(List.of()).contains(height)

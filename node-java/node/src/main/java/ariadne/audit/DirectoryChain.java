@@ -9,7 +9,6 @@ import ariadne.chain.FileSystem;
 import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Snapshot;
 import ariadne.paxos.Block;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -44,9 +43,7 @@ public final class DirectoryChain extends RetainedChain {
           StateFinding.uncompared(
               node, StateSubject.SNAPSHOT, 0, StateVerdict.DAMAGED, damage.toString()));
     }
-    return reader.snapshots().intact().reversed().stream()
-        .map(each -> new SnapshotCopy(node, BlockId.of(each), () -> open(each)))
-        .toList();
+    return reader.snapshots().intact().reversed().stream().map(this::copyOf).toList();
   }
 
   @Override
@@ -60,16 +57,17 @@ public final class DirectoryChain extends RetainedChain {
   }
 
   @Override
-  Snapshot snapshotFrom(long height) {
+  SnapshotCopy snapshotFrom(long height) {
     return reader.snapshots().intact().reversed().stream()
         .filter(snapshot -> snapshot.height() >= height)
         .findFirst()
+        .map(this::copyOf)
         .orElse(null);
   }
 
-  @Override
-  InputStream open(Snapshot snapshot) throws ChainException {
-    return reader.snapshots().read(snapshot);
+  private SnapshotCopy copyOf(Snapshot snapshot) {
+    return new SnapshotCopy(
+        reader.identity().name(), BlockId.of(snapshot), () -> reader.snapshots().read(snapshot));
   }
 
   @Override

@@ -2,7 +2,6 @@ package ariadne.audit;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.HeightRange;
-import ariadne.chain.Snapshot;
 import ariadne.paxos.Block;
 import ariadne.repair.LogReplay;
 import ariadne.repair.RestoreBlock;
@@ -18,9 +17,7 @@ abstract class RetainedChain implements ChainSource {
   abstract Block blockFrom(long height) throws ChainException, IOException;
 
   /** The lowest available snapshot at or above a height; null if there is none. */
-  abstract Snapshot snapshotFrom(long height) throws IOException;
-
-  abstract InputStream open(Snapshot snapshot) throws ChainException, IOException;
+  abstract SnapshotCopy snapshotFrom(long height) throws IOException;
 
   @Override
   public BlockId head() throws ChainException, IOException {
@@ -29,11 +26,11 @@ abstract class RetainedChain implements ChainSource {
       return BlockId.genesis(cluster());
     }
     Block block = blockFrom(height);
-    return block != null ? BlockId.of(block) : BlockId.of(snapshotCovering(height));
+    return block != null ? BlockId.of(block) : snapshotCovering(height).after();
   }
 
-  private Snapshot snapshotCovering(long missing) throws ChainException, IOException {
-    Snapshot snapshot = snapshotFrom(missing);
+  private SnapshotCopy snapshotCovering(long missing) throws ChainException, IOException {
+    SnapshotCopy snapshot = snapshotFrom(missing);
     if (snapshot == null) {
       throw new ChainException(
           "block " + missing + " is missing and no snapshot covers it; read another node");
@@ -45,24 +42,29 @@ abstract class RetainedChain implements ChainSource {
   public void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException {
     long end = Math.min(wanted.last(), decidedHeight());
     long height = wanted.first() - 1;
-    Snapshot bridge = null;
+    SnapshotCopy bridge = null;
     while (height < end) {
       Block block = blockFrom(height + 1);
       if (block != null && block.height() == height + 1) {
         visitor.onBlock(block);
         height++;
+        if (bridge != null && bridge.height() == height) {
+          bridge = snapshotCovering(height); // A later one, if the node has deleted it meanwhile.
+        }
       } else {
         bridge = snapshotCovering(block == null ? end : block.height() - 1);
         height = block == null ? bridge.height() : block.height() - 1;
-        // A running node may have taken the snapshot after this read began.
-        end = Math.min(wanted.last(), Math.max(end, bridge.height()));
+
         if (bridge.height() == 1) {
           rebuildRestoreBlock(bridge, visitor);
         }
       }
+      if (bridge != null) { // A running node may have taken the snapshot after this read began.
+        end = Math.max(end, bridge.height());
+      }
       if (bridge != null && bridge.height() == height) {
-        try (InputStream state = open(bridge)) {
-          visitor.onSnapshot(BlockId.of(bridge), state);
+        try (InputStream state = bridge.body().open()) {
+          visitor.onSnapshot(bridge.after(), state);
         }
       }
       // The visitor may have read a member's keys at a later height.
@@ -70,11 +72,11 @@ abstract class RetainedChain implements ChainSource {
     }
   }
 
-  private void rebuildRestoreBlock(Snapshot first, ChainVisitor visitor)
+  private void rebuildRestoreBlock(SnapshotCopy first, ChainVisitor visitor)
       throws ChainException, IOException {
-    try (InputStream state = open(first)) {
+    try (InputStream state = first.body().open()) {
       Block block = RestoreBlock.of(cluster(), new LogReplay(WireLimits.STANDARD).readImage(state));
-      if (block.hash().equals(first.hash())) {
+      if (block.hash().equals(first.after().hash())) {
         visitor.onBlock(block);
       }
     }

@@ -101,6 +101,7 @@ final class ClusterSession implements Closeable {
             toleratesAlarms,
             warnings);
     if (!(members instanceof Outcome.Ok)) {
+      chain.onNoQuorum();
       warnings.accept("no quorum responded, so the newest blocks may be missing");
     }
     return chain;
