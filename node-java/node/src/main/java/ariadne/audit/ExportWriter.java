@@ -18,7 +18,9 @@ final class ExportWriter implements ChainVisitor {
   static final String MAGIC = "ariadne chain export ";
   static final int FORMAT = 1;
   static final int FORMAT_WITH_COPIES = 2;
+  static final int FORMAT_SHARED = 3;
   static final int COPY = 'C';
+  static final int REFERENCE = 'R';
   static final int BLOCK = 'B';
   static final int SNAPSHOT = 'S';
   static final int STATE = 'D';
@@ -60,6 +62,15 @@ final class ExportWriter implements ChainVisitor {
     try (InputStream state = copy.body().open()) {
       writeState(state);
     }
+  }
+
+  void writeReference(BlockFile blocks) throws IOException {
+    write(
+        REFERENCE,
+        ByteBuffer.allocate(BlockFile.RECORD_BYTES)
+            .putLong(blocks.first())
+            .put(encode(blocks.last()))
+            .array());
   }
 
   private void writeState(InputStream state) throws IOException {

@@ -32,10 +32,10 @@ import java.util.regex.Pattern;
 public final class ExportedChain implements ChainSource {
   private static final Pattern VERSION = Pattern.compile(ExportWriter.MAGIC + "(\\d{1,9})\n");
   private static final Pattern HEADER = Pattern.compile(VERSION.pattern() + "([\\w.-]{1,128})\n");
-  private static final int MAX_HEADER_BYTES = 256;
+  static final int MAX_HEADER_BYTES = 256;
   private static final int MAX_COPIES = 256;
-  private static final int MAX_NAME_BYTES = 256;
-  private static final int MAX_RECORD_BYTES = WireLimits.STANDARD.frameBytes();
+  static final int MAX_NAME_BYTES = 256;
+  static final int MAX_RECORD_BYTES = WireLimits.STANDARD.frameBytes();
 
   private final Path file;
   private final String cluster;
@@ -58,7 +58,7 @@ public final class ExportedChain implements ChainSource {
     Matcher version = VERSION.matcher(start);
     Matcher header = HEADER.matcher(start);
     format = version.lookingAt() ? Integer.parseInt(version.group(1)) : ExportWriter.FORMAT;
-    if (format != ExportWriter.FORMAT && format != ExportWriter.FORMAT_WITH_COPIES) {
+    if (format < ExportWriter.FORMAT || format > ExportWriter.FORMAT_SHARED) {
       throw new ChainException(
           file + " has export format " + version.group(1) + "; use the release that wrote it");
     } else if (!header.lookingAt()) {
@@ -66,6 +66,18 @@ public final class ExportedChain implements ChainSource {
     }
     cluster = header.group(2);
     headerBytes = header.end();
+  }
+
+  private ExportedChain(Path file, String cluster) {
+    this.file = file;
+    this.cluster = cluster;
+    headerBytes = 0;
+    format = ExportWriter.FORMAT;
+  }
+
+  /** Opens the state whose first part is at this offset, even if the file's header is damaged. */
+  static InputStream stateAt(Path file, long offset) throws IOException {
+    return new ExportedChain(file, "").new ExportPass(offset);
   }
 
   @Override
@@ -81,8 +93,51 @@ public final class ExportedChain implements ChainSource {
   @Override
   public void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException {
     try (ExportPass pass = new ExportPass(0)) {
-      pass.run(visitor);
+      pass.run(visitor, blocks -> readShared(blocks, visitor));
     }
+  }
+
+  /** Whether the blocks are in {@link BlockFile}s. */
+  public boolean sharesBlocks() {
+    return format == ExportWriter.FORMAT_SHARED;
+  }
+
+  /** Lists the files that this export needs, without opening them. */
+  public List<BlockFile> blockFiles() throws ChainException, IOException {
+    List<BlockFile> files = new ArrayList<>();
+    try (ExportPass pass = new ExportPass(0)) {
+      pass.run(
+          new ChainVisitor() {
+            @Override
+            public void onBlock(Block block) {}
+
+            @Override
+            public void onSnapshot(BlockId after, InputStream state) {}
+          },
+          files::add);
+    }
+    return files;
+  }
+
+  private void readShared(BlockFile blocks, ChainVisitor visitor)
+      throws ChainException, IOException {
+    Path path = blocks.in(file.toRealPath().getParent());
+    if (!Files.exists(path)) {
+      throw new ChainException(
+          file + " needs " + path + ", which is missing; copy the directory blocks with it");
+    }
+    try (ExportPass pass = new ExportedChain(path).new ExportPass(0)) {
+      pass.run(
+          visitor,
+          nested -> {
+            throw new ChainException(path + " is not a block file");
+          });
+      ExportPass.require(pass.last.equals(blocks.last()), path + " has other blocks");
+    }
+  }
+
+  private interface BlockFileVisitor {
+    void onFile(BlockFile blocks) throws ChainException, IOException;
   }
 
   @Override
@@ -124,9 +179,7 @@ public final class ExportedChain implements ChainSource {
     int readCopies() throws IOException {
       take(headerBytes);
       int type = nextRecord();
-      for (;
-          type == ExportWriter.COPY && format == ExportWriter.FORMAT_WITH_COPIES;
-          type = nextRecord()) {
+      for (; type == ExportWriter.COPY && format != ExportWriter.FORMAT; type = nextRecord()) {
         int nameBytes = body.remaining() - ExportWriter.ID_BYTES;
         require(nameBytes > 0 && nameBytes <= MAX_NAME_BYTES, "a record has the wrong length");
         require(copies.size() < MAX_COPIES, "it has too many snapshots");
@@ -144,7 +197,7 @@ public final class ExportedChain implements ChainSource {
       return type;
     }
 
-    void run(ChainVisitor visitor) throws ChainException, IOException {
+    void run(ChainVisitor visitor, BlockFileVisitor shared) throws ChainException, IOException {
       try {
         for (int type = readCopies(); type != ExportWriter.END; type = nextRecord()) {
           if (type == ExportWriter.BLOCK) {
@@ -152,6 +205,11 @@ public final class ExportedChain implements ChainSource {
             require(block != null, "a block is malformed");
             visitor.onBlock(block);
             last = BlockId.of(block);
+          } else if (type == ExportWriter.REFERENCE && sharesBlocks()) {
+            require(body.remaining() == BlockFile.RECORD_BYTES, "a record has the wrong length");
+            BlockFile blocks = BlockFile.decode(body);
+            shared.onFile(blocks);
+            last = blocks.last();
           } else {
             require(type == ExportWriter.SNAPSHOT, "a record has an unknown type");
             last = blockId();
