@@ -124,7 +124,7 @@ public final class ChainAudit implements ChainVisitor {
       needsSnapshot = true;
       advance(parent);
     } else if (!parent.equals(head)) {
-      throw new ChainException(
+      throw new HistoryConflictException(
           "the chain is broken: " + kind + height + " follows " + parent + ", not " + head);
     }
   }
@@ -132,7 +132,7 @@ public final class ChainAudit implements ChainVisitor {
   private void advance(BlockId block) throws ChainException {
     head = block;
     if (anchor != null && anchor.height() == block.height() && !anchor.equals(block)) {
-      throw new ChainException(
+      throw new HistoryConflictException(
           "the history differs: block "
               + block.height()
               + " has hash "

@@ -6,9 +6,11 @@ import ariadne.chain.ChainException;
 import ariadne.chain.CorruptRange;
 import ariadne.chain.DirectoryReader;
 import ariadne.chain.FileSystem;
+import ariadne.chain.IntactBlocks;
 import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Snapshot;
 import ariadne.paxos.Block;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -63,6 +65,17 @@ public final class DirectoryChain extends RetainedChain {
         .findFirst()
         .map(this::copyOf)
         .orElse(null);
+  }
+
+  /** The parts that are readable in spite of damage. Closing them closes this chain. */
+  IntactParts intactParts(Consumer<String> warnings) throws IOException {
+    IntactBlocks blocks = reader.intactBlocks(warnings);
+    return new IntactParts(
+        cluster(),
+        blocks.decidedHeight(),
+        blocks::from,
+        snapshots(problem -> warnings.accept(problem.detail())),
+        reader::close);
   }
 
   private SnapshotCopy copyOf(Snapshot snapshot) {

@@ -134,6 +134,11 @@ public final class DirectoryReader implements AutoCloseable {
     return Math.max(scan.log.decided, snapshots.newestHeight());
   }
 
+  /** Finds the decided blocks in spite of damage. Files that can't be read are reported. */
+  public IntactBlocks intactBlocks(Consumer<String> warnings) throws IOException {
+    return new IntactBlocks(scan, snapshots.intact(), warnings);
+  }
+
   private void requireIntactSegments() throws ChainException {
     if (scan.log.isDamaged() || !history().corruptRanges.isEmpty()) {
       throw damaged();

@@ -4,12 +4,15 @@ import ariadne.audit.BlockId;
 import ariadne.audit.ChainAudit;
 import ariadne.audit.ChainCoverage;
 import ariadne.audit.ChainExport;
+import ariadne.audit.ChainPrefix;
 import ariadne.audit.ChainSource;
 import ariadne.audit.ExportedChain;
 import ariadne.audit.KeyHistoryReader;
 import ariadne.audit.ReplayedBlock;
+import ariadne.audit.SalvagedChain;
 import ariadne.audit.SnapshotCopy;
 import ariadne.audit.StateAudit;
+import ariadne.audit.StateFinding;
 import ariadne.audit.StateReport;
 import ariadne.chain.AtomicOutputFile;
 import ariadne.chain.ChainException;
@@ -22,7 +25,9 @@ import ariadne.process.StateFindingText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -170,6 +175,8 @@ public final class ChainCommand implements Subcommand {
     @Option(names = "--allow-gaps", description = ALLOW_GAPS + " Extend FILE even across a gap.")
     private boolean allowGaps;
 
+    @Mixin private RecoveryOptions recovery;
+
     @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
     private Path source;
 
@@ -179,7 +186,48 @@ public final class ChainCommand implements Subcommand {
     }
 
     @Override
+    boolean toleratesAlarms() {
+      return true;
+    }
+
+    @Override
+    void checkArguments() {
+      recovery.check();
+      if (recovery.salvage && source == null) {
+        throw new BadInput("--salvage needs a SOURCE: a data directory or an export");
+      } else if (recovery.height != null && file.toFile().length() > 0) {
+        throw new BadInput(
+            file + " exists, and --height never shortens an export; name another file");
+      }
+    }
+
+    @Override
+    ChainSource open(Path path, Consumer<String> warnings) throws ChainException, IOException {
+      return recovery.salvage && Files.exists(path)
+          ? SalvagedChain.open(path, warnings)
+          : super.open(path, warnings);
+    }
+
+    @Override
     int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+        throws ChainException, IOException {
+      int code =
+          export(
+              recovery.height == null ? chain : new ChainPrefix(chain, recovery.height),
+              printer,
+              progress);
+      List<StateFinding> alarms = new ArrayList<>();
+      chain.members(alarms::add);
+      alarms.removeIf(finding -> !finding.verdict().isFailure());
+      alarms.forEach(
+          alarm ->
+              printer.printError(
+                  StateFindingText.of(alarm)
+                      + "; the export was written, but run chain verify --state"));
+      return alarms.isEmpty() ? code : Main.NOT_DONE;
+    }
+
+    private int export(ChainSource chain, ChainPrinter printer, LongConsumer progress)
         throws ChainException, IOException {
       try (AtomicOutputFile output = OutputFiles.create(file);
           ChainSource earlier = earlierExport(chain.cluster())) {
@@ -197,8 +245,15 @@ public final class ChainCommand implements Subcommand {
           }
           printer.printWarning(unproved);
         }
+        if (earlier != null && chain.head().height() < export.coverage().head().height()) {
+          printer.printWarning(
+              "the source ends below the earlier export: it is older, or was rolled back");
+        }
         output.commit();
-        return printer.printCoverage("exported", export.coverage(), allowGaps);
+        if (recovery.salvage && !export.coverage().gaps().isEmpty()) {
+          printer.printWarning("keys and values from the snapshot after a gap: not checked");
+        }
+        return printer.printCoverage("exported", export.coverage(), allowGaps || recovery.salvage);
       } catch (ChainException e) {
         throw new ChainException(file + " was not written: " + e.getMessage(), e);
       }

@@ -50,6 +50,10 @@ final class ChainPrinter {
     output.printWarning(warning);
   }
 
+  void printError(String error) {
+    output.printError(error);
+  }
+
   void printHead(String cluster, BlockId head) {
     Map<String, Object> fields = fields(head);
     fields.put("cluster", cluster);

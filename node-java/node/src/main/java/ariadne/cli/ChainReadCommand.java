@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,7 +52,7 @@ abstract class ChainReadCommand implements Subcommand {
         ClusterSession session = source() == null ? new ClusterSession(cluster.load(), 1) : null;
         ChainSource chain =
             session == null
-                ? open(source())
+                ? open(source(), output::printWarning)
                 : session.chain(toleratesAlarms(), output::printWarning)) {
       return run(chain, new ChainPrinter(output), progress);
     } catch (ChainException e) {
@@ -67,7 +68,7 @@ abstract class ChainReadCommand implements Subcommand {
     }
   }
 
-  private static ChainSource open(Path path) {
+  ChainSource open(Path path, Consumer<String> warnings) throws ChainException, IOException {
     try {
       return Files.isDirectory(path) ? new DirectoryChain(path) : new ExportedChain(path);
     } catch (ChainException e) {

@@ -15,6 +15,7 @@ import ariadne.settings.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -59,12 +60,23 @@ final class ServerCommands {
             "Restore the keys that the chain yields, even if a snapshot in the export differs.")
     private boolean allowMismatch;
 
+    @Mixin private RecoveryOptions recovery;
+
     @Override
     public Integer call() {
       if (allowMismatch && export == null) {
         throw new BadInput(RestoreCheck.OPTION + " needs --restore");
       }
-      RestoreCheck check = new RestoreCheck(allowMismatch, new ResultPrinter(false)::printWarning);
+      if (export == null && (recovery.salvage || recovery.height != null)) {
+        throw new BadInput("--salvage and --height need --restore");
+      }
+      recovery.check();
+      RestoreCheck check =
+          new RestoreCheck(
+              allowMismatch,
+              new ResultPrinter(false)::printWarning,
+              recovery.salvage,
+              recovery.height);
       System.out.print(ServerProcess.format(config, export, check));
       System.out.println(
           Launcher.named("next: ./ariadne server --config ")

@@ -17,9 +17,16 @@ import java.util.function.Consumer;
  *
  * @param allowMismatch whether a difference is only a warning
  * @param warnings also told what could not be compared
+ * @param salvage whether the intact parts of a damaged export are used
+ * @param height the last block of an export to restore; null for its head
  */
-public record RestoreCheck(boolean allowMismatch, Consumer<String> warnings) {
+public record RestoreCheck(
+    boolean allowMismatch, Consumer<String> warnings, boolean salvage, Long height) {
   public static final String OPTION = "--allow-state-mismatch";
+
+  public RestoreCheck(boolean allowMismatch, Consumer<String> warnings) {
+    this(allowMismatch, warnings, false, null);
+  }
 
   StateReport verify(ChainSource backup) throws ChainException, IOException {
     StateReport report = StateAudit.verify(backup, null, height -> {});

@@ -1,8 +1,10 @@
 package ariadne.process;
 
 import ariadne.audit.BlockId;
+import ariadne.audit.ChainPrefix;
 import ariadne.audit.ChainSource;
 import ariadne.audit.ExportedChain;
+import ariadne.audit.SalvagedChain;
 import ariadne.audit.StateReport;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
@@ -12,6 +14,7 @@ import ariadne.repair.InitialState;
 import ariadne.settings.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -23,16 +26,25 @@ record VerifiedBackup(String cluster, BlockId head, InitialState state) {
   /** This key links the new chain to the old one. Its value is "CLUSTER HEIGHT:HASH". */
   static final String ORIGIN_KEY = "ariadne/restored-from";
 
-  /** Throws {@link BadInput} unless the whole file is intact and passes the check. */
+  /** Throws {@link BadInput} unless the file passes the check. */
   static VerifiedBackup read(Path export, RestoreCheck check) {
-    try (ChainSource source = new ExportedChain(export)) {
-      StateReport report = check.verify(source);
+    try (ChainSource source =
+        check.salvage()
+            ? SalvagedChain.open(export, check.warnings())
+            : new ExportedChain(export)) {
+      StateReport report =
+          check.verify(check.height() == null ? source : new ChainPrefix(source, check.height()));
       BlockId head = report.coverage().head();
       Bytes origin = utf8(source.cluster() + " " + head);
       return new VerifiedBackup(
           source.cluster(), head, InitialState.afterPut(report.store(), utf8(ORIGIN_KEY), origin));
     } catch (ChainException | IOException e) {
-      throw new BadInput("nothing was restored: " + e.getMessage());
+      throw new BadInput(
+          "nothing was restored: "
+              + e.getMessage()
+              + (check.salvage() || !Files.isRegularFile(export)
+                  ? ""
+                  : "; if the file is damaged, --salvage uses its intact parts"));
     }
   }
 

@@ -17,6 +17,7 @@ import ariadne.process.RestoreCheck;
 import ariadne.repair.InitialState;
 import ariadne.server.HistoryFixture;
 import ariadne.server.MemoryCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chain commands on data directories and exports. */
 @Timeout(60)
@@ -119,6 +122,36 @@ class ChainCommandTest extends HistoryFixture {
     expect(0, "export", whole, partial);
     assertThat(chain("head", whole).out()).isEqualTo(chain("head", data).out());
     assertThat(expect(0, "export", partial, whole)).contains("exported blocks 1 to");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"keep", "archive"})
+  void aDamagedDirectoryIsExportedOnlyWithSalvage(String log) throws Exception {
+    cluster.settings.put("log", log);
+    cluster.restartAll();
+    put(1, 75);
+    Path data = data();
+    long state = cluster.nodes.get("n1").stateMachine.store.stateHash();
+    cluster.stop("n1");
+    String head = chain("head", data).out();
+    Path segment = data.resolve(log.equals("keep") ? "" : "archive").resolve("00000001.seg");
+    String content = Files.readString(segment, StandardCharsets.ISO_8859_1);
+    Files.writeString(
+        segment, content.replace("<value 5>", "<value 4>"), StandardCharsets.ISO_8859_1);
+    Path export = dir.resolve("export");
+    expect(1, "export", "--allow-gaps", export, data);
+    assertThat(expect(0, "export", "--salvage", "--state", export, data))
+        .contains("exported blocks 1 to", "lacks block", "not checked", head)
+        .doesNotContain("lacks the writes");
+    assertThat(ChainReplay.of(new ExportedChain(export)).store().stateHash()).isEqualTo(state);
+    assertThat(expect(0, "history", "--allow-gaps", "key", export))
+        .contains("<value 3>", "<value 6>")
+        .doesNotContain("<value 5>");
+    chain("export", "--height=2", export, data).assertBadInput("never shortens");
+    assertThat(expect(0, "export", "--height=2", "--salvage", dir.resolve("two"), data))
+        .contains("exported blocks 1 to 2 ");
+    assertThat(expect(0, "export", "--allow-gaps", export, dir.resolve("two")))
+        .contains("rolled back");
   }
 
   @Test

@@ -13,7 +13,9 @@ import ariadne.settings.NodeConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +29,7 @@ class VerifiedBackupTest {
   private Path export;
   private Path config;
   private NodeConfig old;
+  private long deleted;
 
   private static Bytes bytes(String text) {
     return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
@@ -40,7 +43,7 @@ class VerifiedBackupTest {
       for (String key : List.of("a", "gone", "z")) {
         cluster.ok(client.put(bytes(key), bytes("1")));
       }
-      cluster.ok(client.delete(bytes("gone")));
+      deleted = cluster.ok(client.delete(bytes("gone"))).position().height();
       cluster.ok(client.cas(bytes("a"), bytes("other"), bytes("2")));
       cluster.ok(client.put(bytes("z"), bytes("1"))); // Records that the cas is decided.
       old = cluster.config("n1", 0);
@@ -90,6 +93,25 @@ class VerifiedBackupTest {
     assertThatThrownBy(() -> ServerProcess.format(config, export, CHECK))
         .hasMessageStartingWith("nothing was restored");
     assertThat(dir.resolve("new")).doesNotExist();
+  }
+
+  private int restore(String... options) {
+    return Main.run(
+        Stream.concat(
+                Stream.of("format", "--config=" + config, "--restore=" + export),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void aRestoreStopsBeforeADeleteInATruncatedBackup() throws Exception {
+    Files.write(export, Arrays.copyOf(Files.readAllBytes(export), (int) Files.size(export) - 80));
+    assertThat(restore("--height=" + (deleted - 1))).isEqualTo(Main.BAD_INPUT);
+    assertThat(restore("--salvage", "--height=99")).isEqualTo(Main.BAD_INPUT);
+    assertThat(restore("--salvage", "--height=" + (deleted - 1))).isZero();
+    assertThat(InitialState.ofNode(dir.resolve("new/data")).keyValues())
+        .extracting(KeyValue::key)
+        .contains(bytes("gone"));
   }
 
   @Test
