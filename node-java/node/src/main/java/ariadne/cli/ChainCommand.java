@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
       ChainCommand.ChainShowCommand.class,
       ChainCommand.ChainHistoryCommand.class,
       ChainCommand.ChainExportCommand.class,
+      ChainBackupCommand.class,
       ChainCommand.ChainVerifyCommand.class,
       ReceiptCommands.ChainKeysCommand.class,
       ReceiptCommands.ChainReceiptCommand.class
@@ -59,7 +60,7 @@ public final class ChainCommand implements Subcommand {
   public Integer call() {
     throw new ParameterException(
         spec.commandLine(),
-        "chain needs one of head, show, history, export, verify, keys, receipt");
+        "chain needs one of head, show, history, export, backup, verify, keys, receipt");
   }
 
   @Command(name = "head", description = "Print HEIGHT:HASH of the newest decided block.")

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.audit.StateFinding.StateVerdict;
+import ariadne.backup.BackupDirectory;
+import ariadne.backup.BackupRun;
 import ariadne.chain.ChainStore;
 import ariadne.chain.HeightRange;
 import ariadne.chain.Sha256Hasher;
@@ -34,6 +36,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,6 +124,88 @@ class ClusterChainTest {
         .containsExactly(
             "n1 3 GAP", "n1 8 MATCHES", "n1 9 MATCHES", "n2 4 GAP", "n2 6 MATCHES", "n2 9 MATCHES");
     assertThat(connections).isZero();
+  }
+
+  @Test
+  void aSlowReadRetainsTheSnapshotThatItNeeds() throws Exception {
+    first.applied = 0;
+    second.logStart = 3;
+    second.snapshot(6);
+    try (ClusterChain source = open(false)) {
+      List<Long> renewedAt = new ArrayList<>();
+      ChainAudit.verify(
+          source,
+          null,
+          height -> {
+            if (second.snapshotRequests > 0) {
+              renewedAt.add(height);
+            }
+            second.snapshotRequests = 0;
+          });
+      // A response has three blocks. The snapshot itself is read between blocks 6 and 7.
+      assertThat(renewedAt).containsExactly(3L, 6L, 7L);
+    }
+  }
+
+  @Test
+  void aLaterSnapshotReplacesOneThatWasDeletedDuringTheRead() throws Exception {
+    first.applied = 0;
+    second.logStart = 3;
+    second.status.put("applied", "7");
+    second.snapshot(6);
+    second.snapshot(8);
+    StoredSnapshot later = second.snapshots.remove(8L);
+    try (ClusterChain source = open(false)) {
+      ChainCoverage coverage =
+          ChainAudit.verify(
+              source,
+              null,
+              height -> {
+                second.snapshots.remove(6L);
+                second.snapshots.put(8L, later);
+              });
+      assertThat(coverage.ranges()).containsExactly(new HeightRange(3, 8));
+    }
+  }
+
+  private String backUp(boolean quorum) throws Exception {
+    try (BackupDirectory backups = new BackupDirectory(dir.resolve("backups"), 0L);
+        ClusterChain source = open(true)) {
+      if (!quorum) {
+        source.onNoQuorum();
+      }
+      new BackupRun(backups, source, Instant.EPOCH, warnings::add, height -> {}).run(false);
+      return backups.hasAlarm() ? Files.readString(backups.alarmFile()) : "";
+    }
+  }
+
+  @Test
+  void onlyAQuorumProvesARollback() throws Exception {
+    assertThat(backUp(false)).isEmpty();
+    first.applied = 8;
+    assertThat(backUp(true)).isEmpty();
+    second.applied = 8;
+    assertThatThrownBy(() -> backUp(false)).hasMessageContaining("without a quorum");
+    assertThat(dir.resolve("backups/ALARM")).doesNotExist();
+    assertThat(backUp(true)).contains("rolled back");
+  }
+
+  @Test
+  void aBackupComparesLiveKeysAboveItsOwnHead() throws Exception {
+    first.status.put("applied", "5");
+    second.status.put("applied", "5");
+    assertThat(backUp(true)).isEmpty();
+    chain.images.set(9, ForgedState.with(chain.images.get(9), "k0", "forged"));
+    assertThat(backUp(true)).contains("live state at height 9: differs");
+  }
+
+  @Test
+  void aBackupIsMadeInSpiteOfADivergenceAlarm() throws Exception {
+    first.status.put("alarm", "its state differs");
+    first.refused = ClientRequest.Blocks.class;
+    assertThat(backUp(true)).contains("n1, live state: divergence alarm");
+    assertThat(new ExportedChain(dir.resolve("backups/unaccepted.chain")).head())
+        .isEqualTo(chain.ids.get(9));
   }
 
   @Test
@@ -216,6 +301,23 @@ class ClusterChainTest {
   }
 
   @Test
+  void aSalvageSkipsTheDamagedSnapshotsOfADirectory() throws Exception {
+    first.snapshot(3);
+    Path data = dir.resolve("data3");
+    try (ChainStore store = ChainStore.open(data, GeneratedChain.CLUSTER, 1);
+        SnapshotWriter out = store.snapshots().write(5, chain.ids.get(5).hash(), new byte[1])) {
+      out.write(new byte[20]);
+      out.publish();
+    }
+    Files.write(data.resolve("0000000000000007.snap"), new byte[9]);
+    try (ChainSource source = SalvagedChain.open(data, warnings::add)) {
+      assertThat(source.head()).isEqualTo(chain.ids.get(3));
+    }
+    assertThat(String.join("\n", warnings))
+        .contains("0000000000000007.snap", "skipped snapshot 5", "lacks the writes of blocks 4 to");
+  }
+
+  @Test
   void aLogMayBeginAboveSnapshot1() throws Exception {
     first.applied = 0;
     second.logStart = 2;
@@ -247,6 +349,7 @@ class ClusterChainTest {
     int logStart = 1;
     int applied = chain.length;
     Class<?> refused = Void.class;
+    int snapshotRequests;
     private int requests;
 
     void snapshot(int height) throws Exception {
@@ -290,6 +393,7 @@ class ClusterChainTest {
                     .mapToObj(chain.blocks::get)
                     .toList());
       } else if (request instanceof ClientRequest.FetchSnapshot fetch) {
+        snapshotRequests++;
         long height =
             fetch.height() == 0 && !snapshots.isEmpty() ? snapshots.lastKey() : fetch.height();
         return snapshots.containsKey(height) ? snapshots.get(height).part(fetch) : refusal;

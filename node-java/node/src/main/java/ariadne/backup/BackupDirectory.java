@@ -1,0 +1,186 @@
+package ariadne.backup;
+
+import ariadne.chain.LocalFileSystem;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The files of a backup directory, which docs/backup.md lists. It is locked while it is open. */
+public final class BackupDirectory implements Closeable {
+  static final String EXTENSION = ".chain";
+  static final String KEPT = ".kept";
+  private static final String SUSPECT = ".suspect";
+  private static final int ID_CHARS = 8;
+  private static final long DEFAULT_FREE_BYTES = 1L << 30;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  final Path path;
+  private final Path latest;
+  private final Path unaccepted;
+  private final long minFreeBytes;
+  private final FileChannel lock;
+
+  /**
+   * Blocks while another backup uses the directory, and removes the drafts of a killed one.
+   *
+   * @param minFreeBytes null for a quarter of the file system, up to 1 GiB
+   */
+  public BackupDirectory(Path directory, Long minFreeBytes) throws IOException {
+    path =
+        (Files.isDirectory(directory) ? directory : Files.createDirectory(directory)).toRealPath();
+    latest = path.resolve("latest.chain");
+    unaccepted = path.resolve("unaccepted.chain");
+    this.minFreeBytes =
+        minFreeBytes != null
+            ? minFreeBytes
+            : Math.min(DEFAULT_FREE_BYTES, Files.getFileStore(path).getTotalSpace() / 4);
+    lock =
+        FileChannel.open(
+            path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      lock.lock();
+      for (Path draft : list(BackupDraft.PREFIX, "")) {
+        Files.delete(draft);
+      }
+    } catch (IOException e) {
+      lock.close();
+      throw e;
+    }
+  }
+
+  /** The start of the id in cluster.secret, which ends the full name of a cluster. */
+  private static String idOf(String cluster) {
+    String id = cluster.substring(cluster.lastIndexOf('-') + 1);
+    return id.substring(0, Math.min(ID_CHARS, id.length()));
+  }
+
+  List<Path> list(String prefix, String suffix) throws IOException {
+    try (Stream<Path> files = Files.list(path)) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith(prefix))
+          .filter(file -> file.toString().endsWith(suffix))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** The backups of one cluster, newest first. */
+  List<Path> generations(String cluster) throws IOException {
+    return list(idOf(cluster) + "-", EXTENSION).reversed();
+  }
+
+  /** The result of the last run, even if the clock was set back. The file may have been deleted. */
+  Optional<Path> lastBackup() throws IOException {
+    return Files.isSymbolicLink(unaccepted) ? target(unaccepted) : target(latest);
+  }
+
+  /** A copy of the directory may have a regular file in place of a link, which is ignored. */
+  private Optional<Path> target(Path link) throws IOException {
+    return Files.isSymbolicLink(link)
+        ? Optional.of(path.resolve(Files.readSymbolicLink(link)))
+        : Optional.empty();
+  }
+
+  /** Whether a link names this backup, so that it must stay a whole export. */
+  boolean isLinked(Path backup) throws IOException {
+    return target(latest).equals(Optional.of(backup))
+        || target(unaccepted).equals(Optional.of(backup));
+  }
+
+  BackupDraft draft() throws IOException {
+    return new BackupDraft(path, minFreeBytes);
+  }
+
+  /**
+   * Adds a backup, which becomes latest.chain unless there is an alarm.
+   *
+   * @param hadAlarm whether there was one before this run
+   */
+  void publish(BackupDraft draft, String cluster, Instant now, boolean hadAlarm)
+      throws IOException {
+    Path backup = nextName(cluster, now);
+    draft.publish(backup);
+    if (hasAlarm() && !(hadAlarm && Files.isSymbolicLink(unaccepted))) {
+      keep(backup, SUSPECT);
+    }
+    Path link =
+        Files.createSymbolicLink(path.resolve(BackupDraft.PREFIX + "link"), backup.getFileName());
+    new LocalFileSystem().publish(link, unaccepted);
+    if (!hasAlarm()) {
+      new LocalFileSystem().publish(unaccepted, latest);
+    }
+    Files.deleteIfExists(acceptance(cluster));
+  }
+
+  /** Runs within one second get successive names, so that names stay in the order of the runs. */
+  private Path nextName(String cluster, Instant now) {
+    Instant free = now;
+    for (Instant time = now; time.isBefore(free.plusSeconds(60)); time = time.plusSeconds(1)) {
+      if (Files.exists(name(cluster, time))) {
+        free = time.plusSeconds(1);
+      }
+    }
+    return name(cluster, free);
+  }
+
+  private Path name(String cluster, Instant time) {
+    return path.resolve(idOf(cluster) + "-" + TIME.format(time) + EXTENSION);
+  }
+
+  /** Gives a backup a second name, which rotation ignores. */
+  void keep(Path backup, String suffix) throws IOException {
+    Path kept = Path.of(backup + suffix);
+    if (Files.exists(backup) && !Files.exists(kept)) {
+      try {
+        Files.createLink(kept, backup);
+        new LocalFileSystem().forceDirectory(path);
+      } catch (FileSystemException noHardLinks) {
+        try (BackupDraft copy = draft()) {
+          Files.copy(backup, copy);
+          copy.publish(kept);
+        }
+      }
+    }
+  }
+
+  /** The file with which restore.yml announces a new cluster. */
+  Path acceptance(String cluster) {
+    return path.resolve(idOf(cluster) + ".accepted");
+  }
+
+  /** The file that describes the alarm for people. Programs only test whether it exists. */
+  public Path alarmFile() {
+    return path.resolve("ALARM");
+  }
+
+  public boolean hasAlarm() {
+    return Files.exists(alarmFile());
+  }
+
+  void recordAlarm(String line) throws IOException {
+    Files.writeString(
+        alarmFile(),
+        line + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND,
+        StandardOpenOption.SYNC);
+    new LocalFileSystem().forceDirectory(path);
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

@@ -1,0 +1,175 @@
+package ariadne.backup;
+
+import ariadne.audit.BlockId;
+import ariadne.audit.ChainAudit;
+import ariadne.audit.ChainCoverage;
+import ariadne.audit.ChainExport;
+import ariadne.audit.ChainSource;
+import ariadne.audit.ExportedChain;
+import ariadne.audit.HistoryConflictException;
+import ariadne.audit.SnapshotCopy;
+import ariadne.audit.StateAudit;
+import ariadne.audit.StateFinding;
+import ariadne.chain.ChainException;
+import ariadne.command.Main;
+import ariadne.process.StateFindingText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Adds one backup to a directory, and compares it with the last one and with the nodes' keys. An
+ * alarm is durable before the backup that caused it appears, so a crash can't hide it.
+ */
+public final class BackupRun {
+  private final BackupDirectory directory;
+  private final ChainSource source;
+  private final Instant now;
+  private final Consumer<String> warnings;
+  private final LongConsumer progress;
+  private final boolean hadAlarm;
+
+  /** The earlier backups, in the order in which they are tried as the base of the new one. */
+  private final SequencedSet<Path> earlier = new LinkedHashSet<>();
+
+  /**
+   * @param source opened after the directory was locked, so that no backup can be ahead of it
+   */
+  public BackupRun(
+      BackupDirectory directory,
+      ChainSource source,
+      Instant now,
+      Consumer<String> warnings,
+      LongConsumer progress)
+      throws IOException {
+    this.directory = directory;
+    this.source = source;
+    this.now = now;
+    this.warnings = warnings;
+    this.progress = progress;
+    hadAlarm = directory.hasAlarm();
+    if (!Files.exists(directory.acceptance(source.cluster()))) {
+      directory.lastBackup().ifPresent(earlier::add);
+    }
+    earlier.addAll(directory.generations(source.cluster()));
+  }
+
+  /**
+   * Writes the backup, also if it raises an alarm.
+   *
+   * @param alarmOnGap whether the source must have all blocks since the last backup
+   * @throws DiskFullException if there is no room for it
+   */
+  public ChainCoverage run(boolean alarmOnGap) throws ChainException, IOException {
+    Path base = findBase();
+    if (base != null) {
+      try {
+        return write(base, alarmOnGap);
+      } catch (HistoryConflictException e) {
+        raise(
+            base, "the history was rewritten since " + base.getFileName() + ": " + e.getMessage());
+      }
+    }
+    return write(null, alarmOnGap);
+  }
+
+  /** The newest intact backup of this cluster; null if there is none that the source can extend. */
+  private Path findBase() throws ChainException, IOException {
+    for (Path backup : earlier) {
+      ChainCoverage old;
+      if (!Files.exists(backup)) {
+        warnings.accept("the last backup, " + backup + ", was removed, and can't be compared");
+        continue;
+      }
+      try {
+        old = ChainAudit.verify(new ExportedChain(backup), null, progress);
+      } catch (ChainException | IOException e) {
+        raise(
+            backup,
+            backup.getFileName() + " is damaged, and can't be compared: " + Main.message(e));
+        continue;
+      }
+      if (old.cluster().equals(source.cluster())) {
+        return isRolledBack(backup, old.head().height()) ? null : backup;
+      }
+      raise(backup, "the cluster " + old.cluster() + " was replaced by " + source.cluster());
+    }
+    return null;
+  }
+
+  private boolean isRolledBack(Path backup, long backupHeight) throws ChainException, IOException {
+    long height = source.head().height();
+    if (height >= backupHeight) {
+      return false;
+    }
+    String heights =
+        "it ends at height %d, but %s has height %d"
+            .formatted(height, backup.getFileName(), backupHeight);
+    if (source.mayLag()) {
+      throw new IOException(
+          "without a quorum, it is unknown whether the history was rolled back: " + heights);
+    }
+    raise(backup, "the history was rolled back: " + heights);
+    return true;
+  }
+
+  private ChainCoverage write(Path base, boolean alarmOnGap) throws ChainException, IOException {
+    try (BackupDraft draft = directory.draft()) {
+      if (base != null) {
+        draft.requireRoom(Files.size(base));
+        draft.copyPermissions(base);
+      }
+      List<SnapshotCopy> copies =
+          ChainExport.newestSnapshots(
+              source, problem -> warnings.accept(StateFindingText.of(problem)));
+      ChainExport export =
+          ChainExport.write(
+              base == null ? null : new ExportedChain(base), source, copies, draft, progress);
+      if (!export.continuous()) {
+        String unproved = "a gap leaves it unproved that the history continues the last backup";
+        if (alarmOnGap) {
+          raise(unproved);
+        } else {
+          warnings.accept(unproved);
+        }
+      }
+      compareKeys(new ExportedChain(draft.path), export.coverage().head());
+      directory.publish(draft, source.cluster(), now, hadAlarm);
+      return export.coverage();
+    }
+  }
+
+  private void compareKeys(ChainSource backup, BlockId head) throws ChainException, IOException {
+    ChainSource continued = new ContinuedBackup(backup, head.height(), source);
+    for (StateFinding finding : StateAudit.verify(continued, null, progress).findings()) {
+      switch (finding.verdict()) {
+        case DIFFERS, DAMAGED, ALARM -> raise(StateFindingText.of(finding));
+        case MATCHES, RESTORED -> {}
+        default -> warnings.accept(StateFindingText.of(finding));
+      }
+    }
+  }
+
+  /** Raises an alarm about a backup whose blocks the new one may lack. */
+  private void raise(Path backup, String reason) throws IOException {
+    directory.keep(backup, BackupDirectory.KEPT);
+    raise(reason);
+  }
+
+  private void raise(String reason) throws IOException {
+    warnings.accept(reason);
+    Optional<Path> last = earlier.stream().filter(Files::exists).findFirst();
+    if (!hadAlarm && last.isPresent()) {
+      directory.keep(last.get(), BackupDirectory.KEPT);
+    }
+    directory.recordAlarm(now.truncatedTo(ChronoUnit.SECONDS) + " " + reason);
+  }
+}

@@ -1,0 +1,106 @@
+package ariadne.cli;
+
+import ariadne.audit.ChainSource;
+import ariadne.backup.BackupDirectory;
+import ariadne.backup.BackupRotation;
+import ariadne.backup.BackupRun;
+import ariadne.chain.ChainException;
+import ariadne.chain.DiskFullException;
+import ariadne.command.BadInput;
+import ariadne.command.Main;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.function.LongConsumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command that Ansible's backup timer runs. */
+@Command(
+    name = "backup",
+    description = "Add an export to a directory, and fail if the history was changed.")
+final class ChainBackupCommand extends ChainReadCommand {
+  @Parameters(
+      index = "0",
+      paramLabel = "DIR",
+      description =
+          "The directory of the backups. After an alarm, delete its file ALARM to accept"
+              + " the new backup.")
+  private Path path;
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
+  private Path source;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "COUNT",
+      description = "How many backups of this cluster to keep (default: 7).")
+  private int count = 7;
+
+  @Option(
+      names = "--share-blocks",
+      description = "Store the blocks of the older backups once, in DIR/blocks.")
+  private boolean share;
+
+  @Option(
+      names = "--min-free-bytes",
+      paramLabel = "BYTES",
+      description =
+          "Fail rather than leave less space on the disk. The default is a quarter of"
+              + " the disk, up to 1 GiB.")
+  private Long minFreeBytes;
+
+  @Option(
+      names = "--alarm-on-gap",
+      description = "Raise an alarm if blocks since the last backup are missing.")
+  private boolean alarmOnGap;
+
+  private BackupDirectory directory;
+
+  @Override
+  Path source() {
+    return source;
+  }
+
+  @Override
+  boolean toleratesAlarms() {
+    return true;
+  }
+
+  @Override
+  public Integer call() {
+    if (count < 1) {
+      throw new BadInput("--keep must be at least 1");
+    } else if (minFreeBytes != null && minFreeBytes < 0) {
+      throw new BadInput("--min-free-bytes must not be negative");
+    }
+    try (BackupDirectory locked = new BackupDirectory(path, minFreeBytes)) {
+      directory = locked;
+      return super.call();
+    } catch (IOException e) {
+      throw new BadInput("can't use " + path + " as a backup directory: " + Main.message(e));
+    }
+  }
+
+  @Override
+  int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
+      throws ChainException, IOException {
+    try {
+      BackupRun backup =
+          new BackupRun(directory, chain, Instant.now(), printer::printWarning, progress);
+      printer.printCoverage("backed up", backup.run(alarmOnGap), true);
+      new BackupRotation(directory, printer::printWarning).rotate(chain.cluster(), count, share);
+    } catch (DiskFullException e) {
+      throw new ChainException(
+          e.getMessage() + "; no backup was deleted, so free some space or use another disk", e);
+    }
+    if (directory.hasAlarm()) {
+      throw new ChainException(
+          "alarm: the new backup is unaccepted.chain, and latest.chain is unchanged; read "
+              + directory.alarmFile()
+              + ", and delete that file to accept the new backup");
+    }
+    return Main.DONE;
+  }
+}

@@ -1,0 +1,205 @@
+package ariadne.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ariadne.chain.ChainException;
+import ariadne.cli.CommandOutput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command chain backup, with generated exports as its source. */
+@Timeout(60)
+class BackupCommandTest {
+  @TempDir private Path dir;
+  private Path backups;
+  private Path latest;
+
+  @BeforeEach
+  void nameTheFiles() {
+    backups = dir.resolve("backups");
+    latest = backups.resolve("latest.chain");
+  }
+
+  private static GeneratedChain chain(int length, int fork) {
+    return new GeneratedChain(1, length, false, fork, 0);
+  }
+
+  private static GeneratedChain pruned(int length, int fork, int first) {
+    GeneratedChain chain = chain(length, fork);
+    chain.blocks.headMap(first).clear();
+    chain.bridges.put(first, ForgedState.encode(chain.images.get(first)));
+    return chain;
+  }
+
+  private String backUp(int code, GeneratedChain source, String... options) throws Exception {
+    return backUp(code, source.export(dir.resolve("source")), options);
+  }
+
+  private String backUp(int code, Path source, String... options) {
+    List<String> words =
+        new ArrayList<>(List.of("chain", "backup", "--share-blocks", "" + backups, "" + source));
+    words.addAll(List.of(options));
+    if (words.stream().noneMatch(word -> word.startsWith("--min-free-bytes"))) {
+      words.add("--min-free-bytes=0");
+    }
+    CommandOutput output = CommandOutput.of(words.toArray(String[]::new));
+    assertThat(output.code()).as("%s", output).isEqualTo(code);
+    return output.err();
+  }
+
+  private List<Path> files(String pattern) throws IOException {
+    try (Stream<Path> files = Files.walk(backups)) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && !Files.isSymbolicLink(file))
+          .filter(file -> file.toString().matches(".*" + pattern))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private List<Long> heights(String pattern) throws Exception {
+    List<Long> heights = new ArrayList<>();
+    for (Path file : files(pattern)) {
+      heights.add(ChainReplay.of(new ExportedChain(file)).head().height());
+    }
+    return heights;
+  }
+
+  private static void flip(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file, bytes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, 3, rewritten", "9, 9, rewritten", "8, 0, rolled back", "5, 2, rolled back"})
+  void aChangedHistoryFailsUntilItIsAccepted(int length, int fork, String reason) throws Exception {
+    backUp(0, chain(4, 0));
+    backUp(0, chain(9, 0));
+    byte[] before = Files.readAllBytes(latest);
+    assertThat(backUp(1, chain(length, fork), "--keep=1")).contains(reason);
+    backUp(1, chain(14, fork), "--keep=1");
+    assertThat(latest).hasBinaryContent(before);
+    assertThat(heights("chain")).containsExactly(9L, 14L);
+    Files.delete(backups.resolve("ALARM"));
+    backUp(0, chain(15, fork), "--keep=1");
+    assertThat(new ExportedChain(latest).head()).isEqualTo(chain(15, fork).ids.getLast());
+    assertThat(heights("chain")).containsExactly(15L);
+    assertThat(heights("kept")).containsExactly(9L);
+    assertThat(heights("suspect")).containsExactly((long) length);
+    assertThat(files("/blocks/.*")).isEmpty();
+  }
+
+  @Test
+  void anAcceptanceDoesNotCoverALaterRewrite() throws Exception {
+    backUp(0, chain(5, 0));
+    backUp(1, chain(6, 2));
+    Files.delete(backups.resolve("ALARM"));
+    backUp(1, chain(7, 3));
+    backUp(1, chain(8, 4));
+    assertThat(heights("kept")).containsExactly(5L, 6L, 7L);
+  }
+
+  @Test
+  void forgedKeysRaiseTheAlarm() throws Exception {
+    backUp(0, chain(5, 0));
+    GeneratedChain forged = chain(9, 0);
+    forged.copies.add(forged.copy("n2", 7, ForgedState.with(forged.images.get(7), "k0", "999")));
+    assertThat(backUp(1, forged)).contains("key k0 is 999");
+    backUp(1, forged);
+    assertThat(heights("kept")).containsExactly(5L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"recorded.accepted, 0", "another.accepted, 1"})
+  void anotherClusterMustBeAnnounced(String announcement, int code) throws Exception {
+    backUp(0, chain(5, 0));
+    Files.createFile(backups.resolve(announcement));
+    backUp(code, Path.of(getClass().getResource("export-1").toURI()), "--keep=1");
+    assertThat(heights("chain")).containsExactly(5L, 3L);
+  }
+
+  @Test
+  void aRestoreFromADamagedBackupRaisesNoAlarm() throws Exception {
+    backUp(0, chain(5, 0));
+    flip(latest);
+    Path announcement = Files.createFile(backups.resolve("recorded.accepted"));
+    backUp(0, Path.of(getClass().getResource("export-1").toURI()));
+    assertThat(announcement).doesNotExist();
+  }
+
+  @Test
+  void pruningRaisesNoAlarmAndHidesNoRewriteThatAHashShows() throws Exception {
+    backUp(0, chain(5, 0));
+    assertThat(backUp(0, pruned(9, 0, 6), "--alarm-on-gap")).doesNotContain("gap");
+    assertThat(backUp(0, pruned(14, 0, 11))).contains("unproved", "lacks block 10");
+    assertThat(backUp(1, pruned(19, 0, 16), "--alarm-on-gap")).contains("unproved");
+    Files.delete(backups.resolve("ALARM"));
+    assertThat(backUp(1, pruned(22, 2, 20))).contains("rewritten");
+    assertThat(heights("chain")).containsExactly(5L, 9L, 14L, 19L, 22L);
+  }
+
+  @Test
+  void aWeekNeedsAboutTwiceTheHistory() throws Exception {
+    for (int day = 1; day <= 9; day++) {
+      backUp(0, chain(200 + day, 0));
+    }
+    assertThat(heights("chain")).containsExactly(203L, 204L, 205L, 206L, 207L, 208L, 209L);
+    assertThat(latest).hasSameBinaryContentAs(dir.resolve("source"));
+    assertThat(files("").stream().mapToLong(file -> file.toFile().length()).sum())
+        .isLessThan(Files.size(latest) * 5 / 2);
+  }
+
+  @Test
+  void theNextRunRepairsSharedBlocks() throws Exception {
+    for (int length : List.of(3, 6, 9)) {
+      backUp(0, chain(length, 0));
+    }
+    flip(files("/blocks/.*").getFirst());
+    assertThatThrownBy(() -> heights("chain")).isInstanceOf(ChainException.class);
+    Files.delete(files("/blocks/.*").getLast());
+    assertThat(backUp(0, pruned(12, 0, 9))).contains("repaired");
+    assertThat(heights("chain")).containsExactly(3L, 6L, 9L, 12L);
+  }
+
+  @Test
+  void anOlderBackupSuppliesThePrunedBlocksOfADamagedOne() throws Exception {
+    backUp(0, chain(6, 0));
+    backUp(0, chain(9, 0));
+    flip(latest);
+    assertThat(backUp(1, pruned(12, 0, 7))).contains("is damaged");
+    assertThat(backups.resolve("unaccepted.chain"))
+        .hasSameBinaryContentAs(chain(12, 0).export(dir.resolve("whole")));
+  }
+
+  @Test
+  void aRenamedBackupKeepsItsBlocks() throws Exception {
+    backUp(0, chain(3, 0));
+    backUp(0, chain(6, 0));
+    Files.move(files("chain").getFirst(), backups.resolve("year-end"));
+    backUp(0, chain(9, 0), "--keep=1");
+    assertThat(heights("year-end")).containsExactly(3L);
+  }
+
+  @Test
+  void withoutRoomNothingIsDeleted() throws Exception {
+    backUp(0, chain(3, 0));
+    backUp(0, chain(6, 0));
+    List<Path> before = files("");
+    Files.createFile(backups.resolve(".draft.killed"));
+    assertThat(backUp(1, chain(9, 0), "--keep=1", "--min-free-bytes=" + Long.MAX_VALUE))
+        .contains("no room");
+    assertThat(files("")).isEqualTo(before);
+  }
+}
