@@ -1,6 +1,7 @@
 ---
 # Creates a new cluster from a backup on the control machine: -e ariadne_restore=FILE. It changes
-# nothing unless the backup is intact and no node has data.
+# nothing unless the backup is intact and no node has data. -e ariadne_restore_height=HEIGHT stops
+# after that block, and -e ariadne_restore_salvage=true uses the intact parts of a damaged backup.
 - name: Check the backup and the machines
   hosts: nodes
   become: true

@@ -39,6 +39,10 @@ ariadne_backup_calendar: ""
 ariadne_backup_directory: /var/backups/ariadne
 # How many backups of the current cluster each node keeps.
 ariadne_backup_count: 7
+# Whether the older backups share their blocks. Otherwise each one holds the whole history.
+ariadne_backup_share_blocks: false
+# A backup fails rather than leave less space. Empty for a quarter of the disk, up to 1 GiB.
+ariadne_backup_min_free_bytes: ""
 
 # Blocks that a node applies between two snapshots.
 ariadne_snapshot_blocks: 10000

@@ -82,6 +82,17 @@
     access_time: preserve
     modification_time: preserve
 
+# The backups of the old cluster stay, because rotation deletes only those of the current one.
+- name: Accept the restored cluster for the next backup
+  ansible.builtin.shell:
+    cmd: >-
+      cd {{ ariadne_backup_directory | quote }} && rm -f ALARM
+      && touch "$(sed -En 's/^id=(.{8}).*/\1/p' /var/lib/ariadne/cluster.secret).accepted"
+    removes: "{{ ariadne_backup_directory }}/*.chain"
+  become: true
+  become_user: ariadne
+  when: format_backup.stat.exists
+
 - name: Remove the copy of the backup
   ansible.builtin.file:
     path: /var/lib/ariadne/restore.chain

@@ -26,4 +26,11 @@ ariadne_administrator_names: >-
   {{ ([ariadne_administrators] | flatten | join(',')).split(',') | map('trim') | select | list }}
 ariadne_client_name: "{{ ariadne_administrator_names | first | default('client') }}"
 
+# With log=keep, no pruning can explain a gap.
+ariadne_backup_options: >-
+  {{ '--share-blocks' if ariadne_backup_share_blocks | bool else '' }}
+  {{ '--alarm-on-gap' if ariadne_log == 'keep' else '' }}
+  {{ '--min-free-bytes=' ~ ariadne_backup_min_free_bytes
+  if ariadne_backup_min_free_bytes | string | length > 0 else '' }}
+
 ariadne_console: /opt/ariadne/current/bin/ariadne-node console --cluster-file /etc/ariadne/cluster.properties
