@@ -59,11 +59,19 @@ final class DataDirectory {
     for (Path file : fileSystem.list(directory)) {
       boolean hasNoRecords =
           file.equals(segment) && fileSystem.sizeBytes(file) == LogLayout.START_BYTES;
-      if (!hasNoRecords && !leftovers.contains(file.getFileName().toString())) {
+      if (!hasNoRecords
+          && !isEmptyArchive(fileSystem, file)
+          && !leftovers.contains(file.getFileName().toString())) {
         return false;
       }
     }
     return true;
+  }
+
+  /** An operator may mount or link the archive before the directory is formatted. */
+  private static boolean isEmptyArchive(FileSystem fileSystem, Path path) throws IOException {
+    return path.endsWith(LogLayout.ARCHIVE)
+        && fileSystem.list(path).stream().allMatch(file -> file.endsWith("lost+found"));
   }
 
   /** The identity of a directory, if all formats in there are known. */

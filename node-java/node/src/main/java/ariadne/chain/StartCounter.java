@@ -114,7 +114,12 @@ public final class StartCounter {
    * @throws ChainException when the disk fails
    */
   public static void admitCopy(Path directory) throws ChainException {
-    admitCopy(directory, DirectoryOrigin.COPY);
+    admitCopy(new LocalFileSystem(), directory);
+  }
+
+  /** As above, on another file system. */
+  public static void admitCopy(FileSystem fileSystem, Path directory) throws ChainException {
+    admitCopy(fileSystem, directory, DirectoryOrigin.COPY);
   }
 
   /**
@@ -125,7 +130,7 @@ public final class StartCounter {
    */
   public static void takeAsNewest(Path directory) throws ChainException {
     DataDirectory.identity(new LocalFileSystem(), directory);
-    admitCopy(directory, DirectoryOrigin.NEWEST_COPY);
+    admitCopy(new LocalFileSystem(), directory, DirectoryOrigin.NEWEST_COPY);
   }
 
   /**
@@ -134,15 +139,18 @@ public final class StartCounter {
    */
   public static void takeAsOriginal(Path directory) throws ChainException {
     DataDirectory.identity(new LocalFileSystem(), directory);
-    admitCopy(directory, DirectoryOrigin.ORIGINAL);
+    admitCopy(new LocalFileSystem(), directory, DirectoryOrigin.ORIGINAL);
   }
 
-  private static void admitCopy(Path directory, DirectoryOrigin origin) throws ChainException {
-    FileSystem fileSystem = new LocalFileSystem();
+  private static void admitCopy(FileSystem fileSystem, Path directory, DirectoryOrigin origin)
+      throws ChainException {
     try {
       StartFile last = StartFile.read(fileSystem, directory);
       if (last.origin() == DirectoryOrigin.COPY || StartFile.isCopied(fileSystem, directory)) {
-        last.withOrigin(origin).write(fileSystem, directory);
+        // A full directory may have moved to a disk of the same size.
+        long reserveBytes = fileSystem.sizeBytes(directory.resolve(DiskReserve.NAME));
+        DiskReserve reserve = new DiskReserve(fileSystem, directory, reserveBytes);
+        last.withOrigin(origin).write(reserve.snapshotFileSystem(), directory);
       }
     } catch (IOException e) {
       throw DataDirectory.failed("start on", directory, e);

@@ -7,6 +7,7 @@ import ariadne.chain.FileSystem;
 import ariadne.chain.LocalFileSystem;
 import ariadne.chain.LostVotesException;
 import ariadne.chain.Sha256Hasher;
+import ariadne.chain.StartCounter;
 import ariadne.chain.UnformattedException;
 import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
@@ -48,6 +49,8 @@ public final class Rejoin {
     NodeConfig own = config;
     try {
       own = config.withId(ChainStore.identity(config.data()).member());
+      // A copy may be a moved directory. If the peers find it stale, they retire it.
+      StartCounter.admitCopy(own.data());
       ChainStore.open(own.data(), own.cluster(), own.self().id(), RepairPeers::requireOtherMember)
           .close();
       return own;
@@ -58,8 +61,13 @@ public final class Rejoin {
     }
     ClusterConfig current = fetchClusterConfig(config, environment);
     NodeConfig replacement = config.withId(current.nextId());
-    setAside(config.data());
-    format(new LocalFileSystem(), replacement, wait);
+    if (ChainStore.isUnformatted(config.data()) && Files.exists(config.data().resolve("archive"))) {
+      // Renaming the directory would take away the disk that is mounted there.
+      ChainStore.format(new LocalFileSystem(), config.data(), replacement.identity(), wait);
+    } else {
+      setAside(config.data());
+      format(new LocalFileSystem(), replacement, wait);
+    }
     LOG.warn("rejoining as new member {}", current.nextId());
     return replacement;
   }
