@@ -262,6 +262,21 @@ public final class AriadneClient implements Closeable {
         PendingOperation.request(new ClientRequest.Status(), ClientResponse.StatusReport.class));
   }
 
+  /** Makes a node verify its history; see {@link ClientRequest.Scrub}. */
+  public CompletableFuture<Outcome<ClientResponse.StatusReport>> scrub(long sinceMillis) {
+    return submit(
+        PendingOperation.request(
+            new ClientRequest.Scrub(sinceMillis), ClientResponse.StatusReport.class));
+  }
+
+  /** Makes a node copy pruned blocks again; see {@link ClientRequest.Refetch}. */
+  public CompletableFuture<Outcome<ClientResponse.StatusReport>> refetch(
+      long firstHeight, long lastHeight) {
+    return submit(
+        PendingOperation.request(
+            new ClientRequest.Refetch(firstHeight, lastHeight), ClientResponse.StatusReport.class));
+  }
+
   /** Asks a node to campaign. A client of one endpoint chooses which. */
   public CompletableFuture<Outcome<ClientResponse.Nominated>> nominate() {
     return submit(

@@ -43,6 +43,15 @@ public final class HeightSet {
     return bounds.length == 0;
   }
 
+  /** The number of heights. */
+  public long size() {
+    long size = 0;
+    for (int i = 0; i < bounds.length; i += 2) {
+      size += bounds[i + 1] - bounds[i];
+    }
+    return size;
+  }
+
   public boolean contains(long height) {
     int found = Arrays.binarySearch(bounds, height);
     return (found >= 0 ? found : -found - 2) % 2 == 0;

@@ -87,6 +87,20 @@ public sealed interface ClientRequest {
   /** The response is {@link ClientResponse.StatusReport}. */
   record Status() implements ClientRequest {}
 
+  /**
+   * Asks a node to check every file of its history that it has not checked since a time. The
+   * response is an immediate {@link ClientResponse.StatusReport}; see {@link StorageStatus}.
+   *
+   * @param sinceMillis by the node's clock; any time in the future means now
+   */
+  record Scrub(long sinceMillis) implements ClientRequest {}
+
+  /**
+   * Asks a node to copy the pruned blocks among these heights from its peers again. The response is
+   * {@link ClientResponse.StatusReport}, which lists them as missing.
+   */
+  record Refetch(long firstHeight, long lastHeight) implements ClientRequest {}
+
   /** Asks the node to campaign. The response is {@link ClientResponse.Nominated}. */
   record Nominate() implements ClientRequest {}
 

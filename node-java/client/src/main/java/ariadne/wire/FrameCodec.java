@@ -18,7 +18,7 @@ public final class FrameCodec {
    * versions since {@link #FIRST_VERSION} are spoken, so that nodes of neighbouring releases serve
    * together.
    */
-  public static final int VERSION = 13;
+  public static final int VERSION = 14;
 
   /** That of the first release. {@link Frame.MemberState} says nothing of the state. */
   public static final int FIRST_VERSION = 10;
@@ -28,6 +28,9 @@ public final class FrameCodec {
 
   /** The first frame version with requests for receipts. */
   private static final int RECEIPT_VERSION = 13;
+
+  /** The first frame version with requests to scrub and to refetch history. */
+  private static final int SCRUB_VERSION = 14;
 
   private static final int MAGIC = 0x41726961;
   private static final int HELLO = 0x01;
@@ -54,6 +57,8 @@ public final class FrameCodec {
   private static final int LIST_LEASES = 0x4c;
   private static final int ATTEST = 0x4d;
   private static final int ASK_KEY = 0x4e;
+  private static final int SCRUB = 0x70;
+  private static final int REFETCH = 0x71;
   private static final int INITIAL_CAPACITY_BYTES = 160;
 
   private final int version;
@@ -89,6 +94,9 @@ public final class FrameCodec {
 
   /** The oldest version that has this request. An older node would close the connection. */
   public static int firstVersionWith(ClientRequest request) {
+    if (request instanceof ClientRequest.Scrub || request instanceof ClientRequest.Refetch) {
+      return SCRUB_VERSION;
+    }
     return request instanceof ClientRequest.Attest || request instanceof ClientRequest.AskKey
         ? RECEIPT_VERSION
         : FIRST_VERSION;
@@ -275,6 +283,9 @@ public final class FrameCodec {
       case ClientRequest.Attest a ->
           out.u8(ATTEST).i64(requestId).i64(a.id().session()).i64(a.id().sequence());
       case ClientRequest.AskKey a -> out.u8(ASK_KEY).i64(requestId);
+      case ClientRequest.Scrub a -> out.u8(SCRUB).i64(requestId).i64(a.sinceMillis());
+      case ClientRequest.Refetch a ->
+          out.u8(REFETCH).i64(requestId).i64(a.firstHeight()).i64(a.lastHeight());
       case ClientRequest.Status a -> out.u8(STATUS).i64(requestId);
       case ClientRequest.Nominate a -> out.u8(NOMINATE).i64(requestId);
       case ClientRequest.FetchSnapshot a ->
@@ -305,6 +316,8 @@ public final class FrameCodec {
       case BLOCKS_BY_HASH -> readBlocksByHash(in);
       case ATTEST -> new ClientRequest.Attest(new OperationId(in.i64(), in.i64()));
       case ASK_KEY -> new ClientRequest.AskKey();
+      case SCRUB -> new ClientRequest.Scrub(in.natural());
+      case REFETCH -> new ClientRequest.Refetch(in.natural(), in.natural());
       case STATUS -> new ClientRequest.Status();
       case NOMINATE -> new ClientRequest.Nominate();
       case FETCH_SNAPSHOT ->

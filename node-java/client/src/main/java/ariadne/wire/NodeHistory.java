@@ -12,7 +12,7 @@ import java.util.Map;
  * @param indexing whether it may store more, in files that it has yet to read
  */
 public record NodeHistory(HeightSet stored, HeightSet served, HeightSet missing, boolean indexing) {
-  private static final int MAX_RANGE_BYTES = 40;
+  static final int MAX_RANGE_BYTES = 40;
 
   /** Older releases and nodes with {@code log=drop} report only their log. */
   public static NodeHistory of(ClientResponse.StatusReport status) {

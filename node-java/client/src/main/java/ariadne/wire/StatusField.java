@@ -49,6 +49,19 @@ public final class StatusField<T> {
   static final StatusField<HeightSet> HISTORY_MISSING = heights("history-missing");
   static final StatusField<Boolean> HISTORY_INDEXING = flag("indexing");
 
+  /** See {@link StorageStatus} for this entry and the next five. */
+  static final StatusField<HeightSet> VERIFIED = heights("verified");
+
+  static final StatusField<Long> SCRUB_DONE = number("scrub-done");
+  static final StatusField<Long> SCRUB_REQUESTED = number("scrub-requested");
+  static final StatusField<Integer> DAMAGED_ARCHIVE = integer("damaged-archive", 0);
+  static final StatusField<Integer> DAMAGED_LOG = integer("damaged-log", 0);
+  static final StatusField<Long> ARCHIVE_BYTES = number("archive-bytes");
+  public static final StatusField<Long> LOG_BYTES = number("log-bytes");
+
+  /** The free space on the disk of the log, without the reserve. Absent if it is not known. */
+  public static final StatusField<Long> DISK_FREE_BYTES = number("disk-free-bytes");
+
   /** For display: the height of the newest snapshot, and the last error. */
   public static final StatusField<String> SNAPSHOT = text("snapshot");
 

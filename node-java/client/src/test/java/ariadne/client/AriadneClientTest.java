@@ -271,6 +271,8 @@ class AriadneClientTest {
         case ClientRequest.Status status ->
             new ClientResponse.StatusReport(Map.of("role", "leader"));
         case ClientRequest.Attest attest -> throw new AssertionError(attest);
+        case ClientRequest.Scrub scrub -> throw new AssertionError(scrub);
+        case ClientRequest.Refetch refetch -> throw new AssertionError(refetch);
         case ClientRequest.AskKey key -> throw new AssertionError(key);
         case ClientRequest.Nominate nominate -> new ClientResponse.Nominated(true, "");
         case ClientRequest.Members members ->

@@ -310,6 +310,7 @@ class FrameCodecTest {
     golden.putAll(recorded(11));
     golden.putAll(recorded(12));
     golden.putAll(recorded(13));
+    golden.putAll(recorded(14));
     return golden;
   }
 

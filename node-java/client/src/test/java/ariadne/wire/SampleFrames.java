@@ -212,6 +212,8 @@ final class SampleFrames {
     all.put(
         "Request.Attest", new Frame.Request(7, new ClientRequest.Attest(new OperationId(8, 9))));
     all.put("Request.AskKey", new Frame.Request(7, new ClientRequest.AskKey()));
+    all.put("Request.Scrub", new Frame.Request(7, new ClientRequest.Scrub(9)));
+    all.put("Request.Refetch", new Frame.Request(7, new ClientRequest.Refetch(2, 5)));
     all.put(
         "Response.Attestation",
         new Frame.Response(

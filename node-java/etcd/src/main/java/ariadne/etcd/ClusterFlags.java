@@ -5,6 +5,7 @@ import ariadne.command.BadInput;
 import ariadne.process.RestoreCheck;
 import ariadne.process.ServerProcess;
 import ariadne.repair.InitialState;
+import ariadne.settings.ArchiveSettings;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.Remedies;
 import ariadne.transport.Endpoint;
@@ -34,6 +35,7 @@ final class ClusterFlags {
 
   static final String LOG_LIMITS = "--log-limits";
   static final String ARCHIVE_SERVE = "--archive-serve";
+  static final String ARCHIVE_RETENTION = "--archive-retention-bytes";
 
   private static final String DEFAULT_TOKEN = "etcd-cluster";
   private static final String DEFAULT_PEER_URL = "http://localhost:2380";
@@ -51,6 +53,7 @@ final class ClusterFlags {
           "its --initial-cluster-token differs from this member's: let it join again, with the same"
               + " token and an empty --data-dir",
           "raise --quota-backend-bytes and ARIADNE_HEAP on every member",
+          "limit the history with " + ClusterFlags.ARCHIVE_RETENTION,
           "start it first",
           "etcdctl member add %s",
           "etcdctl get KEY shows one");
@@ -147,6 +150,14 @@ final class ClusterFlags {
               + " ${DEFAULT-VALUE}).")
   private String archiveServe;
 
+  @Option(
+      names = ARCHIVE_RETENTION,
+      paramLabel = "BYTES",
+      description =
+          "Delete the oldest archived blocks when the archive exceeds this size. Keys and their"
+              + " revisions are not affected (default: keep all blocks).")
+  private String archiveRetention;
+
   /** Whether members speak with each other over TLS. */
   boolean usesHttps() {
     return scheme().equals("https");
@@ -201,6 +212,11 @@ final class ClusterFlags {
     properties.setProperty("client.urls", advertisedClientUrls);
     properties.setProperty("log.limits", logLimits);
     properties.setProperty("archive.serve", archiveServe);
+    if (archiveRetention != null) {
+      ArchiveSettings.parseRetention(
+          ARCHIVE_RETENTION, archiveRetention); // An error names the flag.
+      properties.setProperty(ArchiveSettings.RETENTION, archiveRetention);
+    }
     if (quotaBytes > 0) {
       long most = Runtime.getRuntime().maxMemory() / 2; // Else the process would end, not a put.
       properties.setProperty("quota.bytes", Long.toString(Math.min(quotaBytes, most)));

@@ -56,7 +56,8 @@ public final class EtcdCommand implements Subcommand {
           ClusterFlags.RESTORE,
           RestoreCheck.OPTION,
           ClusterFlags.LOG_LIMITS,
-          ClusterFlags.ARCHIVE_SERVE);
+          ClusterFlags.ARCHIVE_SERVE,
+          ClusterFlags.ARCHIVE_RETENTION);
 
   /** They stand only in a command. Images of etcd have their version in such a variable. */
   private static final Set<String> FLAGS_ALONE = Set.of("--version", "--help", "-h");

@@ -38,6 +38,7 @@ final class Metrics {
     MetricsText text = new MetricsText();
     addServer(text, status);
     addStorage(text, status);
+    status.history().addTo(text);
     if (status.tlsExpiryMillis() > 0) {
       text.gauge(
           "ariadne_tls_expiry_timestamp_seconds",

@@ -38,7 +38,8 @@ record NodeStatus(
     long tlsExpiryMillis,
     List<String> clientUrls,
     List<AlarmType> alarms,
-    NodeHealth health) {
+    NodeHealth health,
+    HistoryMetrics history) {
   /** Of a node that does not answer. */
   static final NodeStatus UNKNOWN = of(StatusReport.EMPTY);
 
@@ -70,7 +71,8 @@ record NodeStatus(
         status.get(StatusField.TLS_EXPIRY_MILLIS),
         status.get(StatusField.CLIENT_URLS),
         List.copyOf(alarms),
-        health);
+        health,
+        new HistoryMetrics(status));
   }
 
   boolean isLearner() {

@@ -9,6 +9,7 @@ import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,5 +102,20 @@ class ClusterFlagsTest {
         .isEqualTo(NodeLimits.SHORT_LOG);
     assertThatThrownBy(() -> start("http://127.0.0.1:1", "--log-limits=tiny"))
         .hasMessageContaining("standard or small");
+  }
+
+  @Test
+  void theArchiveIsBoundedOnlyOnRequest() {
+    assertThat(start("http://127.0.0.1:1").retention().prunes()).isFalse();
+    assertThat(
+            start("http://127.0.0.1:1", "--archive-retention-bytes=9")
+                .retention()
+                .archive()
+                .maxBytes())
+        .isEqualTo(9);
+    for (String bad : List.of("0", "-1", "1GB", "9".repeat(19))) {
+      assertThatThrownBy(() -> start("http://127.0.0.1:1", "--archive-retention-bytes=" + bad))
+          .hasMessageStartingWith("--archive-retention-bytes=" + bad + " is not");
+    }
   }
 }

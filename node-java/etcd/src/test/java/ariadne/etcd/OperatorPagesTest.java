@@ -165,6 +165,10 @@ class OperatorPagesTest {
             "etcd_server_proposals_pending",
             "etcd_server_quota_backend_bytes",
             "grpc_server_handled_total",
+            "ariadne_history_blocks",
+            "ariadne_history_damaged_files",
+            "ariadne_history_scrub_timestamp_seconds",
+            "ariadne_disk_free_bytes",
             "grpc_server_handling_seconds_bucket",
             "grpc_server_started_total")) {
       assertThat(text).containsPattern("(?m)^" + name + "[ {]");

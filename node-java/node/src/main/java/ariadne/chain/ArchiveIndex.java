@@ -18,24 +18,33 @@ import java.util.zip.CRC32C;
  * <pre>
  *   ariadne archive index 1
  *   REMOVED-HEIGHTS
- *   FILE FIRST LAST PARENT-HASH LAST-HASH     for each run of blocks
- *   CRC32C                                    of the lines above
+ *   FILE FIRST LAST PARENT-HASH LAST-HASH [SIZE MODIFIED CHECKED]    for each run of blocks
+ *   CRC32C                                                           of the lines above
  * </pre>
+ *
+ * <p>The times are milliseconds since 1970. Release 0.5.0 neither writes nor reads the last three
+ * columns. The version is still 1, so that a rollback keeps the removed heights.
  */
-record ArchiveIndex(HeightSet removed, Map<String, List<BlockRun>> files) {
+record ArchiveIndex(HeightSet removed, Map<String, ArchiveFile> files) {
   static final String NAME = "archive.index";
   static final ArchiveIndex EMPTY = new ArchiveIndex(HeightSet.EMPTY, Map.of());
 
   private static final String HEADER = "ariadne archive index 1\n";
   private static final int CHECKSUM_CHARS = 9;
+  private static final int COLUMNS = 8;
 
   String text() {
     StringBuilder text = new StringBuilder(HEADER).append(removed).append('\n');
     files.forEach(
-        (name, runs) -> {
-          for (BlockRun run : runs) {
+        (name, file) -> {
+          for (BlockRun run : file.runs()) {
             text.append(name + " " + run.first() + " " + run.last() + " ");
-            text.append(run.parent().hex() + " " + run.lastHash().hex() + "\n");
+            text.append(run.parent().hex() + " " + run.lastHash().hex());
+            if (!file.stamp().equals(FileStamp.UNKNOWN)) {
+              text.append(" " + file.stamp().sizeBytes() + " " + file.stamp().modifiedMillis());
+              text.append(" " + file.checkedMillis());
+            }
+            text.append('\n');
           }
         });
     return text + checksum(text.toString());
@@ -48,13 +57,21 @@ record ArchiveIndex(HeightSet removed, Map<String, List<BlockRun>> files) {
       return EMPTY;
     }
     List<String> lines = body.lines().toList();
-    Map<String, List<BlockRun>> files = new TreeMap<>();
+    Map<String, ArchiveFile> files = new TreeMap<>();
     for (String line : lines.subList(2, lines.size())) {
       String[] words = line.split(" ", -1);
       BlockRun run =
           new BlockRun(
               Long.parseLong(words[1]), Long.parseLong(words[2]), hash(words[3]), hash(words[4]));
-      files.computeIfAbsent(words[0], name -> new ArrayList<>()).add(run);
+      List<BlockRun> runs =
+          new ArrayList<>(files.getOrDefault(words[0], ArchiveFile.UNSEEN).runs());
+      runs.add(run);
+      ArchiveFile file = ArchiveFile.intact(runs, FileStamp.UNKNOWN, 0);
+      if (words.length >= COLUMNS) {
+        FileStamp stamp = new FileStamp(Long.parseLong(words[5]), Long.parseLong(words[6]));
+        file = file.with(stamp, Long.parseLong(words[7]));
+      }
+      files.put(words[0], file);
     }
     return new ArchiveIndex(HeightSet.parse(lines.get(1)), files);
   }

@@ -380,10 +380,25 @@ public final class ChainStore implements AutoCloseable {
         // Only complete segments can be removed, and a full disk can't wait for the next.
         writer.rollOver();
       }
-      return writer.compact(Math.min(first, log.decided + 1), archive);
+      return writer.compact(
+          Math.min(first, log.decided + 1), archive ? reserve.plainFileSystem() : null);
     } catch (IOException e) {
       throw DataDirectory.failed("compact", directory, e);
     }
+  }
+
+  /** Begins a new segment, so that a compaction can remove the current one. */
+  public void rollOver() throws ChainException {
+    writer.rollOver();
+  }
+
+  public LogExtent extent() {
+    return new LogExtent(log, segments);
+  }
+
+  /** Measures the disk of the log. The reserve counts as used. */
+  public DiskUsage diskUsage() {
+    return DiskUsage.of(reserve.plainFileSystem(), directory);
   }
 
   /** Opens the blocks below the log, without reading yet. A node does this once. */

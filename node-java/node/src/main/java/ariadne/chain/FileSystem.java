@@ -49,7 +49,11 @@ public interface FileSystem {
   /** Creates a directory and its parents, unless they exist. */
   void createDirectories(Path directory) throws IOException;
 
-  /** Renames a file atomically. It replaces a file that has the new name. */
+  /**
+   * Renames a file atomically. It replaces a file that has the new name.
+   *
+   * @throws java.nio.file.AtomicMoveNotSupportedException if the names are on two file systems
+   */
   void rename(Path from, Path to) throws IOException;
 
   void delete(Path file) throws IOException;
@@ -76,6 +80,22 @@ public interface FileSystem {
   /** The free space on the disk of a directory; {@code Long.MAX_VALUE} if there is no limit. */
   default long usableBytes(Path directory) throws IOException {
     return Long.MAX_VALUE;
+  }
+
+  /** The size of the disk of a directory; {@code Long.MAX_VALUE} if there is no limit. */
+  default long totalBytes(Path directory) throws IOException {
+    return Long.MAX_VALUE;
+  }
+
+  /** Whether two existing paths share their free space. */
+  default boolean isSameDisk(Path one, Path other) throws IOException {
+    return true;
+  }
+
+  default FileStamp stamp(Path path) throws IOException {
+    try (DataFile file = openForReading(path)) {
+      return new FileStamp(file.size(), 0);
+    }
   }
 
   /** Size of a file; 0 when it does not exist. */

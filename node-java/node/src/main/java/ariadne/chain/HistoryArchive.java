@@ -1,23 +1,23 @@
 package ariadne.chain;
 
+import static ariadne.chain.ArchiveDirectory.number;
+
 import ariadne.kv.HeightSet;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The decided blocks below the log of a running node: in archived segments, in segments whose chain
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * <p>For one background thread at a time, starting with {@link #refresh}. Methods block on the
  * disk, and may be repeated after a failure. No write uses the disk reserve.
  */
-public final class HistoryArchive {
+public class HistoryArchive {
   /**
    * Where the log begins.
    *
@@ -37,161 +37,297 @@ public final class HistoryArchive {
    */
   public record LogBoundary(long below, Hash hash, int firstSegment, int lastSegment) {}
 
-  /** Files whose block offsets stay in memory, one for each concurrent reader. */
-  private static final int MAX_CACHED_FILES = 4;
+  final ArchiveDirectory directory;
 
-  private static final String DRAFT = "archive.new";
+  /** Changed only by {@link #put} and {@link #forget}. */
+  final TreeMap<String, ArchiveFile> files = new TreeMap<>();
 
-  private final FileSystem disk;
-  private final Path directory;
-  private final Path archive;
-  private final int member;
-  private final Hash genesis;
-  private final TreeMap<String, List<BlockRun>> files = new TreeMap<>();
-  private final LinkedHashMap<String, SegmentBlocks> cache = new LinkedHashMap<>();
-  private final TreeSet<String> damaged = new TreeSet<>();
+  private final OffsetCache cache = new OffsetCache();
   private HeightSet removed = HeightSet.EMPTY;
 
-  /** Null after {@link #files} has changed. */
-  private HeightSet stored;
+  /** Up to this height, the index tells removed blocks from missing ones. */
+  private long indexedHeight;
 
-  private LogBoundary log;
+  /** Null after a change. */
+  private ArchiveSummary summary;
+
   private ArchiveIndex saved;
+  LogBoundary log;
+  long nowMillis = 1;
 
   HistoryArchive(FileSystem disk, Path directory, Identity identity) {
-    this.disk = disk;
-    this.directory = directory;
-    this.archive = directory.resolve(LogLayout.ARCHIVE);
-    this.member = identity.member();
-    this.genesis = Sha256Hasher.genesis(identity.cluster());
+    this.directory = new ArchiveDirectory(disk, directory, identity);
+  }
+
+  /** Sets the time that the following checks record. It is positive, and never goes back. */
+  public void setTime(long millis) {
+    nowMillis = millis;
   }
 
   public HeightSet stored() {
-    if (stored == null) {
-      stored = BlockRun.heights(files.values().stream().flatMap(List::stream).toList());
-    }
-    return stored;
+    return heights(file -> true);
   }
 
-  /** Heights that an operator deleted or moved away, or that {@code log=drop} discarded. */
+  /** Heights that an operator or the retention pruned, or that {@code log=drop} discarded. */
   public HeightSet removed() {
     return removed;
   }
 
-  /** The name of a file in which damage was found. */
-  public Optional<String> damagedFile() {
-    return damaged.stream().findFirst();
+  HeightSet heights(Predicate<ArchiveFile> ofFile) {
+    return BlockRun.heights(
+        files.values().stream().filter(ofFile).flatMap(file -> file.runs().stream()).toList());
   }
 
-  public long usableBytes() throws IOException {
-    return disk.usableBytes(directory);
+  List<String> names(Predicate<ArchiveFile> wanted) {
+    return files.keySet().stream().filter(name -> wanted.test(files.get(name))).toList();
+  }
+
+  /** Does not use the disk. */
+  public ArchiveSummary summary() {
+    if (summary == null) {
+      summary =
+          new ArchiveSummary(
+              stored(),
+              heights(file -> file.checkedMillis() > 0),
+              removed,
+              files.values().stream()
+                  .mapToLong(ArchiveFile::checkedMillis)
+                  .min()
+                  .orElse(Long.MAX_VALUE),
+              names(ArchiveFile::damaged),
+              new ArchiveRepair(this).nextFile().isPresent(),
+              files.keySet().stream().mapToLong(this::retainedBytes).sum());
+    }
+    return summary;
+  }
+
+  /** The archive's disk; empty if it shares the disk of the log. */
+  public Optional<DiskUsage> ownDisk() throws IOException {
+    return directory.ownDisk();
   }
 
   /**
-   * Notices new and removed files.
+   * Notices new, changed and removed files.
    *
-   * @param rest called after reading each new file
+   * @param rest called after reading each file
    */
   public void refresh(LogBoundary now, Runnable rest) throws IOException {
     if (saved == null) {
-      saved = loadIndex();
-      files.putAll(saved.files());
+      saved = directory.readIndex();
       removed = saved.removed();
+      indexedHeight = removed.isEmpty() ? 0 : removed.last();
+      // After the clock was set back, an old check must not pass for a new one.
+      saved
+          .files()
+          .forEach(
+              (name, file) ->
+                  put(name, file.checkedMillis() > nowMillis ? file.with(file.stamp(), 0) : file));
     }
-    stored = null;
     if (!now.equals(log)) {
-      files.keySet().removeIf(this::isInLog); // Only their beginnings were read.
+      forgetLog(); // Only the beginnings of its files were read.
       log = now;
-      files.keySet().removeIf(this::isInLog); // A crash may have undone their compaction.
+      forgetLog(); // A crash may have undone their compaction.
     }
-    TreeSet<String> present = list();
+    TreeSet<String> present = directory.list(log.lastSegment);
     for (String name : List.copyOf(files.keySet())) {
       if (!present.contains(name)) {
-        List<BlockRun> runs = files.remove(name);
-        if (!disk.exists(directory.resolve(LogRepair.QUARANTINE).resolve(name))) {
-          removed = removed.union(BlockRun.heights(runs));
+        HeightSet heights = forget(name).heights();
+        if (!directory.isQuarantined(name)) {
+          markRemoved(heights);
         }
       }
     }
-    cache.keySet().retainAll(files.keySet());
-    damaged.retainAll(present);
-    scanNewFiles(present, rest);
+    scanChangedFiles(present, rest);
   }
 
-  /** Compaction moves files meanwhile, so the archive is listed last. */
-  private TreeSet<String> list() throws IOException {
-    TreeSet<String> names = new TreeSet<>();
-    for (int number : LogLayout.segments(disk, directory)) {
-      if (number <= log.lastSegment) {
-        names.add(segmentName(number));
-      }
+  private void forgetLog() {
+    List.copyOf(files.keySet()).stream().filter(this::isInLog).forEach(this::forget);
+  }
+
+  void put(String name, ArchiveFile file) {
+    if (!file.equals(files.put(name, file))) {
+      summary = null;
     }
-    for (Path file : disk.exists(archive) ? disk.list(archive) : List.<Path>of()) {
-      if (LogLayout.isSegment(file) || CopiedSegment.of(file).isPresent()) {
-        names.add(file.getFileName().toString());
-      }
+    HeightSet heights = file.heights();
+    if (!file.damaged() && !heights.isEmpty()) {
+      removed = removed.minus(heights);
+      indexedHeight = Math.max(indexedHeight, isInLog(name) ? 0 : heights.last());
     }
-    return names;
+  }
+
+  ArchiveFile forget(String name) {
+    summary = null;
+    cache.remove(name);
+    return files.remove(name);
+  }
+
+  private void markRemoved(HeightSet heights) {
+    summary = null;
+    removed = removed.union(heights.minus(stored()));
+  }
+
+  /** Lets pruned blocks count as missing, so that the node copies them again. */
+  public void unmarkRemoved(HeightSet heights) {
+    summary = null;
+    indexedHeight = Math.max(indexedHeight, log.below);
+    removed = removed.minus(heights);
   }
 
   /** Newest first, because a segment proves that the last blocks of the one before are decided. */
-  private void scanNewFiles(TreeSet<String> present, Runnable rest) {
+  private void scanChangedFiles(TreeSet<String> present, Runnable rest) {
+    long indexedBefore = indexedHeight;
     Map<Integer, Long> tipsOfAbsentSegments = new TreeMap<>();
+    Set<String> provable = new HashSet<>();
     for (String name : present.reversed()) {
-      if (!files.containsKey(name)) {
-        try {
-          long tip = scan(name).previousTip();
-          if (tip > 0 && !present.contains(segmentName(number(name) - 1))) {
-            tipsOfAbsentSegments.put(number(name) - 1, tip);
-          }
-        } catch (IOException | ChainException e) {
-          damaged.add(name); // The next refresh tries again.
-        }
-        rest.run();
+      boolean known = files.containsKey(name);
+      if (known && !provable.contains(name) && !needsScan(name)) {
+        continue;
       }
+      long tip = scan(name, known).map(SegmentBlocks::previousTip).orElse(0L);
+      String previous = directory.segmentName(number(name) - 1);
+      if (tip > 0 && !present.contains(previous)) {
+        tipsOfAbsentSegments.put(number(name) - 1, tip);
+      } else if (tip > 0 && files.containsKey(previous) && removed.contains(tip)) {
+        provable.add(previous); // It was put back before this one.
+      }
+      rest.run();
     }
     // Segments can be removed before they are indexed, for example under an older release.
     tipsOfAbsentSegments.forEach(
-        (absent, tip) -> {
-          long before =
-              runs(name -> number(name) > 0 && number(name) < absent)
-                  .mapToLong(BlockRun::last)
-                  .max()
-                  .orElse(0);
-          removed = removed.union(HeightSet.of(before + 1, tip));
-        });
+        (absent, tip) ->
+            markRemoved(HeightSet.of(Math.max(indexedBefore, heightBefore(absent)) + 1, tip)));
   }
 
-  private SegmentBlocks scan(String name) throws IOException, ChainException {
+  /**
+   * Returns whether the size of a file has changed. After an upgrade or a move, all files may have
+   * new times, so such a file is only marked as unchecked, for the scrub.
+   */
+  boolean needsScan(String name) {
+    ArchiveFile file = files.get(name);
+    FileStamp before = file.stamp();
+    if (isInLog(name)) {
+      return before.equals(FileStamp.INVALID);
+    }
+    try {
+      FileStamp now = directory.stamp(name);
+      if (now.sizeBytes() != before.sizeBytes() && !before.equals(FileStamp.UNKNOWN)) {
+        return true;
+      } else if (!now.equals(before)) {
+        put(name, file.with(now, before.modifiedMillis() == 0 ? file.checkedMillis() : 0));
+      }
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  /** The greatest height in the segments with lower numbers; 0 for none. */
+  long heightBefore(int segment) {
+    HeightSet heights = heightsOfSegments(1, segment - 1);
+    return heights.isEmpty() ? 0 : heights.last();
+  }
+
+  HeightSet heightsOfSegments(int first, int last) {
+    return files.keySet().stream()
+        .filter(name -> first <= number(name) && number(name) <= last)
+        .map(name -> files.get(name).heights())
+        .reduce(HeightSet.EMPTY, HeightSet::union);
+  }
+
+  /**
+   * Reads a whole file and records its state. Returns nothing if it is unreadable.
+   *
+   * @param hashes whether to recompute hashes; only for a new file do checksums count as a check
+   */
+  private Optional<SegmentBlocks> scan(String name, boolean hashes) {
+    ArchiveFile before = files.getOrDefault(name, ArchiveFile.UNSEEN);
+    long checked = hashes || !files.containsKey(name) ? nowMillis : before.checkedMillis();
     // A DirectoryReader does not use copies to prove a block of a segment, so neither may this.
     Map<Long, Hash> decided = hashes(other -> (number(other) > 0) == (number(name) > 0));
-    long maxHeight = isInLog(name) ? log.below : Long.MAX_VALUE;
-    SegmentBlocks found;
     try {
-      found = SegmentBlocks.scan(disk, path(name), genesis, decided, maxHeight);
-    } catch (NoSuchFileException | EOFException e) { // The node has just archived or closed it.
-      found = SegmentBlocks.scan(disk, path(name), genesis, decided, maxHeight);
+      FileStamp stamp = directory.stamp(name);
+      SegmentBlocks found =
+          directory.scan(name, decided, isInLog(name) ? log.below : Long.MAX_VALUE, hashes);
+      List<BlockRun> runs = before.contradicts(found.runs()) ? List.of() : found.runs();
+      boolean lostBlocks =
+          !BlockRun.heights(before.expected()).minus(BlockRun.heights(runs)).isEmpty();
+      // The log has no seal yet, and ends with preallocated zeros.
+      boolean damaged = !isInLog(name) && (lostBlocks || !directory.isWhole(name, found));
+      put(name, new ArchiveFile(runs, damaged ? before.expected() : runs, stamp, checked, damaged));
+      cache.put(name, found);
+      return Optional.of(found);
+    } catch (IOException | ChainException e) { // The next refresh tries again.
+      put(name, new ArchiveFile(List.of(), before.expected(), FileStamp.INVALID, checked, true));
+      return Optional.empty();
     }
-    files.put(name, found.runs());
-    stored = null;
-    if (found.damageOffset() >= 0 && !isInLog(name)) { // The log ends with preallocated zeros.
-      damaged.add(name);
-    } else {
-      damaged.remove(name);
-    }
-    return found;
   }
 
-  private Stream<BlockRun> runs(Predicate<String> ofFile) {
-    return files.entrySet().stream()
-        .filter(file -> ofFile.test(file.getKey()))
-        .flatMap(file -> file.getValue().stream());
+  /** Reads a known file, and recomputes the hashes of its blocks. */
+  void check(String name) {
+    scan(name, true);
+  }
+
+  /** Checks files that were not checked since this time, until it has read {@code minBytes}. */
+  public void scrub(long sinceMillis, long minBytes) throws IOException {
+    long bytes = 0;
+    List<String> due = new ArrayList<>(names(file -> file.checkedMillis() < sinceMillis));
+    due.sort(Comparator.comparingLong(name -> files.get(name).checkedMillis()));
+    for (String name : due) {
+      check(name);
+      bytes += files.get(name).stamp().sizeBytes();
+      if (bytes >= minBytes) {
+        break;
+      }
+    }
+    refresh(log, () -> {}); // A file that could not be read may have been pruned.
+  }
+
+  /** Checks a segment of the log. If it is damaged, returns the blocks that it has lost. */
+  public Optional<HeightSet> checkLog(LogExtent.WrittenSegment segment)
+      throws IOException, ChainException {
+    return directory.checkLog(segment);
+  }
+
+  /** Deletes the oldest files until the others fit into this size. */
+  public void prune(long maxBytes) throws IOException {
+    long excess = summary().sizeBytes() - maxBytes;
+    if (excess <= 0) {
+      return;
+    }
+    HeightSet pruned = HeightSet.EMPTY;
+    for (String name :
+        files.keySet().stream().sorted(Comparator.comparingLong(this::lastHeight)).toList()) {
+      // A damaged file goes too if its replacement does not fit.
+      ArchiveFile file = files.get(name);
+      boolean isPassed = file.damaged() && !file.heights().intersection(pruned).isEmpty();
+      if (isInLog(name) || (excess <= 0 && !isPassed)) {
+        continue;
+      } else if (!directory.isArchived(name)) {
+        return;
+      }
+      pruned = HeightSet.of(1, lastHeight(name));
+      excess -= retainedBytes(name);
+      directory.delete(name);
+      forget(name);
+      markRemoved(pruned);
+    }
+  }
+
+  private long lastHeight(String name) {
+    HeightSet heights = files.get(name).heights();
+    return heights.isEmpty() ? heightBefore(number(name)) : heights.last();
+  }
+
+  /** A damaged file does not count, or its replacement would push older blocks out. */
+  private long retainedBytes(String name) {
+    ArchiveFile file = files.get(name);
+    return file.damaged() || isInLog(name) ? 0 : Math.max(0, file.stamp().sizeBytes());
   }
 
   private Map<Long, Hash> hashes(Predicate<String> ofFile) {
     Map<Long, Hash> hashes = new HashMap<>();
-    runs(ofFile).forEach(run -> run.addHashes(hashes));
-    hashes.put(0L, genesis);
+    files.keySet().stream().filter(ofFile).forEach(name -> files.get(name).addHashes(hashes));
+    hashes.put(0L, directory.genesis);
     hashes.put(log.below, log.hash);
     return hashes;
   }
@@ -208,32 +344,31 @@ public final class HistoryArchive {
    * @param maxBytes only a single block may exceed it
    */
   public List<Block> read(long from, long to, long maxBytes) throws IOException, ChainException {
-    try {
-      return readOnce(from, to, maxBytes);
-    } catch (IOException e) {
-      cache.clear(); // The file was moved, removed or damaged since it was scanned.
-      refresh(log, () -> {});
-      return readOnce(from, to, maxBytes);
-    }
-  }
-
-  private List<Block> readOnce(long from, long to, long maxBytes)
-      throws IOException, ChainException {
-    for (Map.Entry<String, List<BlockRun>> file : files.entrySet()) {
-      if (file.getValue().stream().anyMatch(run -> run.contains(from))) {
-        String name = file.getKey();
-        SegmentBlocks located = cache.containsKey(name) ? cache.get(name) : scan(name);
-        cache.putLast(name, located);
-        if (cache.size() > MAX_CACHED_FILES) {
-          cache.pollFirstEntry();
-        }
-        List<Block> blocks = located.read(disk, path(name), from, to, maxBytes);
-        if (!blocks.isEmpty()) {
-          return blocks;
-        }
+    for (String name : names(file -> file.contains(from))) {
+      List<Block> blocks;
+      try {
+        blocks = readFile(name, from, to, maxBytes);
+      } catch (IOException e) {
+        cache.remove(name); // The file was moved, removed or damaged since it was scanned.
+        refresh(log, () -> {});
+        blocks = readFile(name, from, to, maxBytes);
+      }
+      if (!blocks.isEmpty()) {
+        return blocks;
       }
     }
     return List.of();
+  }
+
+  private List<Block> readFile(String name, long from, long to, long maxBytes) throws IOException {
+    if (files.containsKey(name)
+        && cache.get(name) == null
+        && scan(name, files.get(name).damaged()).isEmpty()) {
+      throw new IOException(name + " is unreadable");
+    }
+    return files.getOrDefault(name, ArchiveFile.UNSEEN).contains(from)
+        ? cache.get(name).read(directory.disk, directory.path(name), from, to, maxBytes)
+        : List.of();
   }
 
   /**
@@ -251,73 +386,26 @@ public final class HistoryArchive {
     }
     BlockRun run = new BlockRun(first.height(), last.height(), first.parent(), last.hash());
     String name = CopiedSegment.name(run);
-    if (!disk.exists(archive)) {
-      disk.createDirectories(archive);
-    }
-    publish(CopiedSegment.encode(blocks, member, genesis), archive.resolve(name));
-    disk.forceDirectory(directory);
-    stored = stored().union(BlockRun.heights(List.of(run)));
-    files.put(name, List.of(run));
+    directory.writeCopy(name, blocks);
     cache.remove(name);
-    damaged.remove(name);
+    put(name, ArchiveFile.intact(List.of(run), directory.stamp(name), nowMillis));
   }
 
   /** Writes the index if it has changed. */
   public void saveIndex() throws IOException {
-    Map<String, List<BlockRun>> complete = new TreeMap<>(files);
-    complete.entrySet().removeIf(file -> isInLog(file.getKey()) || file.getValue().isEmpty());
+    Map<String, ArchiveFile> complete = new TreeMap<>(files);
+    complete.replaceAll((name, file) -> file.forIndex());
+    complete
+        .entrySet()
+        .removeIf(file -> isInLog(file.getKey()) || file.getValue().runs().isEmpty());
     ArchiveIndex index = new ArchiveIndex(removed, complete);
-    if (index.equals(saved)) {
-      return;
-    } else if (disk.exists(archive)) {
-      disk.forceDirectory(archive); // A name that a power cut takes would count as removed.
-    }
-    publish(StandardCharsets.ISO_8859_1.encode(index.text()), directory.resolve(ArchiveIndex.NAME));
-    saved = index;
-  }
-
-  private ArchiveIndex loadIndex() throws IOException {
-    try (DataFile file = disk.openForReading(directory.resolve(ArchiveIndex.NAME))) {
-      int size = Math.toIntExact(file.size());
-      ByteBuffer bytes = new ReadBuffer(disk, file, size).tolerateReadErrors().read(0, size, size);
-      return ArchiveIndex.parse(StandardCharsets.ISO_8859_1.decode(bytes).toString());
-    } catch (NoSuchFileException e) {
-      return ArchiveIndex.EMPTY;
+    if (!index.equals(saved)) {
+      directory.writeIndex(index);
+      saved = index;
     }
   }
 
-  /** Each attempt writes a new file, so a failed fsync is never repeated on the same data. */
-  private void publish(ByteBuffer content, Path target) throws IOException {
-    Path draft = directory.resolve(DRAFT);
-    if (disk.exists(draft)) {
-      disk.delete(draft); // After a crash it may be a second name of a published file.
-    }
-    try (DataFile file = disk.create(draft)) {
-      file.write(content, 0);
-      file.force();
-    } catch (IOException e) {
-      if (disk.exists(draft)) {
-        disk.delete(draft);
-      }
-      throw e;
-    }
-    disk.publish(draft, target);
-  }
-
-  private Path path(String name) throws IOException {
-    return (disk.exists(directory.resolve(name)) ? directory : archive).resolve(name);
-  }
-
-  private boolean isInLog(String name) {
+  boolean isInLog(String name) {
     return log != null && number(name) >= log.firstSegment;
-  }
-
-  private String segmentName(int number) {
-    return LogLayout.segment(directory, number).getFileName().toString();
-  }
-
-  /** The number of a segment; 0 for a copy. */
-  private static int number(String name) {
-    return name.endsWith(".seg") ? Integer.parseInt(name.substring(0, name.indexOf('.'))) : 0;
   }
 }

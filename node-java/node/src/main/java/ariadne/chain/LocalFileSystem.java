@@ -187,7 +187,27 @@ public class LocalFileSystem implements FileSystem {
 
   @Override
   public long usableBytes(Path directory) {
-    return directory.toFile().getUsableSpace();
+    return totalBytes(directory) == Long.MAX_VALUE
+        ? Long.MAX_VALUE
+        : directory.toFile().getUsableSpace();
+  }
+
+  @Override
+  public long totalBytes(Path directory) {
+    long bytes = directory.toFile().getTotalSpace();
+    return bytes == 0 ? Long.MAX_VALUE : bytes; // Some file systems report no size.
+  }
+
+  @Override
+  public boolean isSameDisk(Path one, Path other) throws IOException {
+    return !one.getFileSystem().supportedFileAttributeViews().contains("unix")
+        || Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
+  }
+
+  @Override
+  public FileStamp stamp(Path path) throws IOException {
+    BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+    return new FileStamp(file.size(), file.lastModifiedTime().toMillis());
   }
 
   @Override

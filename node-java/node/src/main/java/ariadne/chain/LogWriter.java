@@ -351,8 +351,8 @@ final class LogWriter implements AutoCloseable {
     unforced |= !log.rememberedStates.isEmpty();
   }
 
-  /** Removes the segments that have no block from this height on. */
-  SegmentRemoval compact(long from, boolean archive) throws ChainException, IOException {
+  /** Removes the segments that have no block from this height on; see {@link SegmentRemoval}. */
+  SegmentRemoval compact(long from, FileSystem archive) throws ChainException, IOException {
     requireNoFailure();
     if (!removal.isDone()) {
       // Its remaining files are below the log. Removing more would leave a gap.

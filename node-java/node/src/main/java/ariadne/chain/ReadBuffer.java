@@ -17,6 +17,7 @@ final class ReadBuffer {
   private final TreeSet<Long> unreadablePages = new TreeSet<>();
   private ByteBuffer buffer;
   private boolean toleratesReadErrors;
+  private boolean readsAhead = true;
   private long start;
   private int loaded;
 
@@ -29,6 +30,12 @@ final class ReadBuffer {
   /** From now on an unreadable page is damage and causes no exception. */
   ReadBuffer tolerateReadErrors() {
     toleratesReadErrors = true;
+    return this;
+  }
+
+  /** From now on only the requested bytes are read from the file. */
+  ReadBuffer withoutReadAhead() {
+    readsAhead = false;
     return this;
   }
 
@@ -65,7 +72,8 @@ final class ReadBuffer {
     }
     loaded = 0;
     start = offset;
-    int wanted = (int) Math.max(length, Math.min(buffer.capacity(), end - offset));
+    int wanted =
+        !readsAhead ? length : (int) Math.max(length, Math.min(buffer.capacity(), end - offset));
     buffer.clear().limit(wanted);
     try {
       file.read(buffer, offset);

@@ -1,5 +1,6 @@
 package ariadne.chain;
 
+import ariadne.kv.HeightSet;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Map;
  */
 final class SegmentBlocks {
   private static final int BUFFER_BYTES = 128 << 10;
+  private static final int OVERHEAD_HEAP_BYTES = 1024;
 
   /** Linked block records, with no truncation or damage between them. */
   private static final class LinkedRecords {
@@ -44,7 +46,7 @@ final class SegmentBlocks {
     }
   }
 
-  private final Map<BlockRun, long[]> offsets = new LinkedHashMap<>();
+  private final Map<BlockRun, BlockOffsets> offsets = new LinkedHashMap<>();
 
   /** Null if both copies are damaged, or belong to another cluster. */
   private SegmentHeader header;
@@ -52,7 +54,13 @@ final class SegmentBlocks {
   private long damageOffset = -1;
   private long tipBefore;
 
-  private SegmentBlocks() {}
+  private boolean sealed;
+  private HeightSet readable = HeightSet.EMPTY;
+  private final boolean recomputesHashes;
+
+  private SegmentBlocks(boolean recomputesHashes) {
+    this.recomputesHashes = recomputesHashes;
+  }
 
   /**
    * Reads a segment.
@@ -63,9 +71,26 @@ final class SegmentBlocks {
   static SegmentBlocks scan(
       FileSystem disk, Path path, Hash genesis, Map<Long, Hash> decided, long maxHeight)
       throws IOException, ChainException {
-    SegmentBlocks found = new SegmentBlocks();
+    return scan(disk, path, genesis, decided, maxHeight, Long.MAX_VALUE, false);
+  }
+
+  /**
+   * As above, for the first {@code maxBytes} of the file.
+   *
+   * @param recomputesHashes whether to check hashes besides checksums, which takes much longer
+   */
+  static SegmentBlocks scan(
+      FileSystem disk,
+      Path path,
+      Hash genesis,
+      Map<Long, Hash> decided,
+      long maxHeight,
+      long maxBytes,
+      boolean recomputesHashes)
+      throws IOException, ChainException {
+    SegmentBlocks found = new SegmentBlocks(recomputesHashes);
     try (DataFile file = disk.openForReading(path)) {
-      long end = file.size();
+      long end = Math.min(maxBytes, file.size());
       ReadBuffer buffer = buffer(disk, file);
       for (int offset : List.of(LogLayout.SECOND_HEADER, 0)) {
         SegmentHeader copy = SegmentHeader.read(path, buffer, offset, end);
@@ -78,6 +103,7 @@ final class SegmentBlocks {
       if (found.header != null) {
         for (LinkedRecords linked : found.readRecords(buffer, end, maxHeight).reversed()) {
           found.keepDecided(linked, decided, buffer, end);
+          found.readable = found.readable.union(HeightSet.of(linked.first, linked.last));
         }
       }
     }
@@ -100,7 +126,9 @@ final class SegmentBlocks {
         continue;
       }
       RecordView.RecordState state = view.read(buffer, offset, end);
-      if (state != RecordView.RecordState.INTACT) {
+      sealed = state == RecordView.RecordState.INTACT && view.type == LogLayout.SEALED;
+      if (state != RecordView.RecordState.INTACT
+          || (recomputesHashes && view.type == LogLayout.BLOCK && !view.isBlockIntact())) {
         damageOffset = damageOffset < 0 ? offset : damageOffset;
         open = null;
       } else if (offset < LogLayout.START_BYTES) {
@@ -149,7 +177,7 @@ final class SegmentBlocks {
           && view.readHeader(buffer, linked.offsets[(int) (height - linked.first)], end)
           && (height <= linked.decided || view.hash.equals(decided.get(height)))) {
         BlockRun run = new BlockRun(linked.first, height, linked.parent, view.hash);
-        offsets.put(run, linked.offsets);
+        offsets.put(run, new BlockOffsets(linked.offsets, (int) (height - linked.first + 1)));
         run.addHashes(decided);
         return;
       }
@@ -157,13 +185,27 @@ final class SegmentBlocks {
     long below = linked.first - 1;
     if (below > 0 && linked.decided >= below && linked.last >= below) {
       BlockRun empty = new BlockRun(linked.first, below, linked.parent, linked.parent);
-      offsets.put(empty, linked.offsets);
+      offsets.put(empty, new BlockOffsets(linked.offsets, 0));
       empty.addHashes(decided);
     }
   }
 
   List<BlockRun> runs() {
     return List.copyOf(offsets.keySet());
+  }
+
+  /** The heights of the intact blocks, decided or not. */
+  HeightSet readable() {
+    return readable;
+  }
+
+  /** Whether the file is this segment of this member, up to its seal. */
+  boolean isWholeSegment(int number, int member) {
+    return sealed && header.number() == number && header.member() == member;
+  }
+
+  long heapBytes() {
+    return OVERHEAD_HEAP_BYTES + offsets.values().stream().mapToLong(BlockOffsets::heapBytes).sum();
   }
 
   /** The offset of the first damage; negative if there is none. */
@@ -189,28 +231,31 @@ final class SegmentBlocks {
     if (run == null) {
       return List.of();
     }
-    long[] at = offsets.get(run);
+    BlockOffsets at = offsets.get(run);
     int low = (int) (from - run.first());
     int high = (int) (Math.clamp(to, from, run.last()) - run.first());
     try (DataFile file = disk.openForReading(path)) {
       long end = file.size();
-      ReadBuffer buffer = buffer(disk, file);
+      ReadBuffer buffer = buffer(disk, file).withoutReadAhead();
       RecordView view = new RecordView(header.number(), header.base());
-      // Find the lowest block first, because the buffer reads ahead.
-      if (to < from && view.readHeader(buffer, at[high], end)) {
-        long lowestOffset = at[high] + view.sizeBytes() - maxBytes;
-        while (low > Math.max(0, to - run.first()) && at[low - 1] >= lowestOffset) {
+
+      if (to < from && view.readHeader(buffer, at.get(high), end)) {
+        long lowestOffset = at.get(high) + view.sizeBytes() - maxBytes;
+        while (low > Math.max(0, to - run.first()) && at.get(low - 1) >= lowestOffset) {
           low--;
         }
       }
       List<Block> blocks = new ArrayList<>();
       for (int i = low; i <= high; i++) {
-        if (view.read(buffer, at[i], end) != RecordView.RecordState.INTACT
+        long offset = at.get(i);
+        if (i > low
+            && view.readHeader(buffer, offset, end)
+            && offset + view.sizeBytes() - at.get(low) > maxBytes) {
+          break;
+        } else if (view.read(buffer, offset, end) != RecordView.RecordState.INTACT
             || view.type != LogLayout.BLOCK
             || view.height != run.first() + i) {
           throw new IOException("block " + (run.first() + i) + " in " + path + " is unreadable");
-        } else if (i > low && at[i] + view.sizeBytes() - at[low] > maxBytes) {
-          break;
         }
         blocks.add(view.block());
       }

@@ -1,27 +1,32 @@
 package ariadne.chain;
 
 import java.io.IOException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Removes segment files that the log no longer needs. Call {@link #run} once, in any thread: each
- * removal is forced, which takes long. If a crash interrupts it, the remaining files belong to the
- * log again.
+ * Removes segment files that the log no longer needs. Call {@link #run} in any thread: each removal
+ * is forced, which takes long. If a crash interrupts it, the remaining files belong to the log
+ * again.
  */
 public final class SegmentRemoval {
   /** Removes no files. */
-  static final SegmentRemoval NONE = new SegmentRemoval(null, null, List.of(), false);
+  static final SegmentRemoval NONE = new SegmentRemoval(null, null, List.of(), null);
 
   private final FileSystem fileSystem;
   private final Path directory;
   private final List<Path> files;
-  private final boolean archive;
+  private final FileSystem archive;
+  private String obstacle = "";
   private int removed;
   private boolean stopped;
 
-  /** Files in their order, to be moved into the archive or deleted. */
-  SegmentRemoval(FileSystem fileSystem, Path directory, List<Path> files, boolean archive) {
+  /**
+   * @param archive copies files to an archive on another disk, without using the disk reserve; null
+   *     to delete the files
+   */
+  SegmentRemoval(FileSystem fileSystem, Path directory, List<Path> files, FileSystem archive) {
     this.fileSystem = fileSystem;
     this.directory = directory;
     this.files = List.copyOf(files);
@@ -35,33 +40,56 @@ public final class SegmentRemoval {
 
   /**
    * Removes the files in their order, and forces each removal before the next. So a crash never
-   * leaves a gap between segments.
+   * leaves a gap between segments. After an {@link #obstacle}, call it again later.
    *
    * @throws ChainException when the disk fails
    */
   public void run() throws ChainException {
     try {
-      for (Path file : files) {
-        remove(file);
+      for (Path file : files.subList(removed, files.size())) {
+        if (!remove(file)) {
+          return;
+        }
       }
     } catch (IOException e) {
       throw DataDirectory.failed("compact", directory, e);
     }
   }
 
-  private synchronized void remove(Path file) throws IOException {
+  /** Why the last run could not write to the archive's own disk; empty if it could. */
+  public synchronized String obstacle() {
+    return obstacle;
+  }
+
+  private synchronized boolean remove(Path file) throws IOException {
     if (stopped) {
-      return;
-    }
-    if (archive) {
-      Path archiveDirectory = directory.resolve(LogLayout.ARCHIVE);
-      fileSystem.createDirectories(archiveDirectory);
-      fileSystem.publish(file, archiveDirectory.resolve(file.getFileName().toString()));
-    } else {
+      return false;
+    } else if (archive == null) {
       fileSystem.delete(file);
+    } else if (!moveToArchive(file)) {
+      return false;
     }
     fileSystem.forceDirectory(directory);
+    obstacle = "";
     removed++;
+    return true;
+  }
+
+  private boolean moveToArchive(Path file) throws IOException {
+    Path target = directory.resolve(LogLayout.ARCHIVE).resolve(file.getFileName().toString());
+    fileSystem.createDirectories(target.getParent());
+    try {
+      fileSystem.publish(file, target);
+    } catch (AtomicMoveNotSupportedException otherDisk) {
+      try {
+        new FileDraft(archive, target.resolveSibling("segment.new")).copy(file, target);
+      } catch (IOException e) {
+        obstacle = "can't move " + file.getFileName() + " to archive/: " + e.getMessage();
+        return false;
+      }
+      fileSystem.delete(file);
+    }
+    return true;
   }
 
   /** Whether all files are removed. */

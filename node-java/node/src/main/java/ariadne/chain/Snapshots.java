@@ -4,6 +4,7 @@ import ariadne.paxos.Hash;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -149,7 +150,13 @@ public final class Snapshots {
   }
 
   void publish(Path draft, Snapshot snapshot) throws IOException {
-    fileSystem.publish(draft, SnapshotFile.path(directory, snapshot.height()));
+    Path file = SnapshotFile.path(directory, snapshot.height());
+    try {
+      fileSystem.publish(draft, file);
+    } catch (AtomicMoveNotSupportedException e) { // It was received into the archive.
+      new FileDraft(fileSystem, draft(file)).copy(draft, file);
+      fileSystem.delete(draft);
+    }
     add(snapshot);
   }
 

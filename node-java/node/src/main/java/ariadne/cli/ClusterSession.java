@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -74,10 +75,19 @@ final class ClusterSession implements Closeable {
 
   /** The first TLS handshake of a JVM is slow, so it gets more time. */
   private AriadneClient clientOf(String node) {
+    return clientOf(node, cluster.certificates() == null ? 1500 : 4000, 700);
+  }
+
+  /** A client of one node of the cluster file. The caller closes it. */
+  AriadneClient clientOf(String node, long timeoutMillis, long attemptMillis) {
+    if (!cluster.members().containsKey(node)) {
+      throw new BadInput(
+          "no node " + node + "; there are: " + String.join(", ", cluster.members().keySet()));
+    }
     return network.client(
         ClientSettings.standard(
                 cluster.cluster(), List.of(Endpoint.parse(node, cluster.members().get(node))))
-            .withTimeouts(cluster.certificates() == null ? 1500 : 4000, 700));
+            .withTimeouts(timeoutMillis, attemptMillis));
   }
 
   /** The chain of the current members, or without a quorum that of the cluster file's nodes. */
@@ -109,10 +119,7 @@ final class ClusterSession implements Closeable {
 
   /** Asks a node to campaign, and prints its response. Returns the exit code. */
   int nominate(String node, ResultPrinter output) {
-    if (!cluster.members().containsKey(node)) {
-      throw new BadInput(
-          "no node " + node + "; there are: " + String.join(", ", cluster.members().keySet()));
-    }
+
     Map<String, Object> fields = new LinkedHashMap<>(Map.of("node", node));
     try (AriadneClient nodeClient = clientOf(node)) {
       Outcome<ClientResponse.Nominated> outcome = AriadneClient.await(nodeClient.nominate());
@@ -134,12 +141,19 @@ final class ClusterSession implements Closeable {
    * respond.
    */
   Map<String, ClientResponse.StatusReport> nodeStates() {
+    return nodeStates((node, client) -> client.status());
+  }
+
+  /** The same with another request for each node. */
+  Map<String, ClientResponse.StatusReport> nodeStates(
+      BiFunction<String, AriadneClient, CompletableFuture<Outcome<ClientResponse.StatusReport>>>
+          request) {
     Map<String, AriadneClient> clients = new LinkedHashMap<>();
     Map<String, CompletableFuture<Outcome<ClientResponse.StatusReport>>> pending =
         new LinkedHashMap<>();
     for (String node : cluster.members().keySet()) {
       clients.put(node, clientOf(node));
-      pending.put(node, clients.get(node).status());
+      pending.put(node, request.apply(node, clients.get(node)));
     }
     Map<String, ClientResponse.StatusReport> nodeStates = new LinkedHashMap<>();
     pending.forEach(

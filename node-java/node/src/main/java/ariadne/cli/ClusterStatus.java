@@ -5,6 +5,7 @@ import ariadne.server.NodeHealth;
 import ariadne.wire.ClientResponse.StatusReport;
 import ariadne.wire.MemberRole;
 import ariadne.wire.StatusField;
+import ariadne.wire.StorageStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +18,20 @@ final class ClusterStatus {
   private final Map<String, String> addresses;
   private final Map<String, StatusReport> states;
   private final HistoryReplication history;
+  private final boolean scrubbed;
 
   /** Asks all nodes, and blocks until each has responded or timed out. */
   ClusterStatus(ClusterSession session) {
+    this(session, session.nodeStates(), true);
+  }
+
+  /**
+   * @param scrubbed false while the command waits for a node to verify its history
+   */
+  ClusterStatus(ClusterSession session, Map<String, StatusReport> states, boolean scrubbed) {
     addresses = session.nodes();
-    states = session.nodeStates();
+    this.states = states;
+    this.scrubbed = scrubbed;
     history = new HistoryReplication(states);
   }
 
@@ -30,7 +40,7 @@ final class ClusterStatus {
   }
 
   boolean isHistoryCopied() {
-    return isHealthy() && history.isComplete();
+    return scrubbed && isHealthy() && history.isComplete();
   }
 
   /** Returns exit code 1 when a node does not respond. */
@@ -128,6 +138,8 @@ final class ClusterStatus {
     }
     if (state.has(StatusField.LOG_START)) {
       fields.put("history", history.of(name).stored().toString());
+      StorageStatus.of(state)
+          .ifPresent(storage -> fields.put("historyVerified", storage.verified().toString()));
       fields.put("historyPending", history.pending(name).toString());
       fields.put("onlyCopy", history.onlyCopy(name).toString());
     }

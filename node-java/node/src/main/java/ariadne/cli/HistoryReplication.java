@@ -4,6 +4,7 @@ import ariadne.kv.HeightSet;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.NodeHistory;
 import ariadne.wire.StatusField;
+import ariadne.wire.StorageStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,16 +35,47 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
     if (!states.get(node).has(StatusField.HISTORY) || isIndexing()) {
       return HeightSet.EMPTY;
     }
+    return unverifiedElsewhere(node, of(node).stored());
+  }
+
+  /** The blocks that may leave the cluster with a node, even if it does not respond. */
+  HeightSet lostWithout(String node) {
+    if (!states.containsKey(node)) {
+      return HeightSet.EMPTY;
+    } else if (states.get(node).isEmpty()) {
+      return unverifiedElsewhere(node, ofOthers(node, NodeHistory::missing));
+    }
+    boolean keepsHistory =
+        states.values().stream().anyMatch(state -> state.has(StatusField.HISTORY));
+    return keepsHistory ? unverifiedElsewhere(node, of(node).stored()) : HeightSet.EMPTY;
+  }
+
+  /** A node that can't verify its blocks is taken at its word. */
+  private HeightSet verified(String node) {
+    return StorageStatus.of(states.get(node))
+        .map(StorageStatus::verified)
+        .orElse(of(node).stored());
+  }
+
+  boolean hasDamagedLog() {
+    return states.values().stream()
+        .flatMap(state -> StorageStatus.of(state).stream())
+        .anyMatch(storage -> storage.damagedLogFiles() > 0);
+  }
+
+  private HeightSet unverifiedElsewhere(String node, HeightSet blocks) {
     long applied =
         states.entrySet().stream()
             .filter(other -> !other.getKey().equals(node))
             .mapToLong(other -> other.getValue().get(StatusField.APPLIED))
             .max()
             .orElse(0);
-    return of(node)
-        .stored()
-        .intersection(HeightSet.of(1, applied))
-        .minus(ofOthers(node, NodeHistory::stored));
+    HeightSet elsewhere =
+        states.keySet().stream()
+            .filter(other -> !other.equals(node))
+            .map(this::verified)
+            .reduce(HeightSet.EMPTY, HeightSet::union);
+    return blocks.intersection(HeightSet.of(1, applied)).minus(elsewhere);
   }
 
   private boolean isIndexing() {
@@ -55,6 +87,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
     long logStart =
         states.values().stream().mapToLong(s -> s.get(StatusField.LOG_START)).max().orElse(0);
     return !isIndexing()
+        && !hasDamagedLog()
         && states.keySet().stream().allMatch(node -> pending(node).isEmpty())
         && states.values().stream()
             .allMatch(state -> !state.isEmpty() && state.get(StatusField.APPLIED) >= logStart - 1);
@@ -77,6 +110,9 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
     List<String> remarks = new ArrayList<>();
     if (of(node).indexing()) {
       remarks.add("is indexing its archive");
+    }
+    if (StorageStatus.of(states.get(node)).filter(StorageStatus::isScrubbing).isPresent()) {
+      remarks.add("is verifying its history");
     }
     if (!pending(node).isEmpty()) {
       remarks.add("has yet to copy blocks " + pending(node) + " from the other nodes");

@@ -6,6 +6,7 @@ import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
+import ariadne.kv.HeightSet;
 import ariadne.process.ServerProcess;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
@@ -42,7 +43,8 @@ import picocli.CommandLine.Spec;
       MemberCommand.JoinCommand.class,
       MemberCommand.AddCommand.class,
       MemberCommand.RemoveCommand.class,
-      MemberCommand.ReplaceCommand.class
+      MemberCommand.ReplaceCommand.class,
+      RefetchCommand.class
     })
 public final class MemberCommand implements Subcommand {
   @Spec private CommandSpec spec;
@@ -50,7 +52,7 @@ public final class MemberCommand implements Subcommand {
   @Override
   public Integer call() {
     throw new ParameterException(
-        spec.commandLine(), "member needs one of list, join, add, remove, replace");
+        spec.commandLine(), "member needs one of list, join, add, remove, replace, refetch");
   }
 
   @Command(
@@ -233,16 +235,9 @@ public final class MemberCommand implements Subcommand {
 
     abstract String address();
 
-    /** An unusable secret is no error, because the cluster may not need it. */
     @Override
     ClusterSecret secret() {
-      Path file = cluster().secret();
-      try {
-        return Files.isReadable(file) ? ClusterSecret.read(file) : null;
-      } catch (BadInput e) {
-        System.err.println("ariadne: warning: " + e.getMessage());
-        return null;
-      }
+      return optionalSecret();
     }
 
     @Override
@@ -250,6 +245,9 @@ public final class MemberCommand implements Subcommand {
       ResultPrinter output = new ResultPrinter(false);
       if (!address().isEmpty()) {
         ClusterFile.endpoint("member." + name, name, address());
+      }
+      if (kind() == MemberChangeKind.REMOVE) {
+        warnOfOnlyCopy(session, output);
       }
       ClientRequest.ChangeMember change =
           new ClientRequest.ChangeMember(new Random().nextLong(), kind(), name, address());
@@ -279,6 +277,15 @@ public final class MemberCommand implements Subcommand {
           output.printFailedWrite(new LinkedHashMap<>(), outcome);
         }
         TimeUnit.SECONDS.sleep(1);
+      }
+    }
+
+    private void warnOfOnlyCopy(ClusterSession session, ResultPrinter output) {
+      HeightSet blocks = new HistoryReplication(session.nodeStates()).lostWithout(name);
+      if (!blocks.isEmpty()) {
+        output.printWarning(
+            "ONLY COPY: no other node has verified blocks %s; keep the disk of %s"
+                .formatted(blocks, name));
       }
     }
 

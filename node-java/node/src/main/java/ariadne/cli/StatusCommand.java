@@ -3,14 +3,12 @@ package ariadne.cli;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "status", description = "Show the status of each node.")
 public final class StatusCommand extends ClusterCommand {
-  private static final long POLL_NANOS = 500_000_000L;
 
   @Mixin private OutputOption output;
 
@@ -24,8 +22,8 @@ public final class StatusCommand extends ClusterCommand {
       names = "--wait-history",
       paramLabel = "SECONDS",
       description =
-          "Wait until every node is healthy and has copied the old blocks that its peers serve."
-              + " Exit with 1 if that takes longer.")
+          "Wait until every node is healthy, has verified its history, and has copied the old"
+              + " blocks that its peers serve. Exit with 1 if that takes longer.")
   private Integer waitSeconds;
 
   @Override
@@ -34,14 +32,20 @@ public final class StatusCommand extends ClusterCommand {
     if (waits && waitSeconds < 0) {
       throw new BadInput("--wait-history must be 0 or more seconds");
     }
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waits ? waitSeconds : 0);
-    ClusterStatus status = new ClusterStatus(session);
-    while (waits && !status.isHistoryCopied() && System.nanoTime() - deadline < 0) {
-      LockSupport.parkNanos(POLL_NANOS);
-      status = new ClusterStatus(session);
-    }
-    int exitCode = status.print(new ResultPrinter(output.json()));
+    ResultPrinter printer = new ResultPrinter(output.json());
+    ClusterStatus status = waits ? awaitHistory(session, printer) : new ClusterStatus(session);
+    int exitCode = status.print(printer);
     boolean fails = waits ? !status.isHistoryCopied() : check && !status.isHealthy();
     return fails ? Main.NOT_DONE : exitCode;
+  }
+
+  private ClusterStatus awaitHistory(ClusterSession session, ResultPrinter printer) {
+    HistoryWait wait = new HistoryWait(session);
+    ClusterStatus status = wait.await(TimeUnit.SECONDS.toNanos(waitSeconds));
+    for (String node : wait.unverifiedNodes()) {
+      printer.printWarning(
+          node + " has not verified its blocks: it runs an older release, or has log=drop");
+    }
+    return status;
   }
 }

@@ -23,16 +23,16 @@ import org.apache.logging.log4j.Logger;
 
 /**
  * Decides which clients a {@linkplain NodeConfig#restricted restricted} peer port serves. Anybody
- * may ask for the status and the members, from which a joining node derives the secret. All other
- * requests need proof of the secret.
+ * may ask for the status, a scrub and the members, from which a joining node derives the secret.
+ * All other requests need proof of the secret.
  *
  * <p>Nodes before 0.4.0 join, repair and renew leases as clients that can't give this proof. But
  * such a node serves the same data to anybody. So while one runs at the address of a member or
  * learner, clients that name the full cluster id, as nodes do, need no proof. To detect this, the
  * node keeps a connection to each address, and notes which were accepted without a challenge.
  *
- * <p>With {@code administrators=}, a change of members needs the same proof, or the certificate of
- * an administrator.
+ * <p>With {@code administrators=}, a change of members or a refetch needs the same proof, or the
+ * certificate of an administrator.
  */
 final class PortAccess {
   private static final long PROBE_INTERVAL_NANOS = 500_000_000L;
@@ -103,12 +103,14 @@ final class PortAccess {
   }
 
   boolean allows(Connection client, ClientRequest request) {
-    if (request instanceof ClientRequest.ChangeMember && needsProofToChangeMembers(client)) {
+    if ((request instanceof ClientRequest.ChangeMember || request instanceof ClientRequest.Refetch)
+        && needsProofToChangeMembers(client)) {
       return authenticated.contains(client);
     }
     return !restricts(client)
         || authenticated.contains(client)
         || request instanceof ClientRequest.Status
+        || request instanceof ClientRequest.Scrub
         || request instanceof ClientRequest.Members
         || (possibleOldNodes.contains(client)
             && probes.values().stream().anyMatch(probe -> probe.unrestricted));

@@ -1,7 +1,10 @@
 package ariadne.server;
 
+import ariadne.chain.ArchiveRepair;
+import ariadne.chain.ArchiveSummary;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.DiskUsage;
 import ariadne.chain.HistoryArchive;
 import ariadne.chain.Snapshot;
 import ariadne.command.Main;
@@ -9,9 +12,10 @@ import ariadne.kv.HeightSet;
 import ariadne.paxos.Hash;
 import ariadne.repair.LogReplay;
 import ariadne.repair.RestoreBlock;
+import ariadne.settings.ArchiveSettings;
 import ariadne.settings.Environment;
 import ariadne.settings.NodeConfig;
-import ariadne.wire.NodeHistory;
+import ariadne.wire.ClientRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -32,13 +36,19 @@ final class ArchiveService {
     T run(HistoryArchive archive) throws IOException, ChainException;
   }
 
-  /** The archive's state after a job. */
-  private record ArchiveView(HeightSet stored, HeightSet removed, Optional<String> damagedFile) {}
-
   private static final int MAX_QUEUED_JOBS = 32;
 
   /** How often the node looks for files that an operator has removed or put back. */
   private static final long REFRESH_NANOS = 5_000_000_000L;
+
+  /** The same while the retention waits for a file that compaction is moving. */
+  private static final long PRUNE_NANOS = 100_000_000L;
+
+  /** A copy leaves this many times the disk reserve free, and room for two snapshots. */
+  private static final int FREE_RESERVES = 8;
+
+  /** Blocks stay in memory until they fill a file of about this size. */
+  private static final int MAX_FILE_BYTES = 4 << 20;
 
   private static final Logger LOG = LogManager.getLogger(ArchiveService.class);
 
@@ -49,7 +59,11 @@ final class ArchiveService {
   private final Executor background;
   private final Executor nodeThread;
   private final Deque<Runnable> jobs = new ArrayDeque<>();
-  private ArchiveView view = new ArchiveView(HeightSet.EMPTY, HeightSet.EMPTY, Optional.empty());
+  private final long reserveBytes;
+  private final long startMillis;
+  private final long startNanos;
+  private ArchiveSummary view = ArchiveSummary.EMPTY;
+  private volatile DiskUsage ownDisk = DiskUsage.UNLIMITED;
 
   /** The boundary of the last refresh that was queued; null before the first. */
   private HistoryArchive.LogBoundary boundary;
@@ -64,17 +78,42 @@ final class ArchiveService {
   private boolean hasRestoredState;
 
   ArchiveService(
-      NodeConfig.Retention retention,
+      NodeConfig config,
       ChainStore chain,
       Environment environment,
-      Executor background,
+      NodeFactory factory,
       Executor nodeThread) {
-    this.retention = retention;
+    this.retention = config.retention();
+    this.reserveBytes = config.reserveBytes();
     this.chain = chain;
-    this.archive = chain.historyArchive();
+    this.archive = factory.historyArchive(chain);
     this.environment = environment;
-    this.background = background;
+    this.background = factory.archiveThread(environment);
     this.nodeThread = nodeThread;
+    this.startMillis = Math.max(1, environment.clock().wallMillis());
+    this.startNanos = environment.clock().nanoTime();
+    if (retention.archive().isBounded() && !retention.prunes()) {
+      LOG.warn("{} has no effect without log=archive", ArchiveSettings.RETENTION);
+    }
+  }
+
+  /** The time of checks: the wall clock, without its steps since the start. */
+  long nowMillis() {
+    return startMillis + (environment.clock().nanoTime() - startNanos) / 1_000_000;
+  }
+
+  /** The archive's state after the last job. */
+  ArchiveSummary summary() {
+    return view;
+  }
+
+  /** Unlimited if the archive shares the disk of the log. */
+  DiskUsage ownDisk() {
+    return ownDisk;
+  }
+
+  long fileBytes() {
+    return Math.min(MAX_FILE_BYTES, environment.limits().segmentBytes() / 2);
   }
 
   boolean keepsHistory() {
@@ -87,12 +126,12 @@ final class ArchiveService {
 
   /** Whether the archive is known to have this block, and may send it. */
   boolean serves(long height) {
-    return retention.servesArchive() && view.stored.contains(height);
+    return retention.archive().serves() && view.stored().contains(height);
   }
 
   /** The same, or the block may be in a file that is not indexed yet. */
   boolean mayServe(long height) {
-    return serves(height) || (retention.servesArchive() && isIndexing());
+    return serves(height) || (retention.archive().serves() && isIndexing());
   }
 
   boolean isIndexed(long height) {
@@ -106,28 +145,28 @@ final class ArchiveService {
   /** The blocks to copy from peers. */
   HeightSet missing() {
     return HeightSet.of(1, Math.min(indexedBelow, chain.firstHeight() - 1))
-        .minus(view.stored)
-        .minus(view.removed);
-  }
-
-  NodeHistory history(long applied) {
-    HeightSet log = HeightSet.of(chain.firstHeight(), applied);
-    HeightSet stored = log.union(view.stored);
-    return new NodeHistory(
-        stored, retention.servesArchive() ? stored : log, missing(), isIndexing());
+        .minus(view.stored())
+        .minus(view.removed());
   }
 
   String warning() {
-    return view.damagedFile
-        .map(name -> "archive/" + name + " is damaged or unreadable; run ./ariadne verify")
+    return view.damagedFiles().stream()
+        .findFirst()
+        .map(ArchiveService::damageWarning)
         .orElse(error);
   }
 
+  private static String damageWarning(String name) {
+    return "archive/" + name + " is damaged or unreadable; it stays until its blocks are copied";
+  }
+
   void tick(long nowNanos) {
+    boolean mustPrune = retention.prunes() && view.sizeBytes() > retention.archive().maxBytes();
     if (keepsHistory()
         && chain.firstHeight() > 1
         && jobs.isEmpty()
-        && (hasLogMoved() || nowNanos - refreshedNanos >= REFRESH_NANOS)) {
+        && (hasLogMoved()
+            || nowNanos - refreshedNanos >= (mustPrune ? PRUNE_NANOS : REFRESH_NANOS))) {
       refresh();
     }
   }
@@ -145,6 +184,8 @@ final class ArchiveService {
     enqueue(
         files -> {
           files.refresh(now, environment.rest());
+          prune();
+          ownDisk = files.ownDisk().orElse(DiskUsage.UNLIMITED);
           examineFirstSnapshot();
           try {
             if (!diskIsFull) {
@@ -160,6 +201,63 @@ final class ArchiveService {
           setError(saveError);
         },
         failure -> setError("can't index archive/: " + failure));
+  }
+
+  /** Applies the retention. Call it in a job. */
+  void prune() throws IOException {
+    if (retention.prunes()) {
+      archive.prune(retention.archive().maxBytes());
+    }
+  }
+
+  /** Throws unless the disk has room for a copy of this size. Call it in a job. */
+  void requireSpace(long bytes) throws IOException {
+    Optional<DiskUsage> own = archive.ownDisk();
+    if (own.isPresent()) {
+      if (own.get().freeBytes() <= bytes) {
+        throw new IOException("the disk of archive/ is full; free some space");
+      }
+      return;
+    }
+    // A repair and a bounded archive take limited space, and must also work on a small disk.
+    boolean bounded = retention.prunes() || !archive.summary().damagedFiles().isEmpty();
+    Snapshot newest = chain.snapshots().newest();
+    long free =
+        (bounded ? reserveBytes / 2 : FREE_RESERVES * reserveBytes)
+            + (newest == null ? 0 : 2 * newest.sizeBytes());
+    if (chain.reserve().isFull() || chain.diskUsage().freeBytes() - bytes < free) {
+      throw new IOException(
+          "it would leave less than " + free / 1_000_000 + " MB on the disk; free some space");
+    }
+  }
+
+  /** Lets pruned blocks count as missing. One of the callbacks runs on the node's thread. */
+  void refetch(ClientRequest.Refetch request, Runnable onDone, Consumer<String> onFailure) {
+    if (!keepsHistory()) {
+      onFailure.accept("a node with log=drop copies no history");
+      return;
+    } else if (isBusy()) {
+      onFailure.accept("the archive is busy; try again");
+      return;
+    }
+    HeightSet heights =
+        HeightSet.of(request.firstHeight(), Math.min(request.lastHeight(), chain.tip()));
+    refresh(); // A file may have been deleted just now.
+    enqueue(
+        files -> {
+          new ArchiveRepair(files).prepareRefetch(fileBytes());
+          files.unmarkRemoved(heights);
+          files.saveIndex();
+          return null;
+        },
+        done -> onDone.run(),
+        onFailure);
+  }
+
+  /** Reads the snapshot that stands for block 1 again. Call it in a job. */
+  void checkFirstSnapshot() {
+    firstSnapshot = null;
+    examineFirstSnapshot();
   }
 
   private void setError(String now) {
@@ -197,11 +295,12 @@ final class ArchiveService {
   }
 
   private <T> void enqueue(ArchiveJob<T> job, Consumer<T> onResult, Consumer<String> onFailure) {
+    long queuedMillis = nowMillis();
     jobs.add(
         () -> {
+          archive.setTime(queuedMillis);
           Runnable callback = run(job, onResult, onFailure);
-          HeightSet stored = archive.stored().union(HeightSet.of(1, hasRestoredState ? 1 : 0));
-          ArchiveView after = new ArchiveView(stored, archive.removed(), archive.damagedFile());
+          ArchiveSummary after = archive.summary().with(HeightSet.of(1, hasRestoredState ? 1 : 0));
           nodeThread.execute(() -> finish(after, callback));
         });
     if (jobs.size() == 1) {
@@ -218,17 +317,30 @@ final class ArchiveService {
     }
   }
 
-  private void finish(ArchiveView after, Runnable callback) {
-    boolean newDamage =
-        after.damagedFile.isPresent() && !after.damagedFile.equals(view.damagedFile);
+  private void finish(ArchiveSummary after, Runnable callback) {
+    logChanges(after);
     view = after;
-    if (newDamage) {
-      LOG.warn("{}", warning());
-    }
     jobs.remove();
     if (!jobs.isEmpty()) {
       background.execute(jobs.getFirst());
     }
     callback.run();
+  }
+
+  private void logChanges(ArchiveSummary after) {
+    if (!after.damagedFiles().equals(view.damagedFiles())) {
+      after.damagedFiles().stream()
+          .filter(name -> !view.damagedFiles().contains(name))
+          .forEach(name -> LOG.warn("{}", damageWarning(name)));
+      view.damagedFiles().stream()
+          .filter(name -> !after.damagedFiles().contains(name))
+          .forEach(name -> LOG.info("the damaged archive/{} was replaced or removed", name));
+    }
+    HeightSet pruned = after.removed().minus(view.removed());
+    if (!pruned.isEmpty() && retention.prunes()) {
+      LOG.info("blocks {} are pruned from archive/", pruned);
+    } else if (!pruned.isEmpty()) {
+      LOG.warn("blocks {} are pruned from archive/; member refetch copies them again", pruned);
+    }
   }
 }

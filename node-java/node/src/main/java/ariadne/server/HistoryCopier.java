@@ -2,7 +2,6 @@ package ariadne.server;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
-import ariadne.chain.HistoryArchive;
 import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotReceiver;
 import ariadne.client.AriadneClient;
@@ -16,7 +15,6 @@ import ariadne.port.MemberDirectory;
 import ariadne.port.NodeClients;
 import ariadne.settings.Clock;
 import ariadne.settings.Environment;
-import ariadne.settings.NodeConfig;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
@@ -54,13 +52,7 @@ final class HistoryCopier {
   private static final long MAX_PAUSE_NANOS = 200_000_000L;
   private static final int MAX_REQUEST_BYTES = 1 << 20;
 
-  /** Blocks stay in memory until they fill a file of about this size. */
-  private static final int MAX_FILE_BYTES = 4 << 20;
-
   private static final int BLOCK_OVERHEAD_BYTES = 128;
-
-  /** The copy leaves this many times the disk reserve free, and room for two snapshots. */
-  private static final int FREE_RESERVES = 8;
 
   private static final HeightSet FIRST_BLOCK = HeightSet.of(1, 1);
   private static final Logger LOG = LogManager.getLogger(HistoryCopier.class);
@@ -71,7 +63,7 @@ final class HistoryCopier {
   private final ArchiveService archive;
   private final NodeClients clients;
   private final Clock clock;
-  private final long reserveBytes;
+
   private final int requestBytes;
   private final long fileBytes;
 
@@ -102,7 +94,6 @@ final class HistoryCopier {
   private String warning = "";
 
   HistoryCopier(
-      NodeConfig config,
       Replica replica,
       MemberDirectory directory,
       ChainStore chain,
@@ -115,9 +106,9 @@ final class HistoryCopier {
     this.archive = archive;
     this.clients = clients;
     this.clock = environment.clock();
-    this.reserveBytes = config.reserveBytes();
+
     this.requestBytes = (int) Math.min(MAX_REQUEST_BYTES, environment.limits().messageBytes());
-    this.fileBytes = Math.min(MAX_FILE_BYTES, environment.limits().segmentBytes() / 2);
+    this.fileBytes = archive.fileBytes();
   }
 
   /** Why the copy is held up; empty if it is not. */
@@ -132,6 +123,8 @@ final class HistoryCopier {
     }
     HeightSet missing = archive.missing();
     if (missing.isEmpty()) {
+      missingBeforeRound = missing; // If the same blocks are lost again, that is no retry.
+
       return;
     }
     List<Member> connected =
@@ -237,7 +230,7 @@ final class HistoryCopier {
     offered = offered.minus(range);
     archive.submit(
         files -> {
-          requireSpace(files, 0);
+          archive.requireSpace(0);
           return files.hashAtGap(range.last());
         },
         hash -> {
@@ -267,6 +260,10 @@ final class HistoryCopier {
   }
 
   private void fetch(long lowest, long height, Hash hash) {
+    if (!archive.missing().contains(height)) { // The retention is reached, or a file is back.
+      storeBatch(this::copyNextRange);
+      return;
+    }
     var wanted = new ClientRequest.BlocksByHash.Range(height, hash, lowest);
     await(client.blocksByHash(List.of(wanted), requestBytes), found -> onBlocks(wanted, found));
   }
@@ -312,8 +309,9 @@ final class HistoryCopier {
     batchBytes = 0;
     archive.submit(
         files -> {
-          requireSpace(files, bytes);
+          archive.requireSpace(bytes);
           files.add(blocks);
+          archive.prune();
           return null;
         },
         stored -> {
@@ -321,16 +319,6 @@ final class HistoryCopier {
           then.run();
         },
         this::fail);
-  }
-
-  /** Runs in the background. */
-  private void requireSpace(HistoryArchive files, long bytes) throws IOException {
-    Snapshot newest = chain.snapshots().newest();
-    long free = FREE_RESERVES * reserveBytes + (newest == null ? 0 : 2 * newest.sizeBytes());
-    if (chain.reserve().isFull() || files.usableBytes() - bytes < free) {
-      throw new IOException(
-          "it would leave less than " + free / 1_000_000 + " MB on the disk; free some space");
-    }
   }
 
   /** Block 1 of a restored cluster is in no log. The snapshot at height 1 determines it. */
@@ -342,7 +330,7 @@ final class HistoryCopier {
               new Snapshot(1, firstBlock, part.clusterConfig(), part.sizeBytes(), part.digest());
           archive.submit(
               files -> {
-                requireSpace(files, offer.sizeBytes());
+                archive.requireSpace(offer.sizeBytes());
                 return chain.snapshots().receiveHistory(offer);
               },
               receiver -> fetchPart(receiver, firstBlock),

@@ -47,6 +47,7 @@ import ariadne.wire.Frame;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.NodeHistory;
 import ariadne.wire.StatusField;
+import ariadne.wire.StorageStatus;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.VotingState;
 import ariadne.wire.WireException;
@@ -114,6 +115,8 @@ public final class Node implements AutoCloseable {
   private final ActiveFetches fetches;
   private final ArchiveService archive;
   private final HistoryCopier historyCopier;
+  private final HistoryScrubber scrubber;
+  private final LowDiskWarning lowDisk;
   private final boolean copiesHistory;
   private final ChainReader chainReader;
   private final ReceiptSigner signer;
@@ -181,9 +184,10 @@ public final class Node implements AutoCloseable {
     this.clientRequests =
         new ClientRequests(
             stateMachine, directory, links, serverPort, space, lessor, environment, firstRequestId);
-    this.archive = createArchive(factory);
-    this.chainReader =
-        new ChainReader(stateMachine, chain, archive, directory, fetches, environment);
+    this.archive = new ArchiveService(config, chain, environment, factory, this::execute);
+    this.scrubber = createScrubber();
+    this.lowDisk = new LowDiskWarning(config, chain.reserve(), now);
+    this.chainReader = createChainReader();
     this.signer = createSigner(factory);
     this.snapshotter = createSnapshotter();
     this.failedLinks = new FailedLinks(environment.network());
@@ -191,8 +195,7 @@ public final class Node implements AutoCloseable {
     this.frontEndClients = createFrontEndClients(codec);
     this.memberChanges =
         new MemberChanges(stateMachine, directory, clientRequests, nodeClients, limits);
-    this.catchUp =
-        new CatchUp(stateMachine, directory, chain, snapshotter, nodeClients, environment);
+    this.catchUp = createCatchUp();
     this.historyCopier = createHistoryCopier();
     this.copiesHistory = factory.copiesHistory(config);
     this.rulesUpgrade = new RulesUpgrade(stateMachine, directory, nodeClients, environment);
@@ -229,14 +232,22 @@ public final class Node implements AutoCloseable {
         stateMachine, chain, fetches, config.retention(), environment, this::execute);
   }
 
-  private ArchiveService createArchive(NodeFactory factory) {
-    return new ArchiveService(
-        config.retention(), chain, environment, factory.archiveThread(environment), this::execute);
+  private HistoryScrubber createScrubber() {
+    return new HistoryScrubber(
+        config.retention().archive(), stateMachine, chain, archive, environment);
+  }
+
+  private ChainReader createChainReader() {
+    return new ChainReader(stateMachine, chain, archive, directory, fetches, environment);
+  }
+
+  private CatchUp createCatchUp() {
+    return new CatchUp(stateMachine, directory, chain, snapshotter, nodeClients, environment);
   }
 
   private HistoryCopier createHistoryCopier() {
     return new HistoryCopier(
-        config, stateMachine.replica, directory, chain, archive, nodeClients, environment);
+        stateMachine.replica, directory, chain, archive, nodeClients, environment);
   }
 
   private static VoterSet voters(Store store) {
@@ -320,11 +331,15 @@ public final class Node implements AutoCloseable {
       historyCopier.turn();
     }
     runTasks();
-    runDueTicks();
+    boolean ticked = runDueTicks();
     stateMachine.commit();
     watchers.turn();
     directory.checkOwnId();
     snapshotter.turn();
+    if (ticked && decidedHashes.notServingReason().isEmpty()) { // Else its log is evidence.
+
+      snapshotter.tick(environment.clock().nanoTime());
+    }
     // Without news, each tick may be the one in which a peer counts as silent.
     maySkipTicks = events > 0 && stateMachine.replica.knownLeader() != 0 && !links.delaysMessages();
   }
@@ -347,9 +362,9 @@ public final class Node implements AutoCloseable {
 
   /**
    * Steps the due ticks. After a long pause only a few of the missed ticks count: otherwise peers
-   * would seem silent whose responses are still unread.
+   * would seem silent whose responses are still unread. Returns whether a tick was due.
    */
-  private void runDueTicks() throws ChainException {
+  private boolean runDueTicks() throws ChainException {
     long now = environment.clock().nanoTime();
     long due = now < nextTickNanos ? 0 : (now - nextTickNanos) / TICK_NANOS + 1;
     nextTickNanos += due * TICK_NANOS;
@@ -366,6 +381,7 @@ public final class Node implements AutoCloseable {
       clientRequests.expire(now);
       decidedHashes.tick(now);
       memory.tick();
+      lowDisk.tick(now, snapshotter.disk(), archive.ownDisk());
       certificates.tick();
       frontEndClients.tick();
       if (takesPart) {
@@ -376,8 +392,12 @@ public final class Node implements AutoCloseable {
         if (copiesHistory) {
           historyCopier.tick(now);
         }
+        scrubber.tick(now);
+      } else if (waitsForSpace() && config.retention().prunes()) {
+        archive.tick(now);
       }
     }
+    return due > 0;
   }
 
   /** Watches of this node, for a front end in the same process. */
@@ -462,7 +482,12 @@ public final class Node implements AutoCloseable {
 
   /** The decided blocks that this node has and lacks. */
   public NodeHistory history() {
-    return archive.history(stateMachine.applied());
+    return scrubber.history();
+  }
+
+  /** What the checks of its files have found. */
+  public StorageStatus storage() {
+    return scrubber.status();
   }
 
   /** Why the last snapshot failed; empty when it succeeded. */
@@ -554,8 +579,18 @@ public final class Node implements AutoCloseable {
                     stateMachine.store.lookup(lookup.id()), stateMachine.applied()));
         case ClientRequest.ChangeMember change ->
             memberChanges.onRequest(client, requestId, change);
-        case ClientRequest.Status status ->
-            clientRequests.respond(client, requestId, new ClientResponse.StatusReport(status()));
+        case ClientRequest.Status status -> sendStatus(client, requestId);
+        case ClientRequest.Scrub scrub -> {
+          scrubber.request(scrub.sinceMillis());
+          sendStatus(client, requestId);
+        }
+        case ClientRequest.Refetch refetch ->
+            archive.refetch(
+                refetch,
+                () -> sendStatus(client, requestId),
+                why ->
+                    clientRequests.refuse(
+                        client, requestId, ClientResponse.RefusalCode.BAD_REQUEST, why));
         case ClientRequest.Nominate nominate -> {
           String reason = nominate();
           clientRequests.respond(
@@ -569,12 +604,17 @@ public final class Node implements AutoCloseable {
       }
     }
 
+    private void sendStatus(Connection client, long requestId) {
+      clientRequests.respond(client, requestId, new ClientResponse.StatusReport(status()));
+    }
+
     /** Whether a node answers this request even when it is unavailable. */
     private static boolean isDiagnostic(Connection client, ClientRequest request) {
       boolean readsState =
           request instanceof ClientRequest.FetchSnapshot
               || (request instanceof ClientRequest.Query query && !query.linearizable());
       return request instanceof ClientRequest.Status
+          || request instanceof ClientRequest.Scrub
           || (readsState
               && InboundConnections.dialerOf(client).name().equals(ClusterChain.AUDITOR));
     }
@@ -798,9 +838,7 @@ public final class Node implements AutoCloseable {
     StatusField.KNOWN_RULES.put(status, stateMachine.store.knownRules());
     StatusField.EPOCH.put(status, stateMachine.replica.voters().epoch());
     StatusField.LOG_START.put(status, stateMachine.replica.firstHeight());
-    if (archive.keepsHistory()) {
-      history().put(status, environment.limits().wire());
-    }
+    addStorage(status);
     StatusField.SNAPSHOT.put(
         status,
         snapshotter.newestHeight()
@@ -830,6 +868,17 @@ public final class Node implements AutoCloseable {
     return status;
   }
 
+  private void addStorage(Map<String, String> status) {
+    if (archive.keepsHistory()) {
+      history().put(status, environment.limits().wire());
+      storage().put(status, environment.limits().wire());
+    }
+    StatusField.LOG_BYTES.put(status, chain.sizeBytes());
+    if (snapshotter.disk().totalBytes() < Long.MAX_VALUE) {
+      StatusField.DISK_FREE_BYTES.put(status, snapshotter.disk().freeBytes());
+    }
+  }
+
   private VotingState votingState() {
     if (stateMachine.replica.recovering()) {
       return VotingState.RECOVERING;
@@ -849,8 +898,11 @@ public final class Node implements AutoCloseable {
             memory.warning(),
             certificates.warning(),
             chainReader.warning(),
+            snapshotter.warning(),
+            scrubber.warning(),
+            historyCopier.warning(),
             archive.warning(),
-            historyCopier.warning())
+            lowDisk.text())
         .filter(warning -> !warning.isEmpty())
         .findFirst()
         .orElse("");

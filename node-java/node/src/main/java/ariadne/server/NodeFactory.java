@@ -2,6 +2,7 @@ package ariadne.server;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.HistoryArchive;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Lease;
 import ariadne.kv.OperationId;
@@ -80,6 +81,10 @@ public class NodeFactory {
    */
   public Watchers watchers(Store store, Consumer<Runnable> nodeThread) {
     return new Watchers(store, nodeThread);
+  }
+
+  public HistoryArchive historyArchive(ChainStore chain) {
+    return chain.historyArchive();
   }
 
   /** Runs the reads and writes of the archive. */

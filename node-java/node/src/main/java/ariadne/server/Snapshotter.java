@@ -3,6 +3,7 @@ package ariadne.server;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.DiskFullException;
+import ariadne.chain.DiskUsage;
 import ariadne.chain.SegmentRemoval;
 import ariadne.chain.Snapshot;
 import ariadne.chain.SnapshotWriter;
@@ -25,6 +26,12 @@ final class Snapshotter {
 
   /** Members take turns with their snapshots, as most clusters have no more. */
   private static final int MEMBER_PHASES = 5;
+
+  /** The pause after a snapshot has failed. */
+  private static final long RETRY_NANOS = 5_000_000_000L;
+
+  /** Short, because the retention may be about to make room in the archive. */
+  private static final long MOVE_RETRY_NANOS = 500_000_000L;
 
   private static final Logger LOG = LogManager.getLogger(Snapshotter.class);
 
@@ -55,6 +62,13 @@ final class Snapshotter {
   private String error = "";
 
   private ChainException failure;
+  private final LogBudget budget;
+
+  /** A removal that waits for the archive's disk, and the reason; null and empty otherwise. */
+  private SegmentRemoval stalledRemoval;
+
+  private String obstacle = "";
+  private long retryNanos;
 
   Snapshotter(
       ReplicatedStateMachine stateMachine,
@@ -69,6 +83,8 @@ final class Snapshotter {
     this.retention = retention;
     this.environment = environment;
     this.nodeThread = errands;
+    this.budget = new LogBudget(chain, stateMachine.store, environment.limits());
+    this.retryNanos = environment.clock().nanoTime();
     Snapshot last = chain.startReport().snapshot();
     if (last != null) {
       onNewest(last);
@@ -82,6 +98,15 @@ final class Snapshotter {
 
   String error() {
     return error;
+  }
+
+  /** Why compaction is held up; empty if it is not. */
+  String warning() {
+    return obstacle;
+  }
+
+  DiskUsage disk() {
+    return budget.disk();
   }
 
   /** A snapshot was fetched from another node. */
@@ -105,6 +130,39 @@ final class Snapshotter {
       throw failure;
     }
     if (isDue() && isWorthwhile()) {
+      startSnapshot();
+    }
+  }
+
+  /** Applies the limits in bytes. */
+  void tick(long nowNanos) throws ChainException {
+    budget.tick(nowNanos);
+    if (busy || nowNanos - retryNanos < 0) {
+      return;
+    }
+    if (stalledRemoval != null) {
+      removeSegments(stalledRemoval);
+    } else if (budget.isOutgrown(
+        Math.max(newestHeight, lastStartedHeight), 100 + 10L * memberPhase())) {
+      startSnapshot();
+    } else if (budget.isLow()) {
+      reclaimSpace();
+    }
+  }
+
+  /** A node that keeps its log takes snapshots too: on a full disk, a large one would not fit. */
+  private void reclaimSpace() throws ChainException {
+    boolean compacts = retention.compaction() != NodeConfig.CompactionMode.KEEP;
+    if (compacts && budget.needsNewSegment()) {
+      chain.rollOver();
+    }
+    if (compacts && chain.extent().removableBytes(firstKeptHeight(newestHeight)) > 0) {
+      compact(newestHeight);
+    } else if ((compacts || !chain.reserve().isFull())
+        && budget.needsSnapshot(newestHeight, firstKeptHeight(stateMachine.applied()))) {
+      if (chain.reserve().isFull() && !error.isEmpty()) {
+        chain.snapshots().deleteOld(1, this::isStillNeeded); // The last attempt found no room.
+      }
       startSnapshot();
     }
   }
@@ -206,8 +264,11 @@ final class Snapshotter {
   private void onWriteFailed(long height, Exception e) {
     if (DiskFullException.caused(e)) {
       busy = false;
+      retryNanos = environment.clock().nanoTime() + RETRY_NANOS;
+      if (error.isEmpty()) {
+        LOG.warn("no space for the snapshot of height {}", height);
+      }
       error = "there was no space for the snapshot of height " + height;
-      LOG.warn("no space for the snapshot of height {}", height);
     } else {
       failure =
           new ChainException(
@@ -222,6 +283,7 @@ final class Snapshotter {
 
   private void onUnreadable(long height, String reason) {
     busy = false;
+    retryNanos = environment.clock().nanoTime() + RETRY_NANOS;
     error = "the snapshot of height " + height + " can't be read back: " + reason;
     LOG.error(
         "the snapshot of height {} can't be read back: {}; it was deleted, and the log is kept and"
@@ -238,14 +300,11 @@ final class Snapshotter {
     LOG.info("wrote {}", snapshot);
     try {
       chain.snapshots().deleteOld(KEPT_SNAPSHOTS, this::isStillNeeded);
-      if (retention.compaction() == NodeConfig.CompactionMode.KEEP) {
+      if (retention.compaction() == NodeConfig.CompactionMode.KEEP || stalledRemoval != null) {
         busy = false;
         return;
       }
-      removeSegments(
-          chain.compact(
-              firstKeptHeight(snapshot),
-              retention.compaction() == NodeConfig.CompactionMode.ARCHIVE));
+      compact(snapshot.height());
     } catch (ChainException e) {
       failure = e;
     }
@@ -260,14 +319,23 @@ final class Snapshotter {
         || (replacesFirstBlock && retention.compaction() != NodeConfig.CompactionMode.DROP);
   }
 
+  private void compact(long snapshotHeight) throws ChainException {
+    removeSegments(
+        chain.compact(
+            firstKeptHeight(snapshotHeight),
+            retention.compaction() == NodeConfig.CompactionMode.ARCHIVE));
+  }
+
   /** The first height that stays in the log. On a full disk nothing is kept for other nodes. */
-  private long firstKeptHeight(Snapshot snapshot) {
-    long from =
-        Math.min(snapshot.height(), chain.decided() - 2L * environment.limits().catchUpBlocks())
-            + 1;
-    return chain.reserve().isFull()
-        ? from
-        : Math.min(from, fetches.lowestHeight(chain.sizeBytes(), environment.clock().nanoTime()));
+  private long firstKeptHeight(long snapshotHeight) {
+    long byCount = chain.decided() - 2L * environment.limits().catchUpBlocks() + 1;
+    long forFollowers = Math.max(byCount, budget.heightForFollowers());
+    long from = Math.min(Math.min(snapshotHeight, chain.decided()) + 1, forFollowers);
+    if (chain.reserve().isFull()) {
+      return from;
+    }
+    long fetched = fetches.lowestHeight(chain.sizeBytes(), environment.clock().nanoTime());
+    return Math.min(from, Math.max(fetched, budget.heightForFetches()));
   }
 
   /**
@@ -275,23 +343,32 @@ final class Snapshotter {
    * silent.
    */
   private void removeSegments(SegmentRemoval removal) {
-    long start = chain.firstHeight();
+    busy = true;
     environment
         .background()
         .execute(
             () -> {
               try {
                 removal.run();
-                nodeThread.execute(
-                    () -> {
-                      busy = false;
-                      if (removal.count() > 0) {
-                        LOG.info("the log now begins at height {}", start);
-                      }
-                    });
+                nodeThread.execute(() -> onRemoved(removal));
               } catch (ChainException e) {
                 nodeThread.execute(() -> failure = e);
               }
             });
+  }
+
+  private void onRemoved(SegmentRemoval removal) {
+    busy = false;
+    String before = obstacle;
+    obstacle = removal.obstacle();
+    stalledRemoval = obstacle.isEmpty() ? null : removal;
+    if (stalledRemoval != null) {
+      retryNanos = environment.clock().nanoTime() + MOVE_RETRY_NANOS;
+      if (!obstacle.equals(before)) {
+        LOG.warn("{}; the log grows until that works again", obstacle);
+      }
+    } else if (removal.count() > 0) {
+      LOG.info("the log now begins at height {}", chain.firstHeight());
+    }
   }
 }

@@ -75,20 +75,34 @@ public record NodeConfig(
    * @param limits among them the size of a segment, and how much of the log survives a snapshot
    * @param fetchExpiryNanos how long compaction waits for a node that catches up. The node requests
    *     nothing while it installs a large snapshot
-   * @param servesArchive whether peers and clients may read the blocks below the log
    */
   public record Retention(
       long snapshotBlocks,
       CompactionMode compaction,
       NodeLimits limits,
       long fetchExpiryNanos,
-      boolean servesArchive) {
+      ArchiveSettings archive) {
     public static final Retention STANDARD =
-        new Retention(10_000, CompactionMode.ARCHIVE, NodeLimits.STANDARD, 60_000_000_000L, true);
+        new Retention(
+            10_000,
+            CompactionMode.ARCHIVE,
+            NodeLimits.STANDARD,
+            60_000_000_000L,
+            ArchiveSettings.STANDARD);
 
     /** For tests: a node that was down for seconds has to fetch a snapshot. */
     static final Retention SMALL =
-        new Retention(100, CompactionMode.ARCHIVE, NodeLimits.SHORT_LOG, 2_000_000_000L, true);
+        new Retention(
+            100,
+            CompactionMode.ARCHIVE,
+            NodeLimits.SHORT_LOG,
+            2_000_000_000L,
+            ArchiveSettings.STANDARD);
+
+    /** Whether the node deletes the oldest files of its archive. */
+    public boolean prunes() {
+      return compaction == CompactionMode.ARCHIVE && archive.isBounded();
+    }
   }
 
   private static final int ADMIN_PORT_OFFSET = 100;
@@ -113,6 +127,8 @@ public record NodeConfig(
           "log",
           "log.limits",
           "archive.serve",
+          ArchiveSettings.RETENTION,
+          ArchiveSettings.SCRUB,
           "id",
           "known",
           "rejoin",
@@ -279,7 +295,7 @@ public record NodeConfig(
             retention.compaction(),
             retention.limits(),
             0,
-            retention.servesArchive());
+            retention.archive());
     return with(cluster, self, data, eager, reserveBytes, remedies, secret, restricted);
   }
 
@@ -439,16 +455,13 @@ public record NodeConfig(
     if (!log.matches("keep|archive|drop")) {
       throw new BadInput("log=" + log + " is none of keep, archive, drop");
     }
-    String serve = properties.getProperty("archive.serve", "yes").trim();
-    if (!serve.matches("yes|no")) {
-      throw new BadInput("archive.serve=" + serve + " must be yes or no");
-    }
+
     return new Retention(
         Long.parseLong(blocks),
         CompactionMode.valueOf(log.toUpperCase(Locale.ROOT)),
         defaults.limits(),
         defaults.fetchExpiryNanos(),
-        serve.equals("yes"));
+        ArchiveSettings.of(properties));
   }
 
   /** The directory that contains the data directory, also if that is a bare name such as n1. */

@@ -30,6 +30,8 @@ import ariadne.wire.WireLimits;
  * @param smallSnapshotBytes after a larger snapshot, the next one waits until half as many bytes
  *     were applied
  * @param segmentBytes the log rolls over to a new file when its last one has this size
+ * @param logBytes with a small state, a snapshot is due after this much log, and at most this much
+ *     stays below it
  */
 public record NodeLimits(
     WireLimits wire,
@@ -48,7 +50,8 @@ public record NodeLimits(
     int keptBlocks,
     long keptBytes,
     long smallSnapshotBytes,
-    long segmentBytes) {
+    long segmentBytes,
+    long logBytes) {
   /** The limits of a real node. */
   public static final NodeLimits STANDARD =
       new NodeLimits(
@@ -68,6 +71,7 @@ public record NodeLimits(
           512,
           512 << 10,
           1 << 20,
+          ChainStore.SEGMENT_BYTES,
           ChainStore.SEGMENT_BYTES);
 
   /**
@@ -124,7 +128,8 @@ public record NodeLimits(
         newKeptBlocks,
         keptBytes,
         smallSnapshotBytes,
-        newSegmentBytes);
+        newSegmentBytes,
+        logBytes);
   }
 
   public NodeLimits {

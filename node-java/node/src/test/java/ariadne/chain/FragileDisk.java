@@ -1,6 +1,8 @@
 package ariadne.chain;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -14,6 +16,11 @@ final class FragileDisk extends MemoryFileSystem {
 
   /** Changes that are possible until the power is cut. */
   int operationsLeft = Integer.MAX_VALUE;
+
+  /** Whether a rename into another directory fails, as across two file systems. */
+  boolean hasMounts;
+
+  long readBytes;
 
   private final Random random;
 
@@ -41,6 +48,25 @@ final class FragileDisk extends MemoryFileSystem {
       throw new PowerCut();
     }
     operationsLeft--;
+  }
+
+  @Override
+  public void rename(Path from, Path to) throws IOException {
+    if (hasMounts && !from.getParent().equals(to.getParent())) {
+      throw new AtomicMoveNotSupportedException(from.toString(), to.toString(), "cross-device");
+    }
+    super.rename(from, to);
+  }
+
+  @Override
+  public DataFile openForReading(Path path) throws IOException {
+    return new WrappedFile(super.openForReading(path)) {
+      @Override
+      public void read(ByteBuffer into, long offset) throws IOException {
+        readBytes += into.remaining();
+        super.read(into, offset);
+      }
+    };
   }
 
   List<Path> paths() {

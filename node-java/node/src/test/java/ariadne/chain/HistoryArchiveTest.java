@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,7 +157,7 @@ class HistoryArchiveTest {
   @Test
   void theRecordedIndexIsReadAndADamagedOneIsIgnored() {
     ArchiveIndex index = ArchiveIndex.parse(RECORDED_INDEX);
-    assertThat(index.files().get("00000002.seg"))
+    assertThat(index.files().get("00000002.seg").runs())
         .containsExactly(new BlockRun(5, 9, Hash.ZERO, new Hash(-1, -1, -1, -1)));
     assertThat(index.text()).isEqualTo(RECORDED_INDEX);
     for (int at = 0; at < RECORDED_INDEX.length(); at++) {
@@ -164,6 +165,26 @@ class HistoryArchiveTest {
       flipped[at] = (char) (flipped[at] ^ (1 << random.nextInt(8)));
       assertThat(ArchiveIndex.parse(new String(flipped))).isEqualTo(ArchiveIndex.EMPTY);
       assertThat(ArchiveIndex.parse(RECORDED_INDEX.substring(0, at))).isEqualTo(ArchiveIndex.EMPTY);
+    }
+  }
+
+  @Test
+  void theRecordedIndexWithStampsIsRead() {
+    String recorded = RECORDED_INDEX.replace("\n78d4da97", " 9000 17 23\nd39df5ca");
+    ArchiveIndex index = ArchiveIndex.parse(recorded);
+    ArchiveFile file = index.files().get("00000002.seg");
+    assertThat(file.stamp()).isEqualTo(new FileStamp(9000, 17));
+    assertThat(file.checkedMillis()).isEqualTo(23);
+    assertThat(index.text()).isEqualTo(recorded);
+    for (int i = 0; i < 100; i++) {
+      FileStamp stamp = new FileStamp(random.nextLong(), random.nextLong());
+      ArchiveFile drawn =
+          ArchiveFile.intact(
+              Collections.nCopies(1 + random.nextInt(3), file.runs().getFirst()),
+              stamp,
+              random.nextLong());
+      index = new ArchiveIndex(HeightSet.of(1, random.nextInt(9)), Map.of("00000002.seg", drawn));
+      assertThat(ArchiveIndex.parse(index.text())).isEqualTo(index);
     }
   }
 }

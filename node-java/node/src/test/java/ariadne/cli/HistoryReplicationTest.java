@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.kv.HeightSet;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.NodeHistory;
+import ariadne.wire.StorageStatus;
 import ariadne.wire.WireLimits;
 import java.util.HashMap;
 import java.util.List;
@@ -64,5 +65,19 @@ class HistoryReplicationTest {
     assertThat(
             List.of(Map.<String, String>of(), Map.of("applied", "3", "log-start", "1"), indexing))
         .noneMatch(other -> of(COMPLETE, other).isComplete());
+  }
+
+  @Test
+  void onlyVerifiedCopiesCountForARemoval() {
+    Map<String, String> damaged = new HashMap<>(COMPLETE);
+    new StorageStatus(HeightSet.parse("1-25,37-100"), 5, 9, 0, 1, 0)
+        .put(damaged, WireLimits.STANDARD);
+    HistoryReplication history = of(COMPLETE, damaged);
+    assertThat(history.lostWithout("n1")).hasToString("26-36");
+    assertThat(history.lostWithout("n2")).isEqualTo(HeightSet.EMPTY);
+    assertThat(history.remarks("n2")).containsExactly("is verifying its history");
+    assertThat(history.isComplete()).as("with a damaged log").isFalse();
+    assertThat(of(Map.of(), node("41-100", "41-100", "1-40")).lostWithout("n1"))
+        .hasToString("1-40");
   }
 }

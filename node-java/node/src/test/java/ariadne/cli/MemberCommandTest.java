@@ -89,4 +89,12 @@ class MemberCommandTest {
     assertThat(member("remove", "n4").code()).isZero();
     assertThat(file).hasContent(before);
   }
+
+  @Test
+  void refetchRejectsWrongArguments() {
+    member("refetch", "n9").assertBadInput("no node n9");
+    for (String blocks : List.of("", "7-3", "none", "1-2,5-6", "1-99999999999999999999")) {
+      member("refetch", "n1", "--blocks=" + blocks).assertBadInput("not a range of heights");
+    }
+  }
 }

@@ -107,6 +107,8 @@ class PortAccessTest {
     assertThat(access.allows(client, READ)).isEqualTo(mayRead);
     assertThat(access.allows(client, CHANGE)).isEqualTo(mayChange);
     assertThat(access.allows(client, new ClientRequest.Status())).isTrue();
+    assertThat(access.allows(client, new ClientRequest.Scrub(1))).isTrue();
+    assertThat(access.allows(client, new ClientRequest.Refetch(1, 2))).isEqualTo(mayChange);
     assertThat(access.allows(client, new ClientRequest.Members())).isTrue();
     assertThat(access.refusal(client).code()).isEqualTo(ClientResponse.RefusalCode.BAD_REQUEST);
     access.onAuthenticated(client);

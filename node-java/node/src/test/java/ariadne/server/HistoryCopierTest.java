@@ -19,9 +19,12 @@ import ariadne.repair.InitialState;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import ariadne.wire.NodeHistory;
+import ariadne.wire.StorageStatus;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -215,12 +218,98 @@ class HistoryCopierTest extends ThreeNodeFixture {
       for (byte difference : HexFormat.of().parseHex("f176ec0501")) { // The CRC32C polynomial.
         content[at++] ^= difference;
       }
-      Files.write(file, content);
+      writeSilently(file, content);
     }
     addMember("n4", 4);
     cluster.rounds(REFRESH_ROUNDS);
     assertThat(status("n1", "warning")).isEmpty();
     assertThat(status("n4", "warning")).contains("does not match its hash");
     assertThat(gaps("n4")).isNotEmpty();
+    assertThat(scrub("n1").damagedArchiveFiles()).isOne();
+    cluster.rounds(REFRESH_ROUNDS);
+    assertThat(data("n1").resolve("archive/00000002.seg")).as("no peer can replace it").exists();
+  }
+
+  private static void writeSilently(Path file, byte[] content) throws IOException {
+    FileTime modified = Files.getLastModifiedTime(file);
+    Files.setLastModifiedTime(Files.write(file, content), modified);
+  }
+
+  private static byte[] withFlippedBit(Path file) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    content[new String(content, StandardCharsets.ISO_8859_1).indexOf("<value ")] ^= 1;
+    return content;
+  }
+
+  private StorageStatus scrub(String name) throws Exception {
+    Node node = cluster.nodes.get(name);
+    cluster.ok(clientOf(name).scrub(Long.MAX_VALUE));
+    cluster.runUntil("the scrub", () -> !node.storage().isScrubbing());
+    return node.storage();
+  }
+
+  @Test
+  void changedFilesAreReplacedUnaskedAndSilentDamageByThePeriodicScrub() throws Exception {
+    cluster.settings.put("scrub.seconds", "30");
+    fill("archive");
+    Path emptied = Files.write(data("n1").resolve("archive/00000002.seg"), new byte[0]);
+    Path edited = data("n2").resolve("archive/00000002.seg");
+    Files.setLastModifiedTime(Files.write(edited, withFlippedBit(edited)), FileTime.fromMillis(5));
+    Path decayed = data("n3").resolve("archive/00000001.seg");
+    writeSilently(decayed, withFlippedBit(decayed));
+    cluster.runUntil("two repairs", () -> !Files.exists(emptied) && !Files.exists(edited));
+    assertThat(decayed).exists();
+    cluster.runUntil("the scrub", () -> !Files.exists(decayed));
+    for (String node : cluster.nodes.keySet()) {
+      assertThat(gaps(node)).isEmpty();
+      assertThat(status(node, "warning")).isEmpty();
+    }
+  }
+
+  @Test
+  void aKeptLogIsScrubbedAndNeverPruned() throws Exception {
+    cluster.settings.put("archive.retention.bytes", "1");
+    fill("keep");
+    assertThat(scrub("n1").damagedLogFiles()).isZero();
+    cluster.damage("n1", "<value 3>");
+    StorageStatus damaged = scrub("n1");
+    assertThat(damaged.damagedLogFiles()).isOne();
+    assertThat(history("n2").stored().minus(damaged.verified()).size()).isOne();
+    assertThat(status("n1", "warning")).contains("restart this node");
+    cluster.stop("n1");
+    cluster.start("n1", 0);
+    cluster.runUntil("the repair", () -> cluster.nodes.containsKey("n1"));
+    assertThat(scrub("n1").damagedLogFiles()).isZero();
+    assertThat(gaps("n1")).isEmpty();
+  }
+
+  @Test
+  void deletedBlocksAreFetchedAgainOnRequest() throws Exception {
+    fill("archive");
+    Files.delete(data("n1").resolve("archive/00000002.seg"));
+    assertThat(gaps("n1")).isNotEmpty();
+    cluster.ok(clientOf("n1").refetch(1, Long.MAX_VALUE));
+    awaitCopy("n1");
+    assertThat(gaps("n1")).isEmpty();
+  }
+
+  @Test
+  void aNewNodeCopiesOnlyWhatItsRetentionHolds() throws Exception {
+    fill("archive");
+    cluster.settings.put("archive.retention.bytes", "150000");
+    addMember("n4", 4);
+    awaitCopy("n4");
+    assertThat(cluster.nodes.get("n4").storage().archiveBytes()).isBetween(50_000L, 150_000L);
+    assertThat(gaps("n4")).singleElement().matches(gap -> gap.first() == 1);
+  }
+
+  @Test
+  void aFileThatCannotBeOpenedIsReplaced() throws Exception {
+    fill("archive");
+    Path file = data("n1").resolve("archive/00000002.seg");
+    Files.delete(file);
+    Files.createSymbolicLink(file, dir.resolve("nowhere"));
+    cluster.runUntil("the repair", () -> !Files.isSymbolicLink(file));
+    assertThat(gaps("n1")).isEmpty();
   }
 }

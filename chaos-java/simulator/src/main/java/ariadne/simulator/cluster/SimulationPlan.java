@@ -70,7 +70,9 @@ public record SimulationPlan(
     @Default("0") int watchers, // clients that watch keys
     @Default("false") boolean upgrade, // whether the first members begin as the first release
     // Whether clients use etcd's API.
-    @Default("false") boolean frontEnds) {
+    @Default("false") boolean frontEnds,
+    // Whether the log is limited in bytes, and the run ends with a StoragePhase.
+    @Default("false") boolean storage) {
   /** What a value is if a plan does not name it: no random faults, and no small limits. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface Default {
@@ -502,6 +504,7 @@ public record SimulationPlan(
         keptBlocks,
         keptBytes,
         snapshotBlocks % 4 < 2 ? 1 << 20 : 1 << 10, // Most runs have large snapshots.
-        segmentBytes);
+        segmentBytes,
+        storage ? segmentBytes : NodeLimits.STANDARD.logBytes());
   }
 }

@@ -1,0 +1,277 @@
+package ariadne.server;
+
+import ariadne.chain.ArchiveRepair;
+import ariadne.chain.ArchiveSummary;
+import ariadne.chain.ChainStore;
+import ariadne.chain.LogExtent;
+import ariadne.kv.HeightSet;
+import ariadne.settings.ArchiveSettings;
+import ariadne.settings.Clock;
+import ariadne.settings.Environment;
+import ariadne.wire.NodeHistory;
+import ariadne.wire.StorageStatus;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Reads the archive and the log again to find damage, and replaces damaged files of the archive. It
+ * runs one short job at a time, and knows which blocks the node can vouch for.
+ *
+ * <p>The periodic scrub always pauses between jobs. Urgent work, which is a repair, a changed file
+ * or a requested scrub, pauses only in proportion to the clients' writes.
+ */
+final class HistoryScrubber {
+  /** A job ends with the file in which it has read this many times the size of a message. */
+  private static final int JOB_MESSAGES = 8;
+
+  /** The pause after a periodic job, as a multiple of its duration. */
+  private static final int PERIODIC_PAUSE_FACTOR = 100;
+
+  /** The same for an urgent job under full load. */
+  private static final int URGENT_PAUSE_FACTOR = 30;
+
+  /** Under less load, the pause follows from what the node has applied during the job. */
+  private static final long PAUSE_NANOS_PER_BLOCK = 100_000_000L;
+
+  private static final long PAUSE_NANOS_PER_BYTE = 2000;
+  private static final long MAX_URGENT_PAUSE_NANOS = 20_000_000_000L;
+  private static final long MAX_PERIODIC_PAUSE_NANOS = 60_000_000_000L;
+
+  /** After this time without a write, urgent work continues at once. */
+  private static final long IDLE_NANOS = 500_000_000L;
+
+  private static final long RETRY_NANOS = 5_000_000_000L;
+  private static final Logger LOG = LogManager.getLogger(HistoryScrubber.class);
+
+  private final ArchiveSettings settings;
+  private final ReplicatedStateMachine stateMachine;
+  private final ChainStore chain;
+  private final ArchiveService archive;
+  private final Clock clock;
+  private final long jobBytes;
+
+  /** The blocks that damaged segments of the log have lost, by segment. */
+  private final TreeMap<Integer, HeightSet> logDamage = new TreeMap<>();
+
+  /** The segments that the current pass over the log has yet to check. */
+  private final Deque<Integer> logPass = new ArrayDeque<>();
+
+  private long logPassMillis;
+  private long logCheckedMillis;
+  private long requestedMillis;
+  private boolean running;
+  private long urgentResumeNanos;
+  private long periodicResumeNanos;
+  private long repairResumeNanos;
+  private long checkResumeNanos;
+  private long lastApplied;
+  private long lastWriteNanos;
+  private String repairError = "";
+  private String checkError = "";
+
+  HistoryScrubber(
+      ArchiveSettings settings,
+      ReplicatedStateMachine stateMachine,
+      ChainStore chain,
+      ArchiveService archive,
+      Environment environment) {
+    this.settings = settings;
+    this.stateMachine = stateMachine;
+    this.chain = chain;
+    this.archive = archive;
+    this.clock = environment.clock();
+    this.jobBytes = JOB_MESSAGES * environment.limits().messageBytes();
+    this.logCheckedMillis = archive.nowMillis(); // The start has read the whole log.
+    this.urgentResumeNanos = clock.nanoTime();
+    this.periodicResumeNanos = urgentResumeNanos;
+    this.repairResumeNanos = urgentResumeNanos;
+    this.checkResumeNanos = urgentResumeNanos;
+  }
+
+  /** See {@link ariadne.wire.ClientRequest.Scrub}. */
+  void request(long sinceMillis) {
+    long since = Math.min(sinceMillis, archive.nowMillis());
+    if (since > logPassMillis && requestedMillis <= logCheckedMillis) {
+      logPass.clear(); // This pass began too early, and no earlier request waits for it.
+    }
+    requestedMillis = Math.max(requestedMillis, since);
+  }
+
+  NodeHistory history() {
+    ArchiveSummary files = archive.summary();
+    HeightSet log = intactLog();
+    HeightSet stored = log.union(files.stored());
+    boolean unsettled =
+        archive.isIndexing()
+            || files.checkedMillis() == 0
+            || (files.replaceable() && repairError.isEmpty());
+    return new NodeHistory(stored, settings.serves() ? stored : log, archive.missing(), unsettled);
+  }
+
+  StorageStatus status() {
+    ArchiveSummary files = archive.summary();
+    return new StorageStatus(
+        intactLog().union(files.verified()),
+        scrubbedMillis(),
+        requestedMillis,
+        files.damagedFiles().size(),
+        logDamage().size(),
+        files.sizeBytes());
+  }
+
+  private long scrubbedMillis() {
+    return Math.min(logCheckedMillis, archive.summary().checkedMillis());
+  }
+
+  private HeightSet intactLog() {
+    HeightSet lost = logDamage().values().stream().reduce(HeightSet.EMPTY, HeightSet::union);
+    return HeightSet.of(chain.firstHeight(), stateMachine.applied()).minus(lost);
+  }
+
+  /** The archive takes over a damaged segment that is compacted. */
+  private TreeMap<Integer, HeightSet> logDamage() {
+    logDamage.headMap(chain.extent().firstSegment()).clear();
+    return logDamage;
+  }
+
+  String warning() {
+    if (!logDamage().isEmpty()) {
+      return "segment " + logDamage.firstKey() + " is damaged; restart this node to repair its log";
+    }
+    return archive.summary().replaceable() && !repairError.isEmpty() ? repairError : checkError;
+  }
+
+  void tick(long nowNanos) {
+    if (stateMachine.applied() != lastApplied) {
+      lastApplied = stateMachine.applied();
+      lastWriteNanos = nowNanos;
+    }
+    boolean yields = nowNanos - urgentResumeNanos < 0 && nowNanos - lastWriteNanos < IDLE_NANOS;
+    if (running || yields || !archive.keepsHistory() || archive.isIndexing()) {
+      return;
+    }
+    long urgentMillis = Math.max(1, requestedMillis);
+    if (archive.summary().replaceable() && nowNanos - repairResumeNanos >= 0) {
+      repair();
+    } else if (scrubbedMillis() < urgentMillis) {
+      check(urgentMillis);
+    } else if (nowNanos - periodicResumeNanos >= 0) {
+      check(archive.nowMillis() - 1000 * settings.scrubSeconds());
+    }
+  }
+
+  private void repair() {
+    run(
+        files -> {
+          archive.requireSpace(0);
+          new ArchiveRepair(files).step(archive.fileBytes());
+          return null;
+        },
+        done -> repairError = "",
+        failure -> {
+          repairResumeNanos = clock.nanoTime() + RETRY_NANOS;
+          repairError = "can't replace a damaged file in archive/: " + failure;
+        });
+  }
+
+  private void check(long sinceMillis) {
+    if (clock.nanoTime() - checkResumeNanos < 0) {
+      return;
+    }
+    // Older checks first, so that neither part starves if a pass takes longer than the interval.
+    if (archive.summary().checkedMillis() < Math.min(sinceMillis, logCheckedMillis + 1)) {
+      run(
+          files -> {
+            files.scrub(sinceMillis, jobBytes);
+            return null;
+          },
+          done -> checkError = "",
+          this::onCheckFailed);
+    } else if (logCheckedMillis < sinceMillis) {
+      checkLog();
+    }
+  }
+
+  private void checkLog() {
+    LogExtent log = chain.extent();
+    boolean begins = logPass.isEmpty();
+    if (begins) {
+      logPassMillis = archive.nowMillis();
+      IntStream.rangeClosed(log.firstSegment(), log.lastSegment()).forEach(logPass::add);
+    }
+    logPass.removeIf(number -> number < log.firstSegment());
+    List<LogExtent.WrittenSegment> segments = new ArrayList<>();
+    for (long bytes = 0; bytes < jobBytes && !logPass.isEmpty(); ) {
+      segments.add(log.segment(logPass.remove()));
+      bytes += segments.getLast().sizeBytes();
+    }
+    long checkedMillis = logPass.isEmpty() ? logPassMillis : logCheckedMillis;
+    run(
+        files -> {
+          if (begins) {
+            archive.checkFirstSnapshot();
+          }
+          Map<Integer, HeightSet> damage = new TreeMap<>();
+          for (LogExtent.WrittenSegment segment : segments) {
+            files.checkLog(segment).ifPresent(lost -> damage.put(segment.number(), lost));
+          }
+          return damage;
+        },
+        damage -> {
+          segments.forEach(segment -> logDamage.remove(segment.number()));
+          logDamage.putAll(damage);
+          logCheckedMillis = checkedMillis;
+          checkError = "";
+        },
+        this::onCheckFailed);
+  }
+
+  private void onCheckFailed(String failure) {
+    logPass.clear();
+    checkResumeNanos = clock.nanoTime() + RETRY_NANOS;
+    checkError = "can't scrub the history: " + failure;
+  }
+
+  private <T> void run(
+      ArchiveService.ArchiveJob<T> job, Consumer<T> onResult, Consumer<String> onFailure) {
+    running = true;
+    long beganNanos = clock.nanoTime();
+    long loadBefore = loadNanos();
+    Consumer<Runnable> finish =
+        callback -> {
+          String before = warning();
+          callback.run();
+          if (!warning().isEmpty() && !warning().equals(before)) {
+            LOG.warn("{}", warning());
+          }
+          pause(clock.nanoTime() - beganNanos, loadNanos() - loadBefore);
+        };
+    archive.submit(
+        job,
+        result -> finish.accept(() -> onResult.accept(result)),
+        failure -> finish.accept(() -> onFailure.accept(failure)));
+  }
+
+  /** Only differences have a meaning, so an overflow does no harm. */
+  private long loadNanos() {
+    return PAUSE_NANOS_PER_BLOCK * stateMachine.applied()
+        + PAUSE_NANOS_PER_BYTE * stateMachine.appliedBytes();
+  }
+
+  private void pause(long jobNanos, long loadNanos) {
+    running = false;
+    long now = clock.nanoTime();
+    urgentResumeNanos =
+        now + Math.min(MAX_URGENT_PAUSE_NANOS, Math.min(loadNanos, URGENT_PAUSE_FACTOR * jobNanos));
+    periodicResumeNanos =
+        now + Math.min(MAX_PERIODIC_PAUSE_NANOS, PERIODIC_PAUSE_FACTOR * jobNanos);
+  }
+}

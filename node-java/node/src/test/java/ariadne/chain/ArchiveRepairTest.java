@@ -1,0 +1,213 @@
+package ariadne.chain;
+
+import static ariadne.chain.ChainTestBase.CLUSTER;
+import static ariadne.chain.ChainTestBase.GENESIS;
+import static ariadne.chain.ChainTestBase.IDENTITY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.kv.HeightSet;
+import ariadne.paxos.Block;
+import ariadne.paxos.LogRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An archive of more than twenty segments, on a file system of its own. */
+class ArchiveRepairTest {
+  private static final Path DATA = Path.of("/data");
+  private static final Path THIRD = DATA.resolve("archive/00000003.seg");
+  private static final int BLOCKS = 200;
+  private final long seed = Long.getLong("ariadne.seed", System.nanoTime());
+  private final Random random = new Random(seed);
+  private final List<Block> chain = new ArrayList<>();
+  private FragileDisk disk = new FragileDisk(random);
+  private FragileDisk uncompacted;
+  private HistoryArchive.LogBoundary boundary;
+
+  @BeforeEach
+  void writeArchive() throws Exception {
+    System.out.println("ArchiveRepairTest: replay with -Dariadne.seed=" + seed);
+    ChainStore.format(disk, DATA, IDENTITY);
+    try (ChainStore store = ChainStore.open(disk, DATA, CLUSTER, 1, 8000)) {
+      for (int height = 1; height <= BLOCKS; height++) {
+        chain.add(
+            ChainTestBase.block(
+                height, height == 1 ? GENESIS : chain.getLast().hash(), "x".repeat(300)));
+        store.write(
+            List.of(
+                new LogRecord.BlockAppended(chain.getLast()),
+                new LogRecord.HeightDecided(Math.max(0, height - 2))));
+      }
+      try (SnapshotWriter out =
+          store.snapshots().write(BLOCKS, chain.getLast().hash(), new byte[0])) {
+        out.publish();
+      }
+    }
+    uncompacted = disk.another();
+    compact(Integer.MAX_VALUE);
+    open().saveIndex();
+  }
+
+  /** Returns whether the compaction finished before the power was cut. */
+  private boolean compact(int operations) throws Exception {
+    disk.hasMounts = true;
+
+    ChainStore store = ChainStore.open(disk, DATA, CLUSTER, 1, 8000);
+    SegmentRemoval removal = store.compact(BLOCKS, true);
+    boundary = store.logBoundary();
+    disk.operationsLeft = operations;
+    try {
+      removal.run();
+    } catch (ChainException e) {
+      assertThat(e).hasCauseInstanceOf(FragileDisk.PowerCut.class);
+    }
+    restart();
+    return removal.isDone();
+  }
+
+  private void restart() {
+    disk.powerCut();
+    disk.operationsLeft = Integer.MAX_VALUE;
+  }
+
+  private HistoryArchive open() throws IOException {
+    HistoryArchive archive = new HistoryArchive(disk, DATA, IDENTITY);
+    archive.setTime(1000);
+    archive.refresh(boundary, () -> {});
+    return archive;
+  }
+
+  private HeightSet absent(HistoryArchive archive) {
+    return HeightSet.of(1, boundary.below()).minus(archive.stored());
+  }
+
+  private void repair(HistoryArchive archive) throws Exception {
+    archive.scrub(Long.MAX_VALUE, Long.MAX_VALUE);
+    while (!absent(archive).isEmpty()) {
+      assertThat(archive.summary().replaceable()).isFalse();
+      HeightSet gap = absent(archive).lastRanges(1);
+      archive.add(chain.subList((int) gap.first() - 1, (int) gap.last()));
+    }
+    for (int step = 0; step < 20 && archive.summary().replaceable(); step++) {
+      new ArchiveRepair(archive).step(2000);
+      archive.saveIndex();
+    }
+  }
+
+  private void assertWhole() throws ChainException {
+    List<Block> read = new ArrayList<>();
+    try (DirectoryReader reader = DirectoryReader.open(disk, DATA)) {
+      reader.forEachDecided(read::add);
+    }
+    assertThat(read).isEqualTo(chain);
+  }
+
+  @Test
+  void aPowerCutDuringAMoveToAnotherFileSystemLosesNothing() throws Exception {
+    for (int operations = 0; operations < 16; operations++) {
+      disk = uncompacted.another();
+      assertThat(compact(operations)).isFalse();
+      assertWhole();
+      assertThat(compact(Integer.MAX_VALUE)).isTrue();
+      assertWhole();
+    }
+  }
+
+  @Test
+  void aDamagedFileIsReplacedDespiteAPowerCut() throws Exception {
+    FragileDisk before = disk;
+    for (int operations = 0; operations < 50; operations++) {
+      disk = before.another();
+      byte[] bytes = disk.bytes(THIRD);
+      int at = random.nextInt(LogLayout.START_BYTES, bytes.length - 200);
+      Arrays.fill(bytes, at, at + 16, (byte) 0x55);
+      int[] lengths = {0, at, bytes.length};
+      disk.damage(THIRD, Arrays.copyOf(bytes, lengths[random.nextInt(3)]));
+      if (random.nextBoolean()) {
+        disk.delete(DATA.resolve(ArchiveIndex.NAME));
+      }
+      disk.operationsLeft = operations;
+      try {
+        repair(open());
+      } catch (FragileDisk.PowerCut e) {
+        restart();
+        repair(open());
+      }
+      assertThat(disk.exists(THIRD)).isFalse();
+      assertThat(open().removed()).isEqualTo(HeightSet.EMPTY);
+      assertWhole();
+    }
+  }
+
+  @Test
+  void aFileThatIsCopiedBackSlowlyIsLeftAloneAndThenCounts() throws Exception {
+    HistoryArchive archive = open();
+    byte[] bytes = disk.bytes(THIRD);
+    disk.delete(THIRD);
+    archive.refresh(boundary, () -> {});
+    disk.create(THIRD).close();
+    for (int length : List.of(0, 6500)) {
+      disk.damage(THIRD, Arrays.copyOf(bytes, length));
+      archive.refresh(boundary, () -> {});
+      archive.saveIndex();
+      assertThat(archive.summary().damagedFiles()).containsExactly("00000003.seg");
+      assertThat(archive.summary().replaceable()).isFalse();
+    }
+    disk.damage(THIRD, bytes);
+    archive.refresh(boundary, () -> {});
+    for (HistoryArchive each : List.of(archive, open())) {
+      assertThat(List.of(absent(each), each.removed())).containsOnly(HeightSet.EMPTY);
+      assertThat(each.summary().damagedFiles()).isEmpty();
+    }
+  }
+
+  @Test
+  void aFileWithTheContentOfAnotherIsDamaged() throws Exception {
+    disk.damage(THIRD, disk.bytes(THIRD.resolveSibling("00000007.seg")));
+    repair(open());
+    assertWhole();
+  }
+
+  @Test
+  void theRetentionDeletesOnlyTheOldestFiles() throws Exception {
+    HistoryArchive archive = open();
+    archive.prune(30_000);
+    assertThat(disk.list(THIRD.getParent())).hasSize(3);
+    assertThat(open().removed())
+        .isEqualTo(absent(archive))
+        .isEqualTo(HeightSet.of(1, archive.stored().first() - 1));
+  }
+
+  @Test
+  void twentyReadersCauseNoFurtherScans() throws Exception {
+    HistoryArchive archive = open();
+    long served = 0;
+    for (int step = 0; step < 10; step++) {
+      for (int reader = 0; reader < 20; reader++) {
+        served += archive.read(1 + 9 * reader + step, BLOCKS, 0).getFirst().sizeBytes();
+      }
+    }
+    disk.readBytes = 0;
+    for (int i = 0; i < 200; i++) {
+      assertThat(archive.read(1 + 9 * (i % 20) + i / 20, BLOCKS, 0)).hasSize(1);
+    }
+    assertThat(disk.readBytes).isBetween(served, 2 * served);
+  }
+
+  @Test
+  void offsetsOfAnySizeAreReadBack() {
+    long[] offsets = new long[1 + random.nextInt(200)];
+    for (int i = 1; i < offsets.length; i++) {
+      offsets[i] = offsets[i - 1] + 8 * random.nextLong(1L << random.nextInt(40));
+    }
+    BlockOffsets packed = new BlockOffsets(offsets, offsets.length);
+    assertThat(IntStream.range(0, offsets.length).mapToLong(packed::get).toArray())
+        .isEqualTo(offsets);
+  }
+}
