@@ -405,6 +405,11 @@ enum Mutant {
       LabResult.NEEDS_SNAPSHOTS,
       11,
       MutantFactory.skipsHistory()),
+  TRUSTED_FILE_NAME(
+      "an archive file counts as verified because its name is in the index",
+      LabResult.NEEDS_DAMAGE,
+      1,
+      MutantFactory.trustsFileNames()),
   ENDLESS_SYNC(
       "a follower that needed two syncs is synced again and again",
       LabResult.TOO_RARE,
@@ -497,6 +502,8 @@ enum Mutant {
   SimulationSchedule schedule(long seed) {
     if (this == WALL_CLOCK_LEASE) {
       return withClocksJumpingBack(SimulationSchedule.draw(seed));
+    } else if (this == TRUSTED_FILE_NAME) {
+      return SimulationSchedule.storage(seed);
     }
     return lab == LabResult.NEEDS_DAMAGE
         ? SimulationSchedule.damageEverywhere(seed)

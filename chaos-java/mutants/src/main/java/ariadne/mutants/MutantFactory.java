@@ -2,6 +2,8 @@ package ariadne.mutants;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.HistoryArchive;
+import ariadne.chain.TrustingArchive;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Lease;
 import ariadne.kv.OperationId;
@@ -200,6 +202,15 @@ final class MutantFactory {
             return 2 * bytes() > limits.unreadResponseBytes();
           }
         };
+      }
+    };
+  }
+
+  static NodeFactory trustsFileNames() {
+    return new NodeFactory() {
+      @Override
+      public HistoryArchive historyArchive(ChainStore chain) {
+        return new TrustingArchive(chain.historyArchive());
       }
     };
   }

@@ -197,7 +197,9 @@ final class Duties {
       awaitLastRenewals();
     }
     demand(upkeep());
-    demandFewSnapshots();
+    if (!plan.storage()) { // There, the size of the log also makes snapshots due.
+      demandFewSnapshots();
+    }
     if (patient && knowAllRules()) {
       demandRest();
     }

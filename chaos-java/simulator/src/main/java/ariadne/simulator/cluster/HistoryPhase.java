@@ -7,8 +7,6 @@ import ariadne.chain.ChainException;
 import ariadne.chain.ChainVerification;
 import ariadne.chain.HeightRange;
 import ariadne.chain.Snapshot;
-import ariadne.client.AriadneClient;
-import ariadne.client.Outcome;
 import ariadne.client.ReceiptedWrite;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
@@ -25,12 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The last phase of a run. Unless the log is dropped, each member must end up with all blocks that
@@ -40,7 +32,7 @@ import java.util.function.Supplier;
  * the copy. An auditor then verifies that node's chain against a receipt from the skipped part.
  */
 final class HistoryPhase {
-  private static final long BOUND_MICROS = 3 * Simulation.PROGRESS_BOUND_MICROS;
+  private static final long BOUND_MICROS = BlockingRequests.BOUND_MICROS;
   private static final int MIN_SKIPPED_BLOCKS = 10;
   private static final int MAX_WRITES = 2000;
   private static final int WRITES_PER_SNAPSHOT = 50;
@@ -49,10 +41,12 @@ final class HistoryPhase {
   private final SimulatedCluster cluster;
   private final SimulationPlan plan;
   private final Command.Put put;
+  private final BlockingRequests operator;
 
   HistoryPhase(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.plan = cluster.plan();
+    this.operator = new BlockingRequests(cluster);
     int valueBytes = Math.min(plan.limits().wire().valueBytes(), 1000);
     this.put = new Command.Put(KEY, Bytes.of(new byte[valueBytes]));
   }
@@ -99,7 +93,7 @@ final class HistoryPhase {
     long skipped = receipted.height() + MIN_SKIPPED_BLOCKS;
     for (int i = 0; others.stream().anyMatch(m -> m.chain().firstHeight() <= skipped); i++) {
       Violation.check(i < MAX_WRITES, "stuck: a node does not compact its log");
-      ask(cluster::askAnyNode, client -> client.put(KEY, filler(others)));
+      operator.ask(cluster::askAnyNode, client -> client.put(KEY, filler(others)));
     }
     others.forEach(SimulatedMachine::restartWithFrequentCompaction); // They cache blocks.
     return receipted;
@@ -148,12 +142,13 @@ final class HistoryPhase {
   }
 
   private BlockId demandReceipt() {
-    return retry("no write gets a receipt", this::requestReceipt);
+    return operator.retry("no write gets a receipt", this::requestReceipt);
   }
 
   /** A write may get no receipt, but never a wrong one. */
   private Optional<BlockId> requestReceipt() {
-    return ask(cluster::askAnyNode, client -> client.writeWithReceipt(put))
+    return operator
+        .ask(cluster::askAnyNode, client -> client.writeWithReceipt(put))
         .flatMap(ReceiptedWrite::receipt)
         .map(this::verify);
   }
@@ -179,10 +174,12 @@ final class HistoryPhase {
     cluster.renewConsoles();
     int id = machine.host.id;
     List<Block> blocks =
-        retry(
+        operator
+            .retry(
                 "a node does not serve its archive",
                 () ->
-                    ask(use -> cluster.askNode(id, use), client -> client.blocks(height, 1 << 14)))
+                    operator.ask(
+                        use -> cluster.askNode(id, use), client -> client.blocks(height, 1 << 14)))
             .blocks();
     Violation.check(
         !blocks.isEmpty() && blocks.getFirst().hash().equals(cluster.oracle().hash(height)),
@@ -190,34 +187,6 @@ final class HistoryPhase {
         id,
         blocks,
         height);
-  }
-
-  private <T> T retry(String failure, Supplier<Optional<T>> attempt) {
-    long end = cluster.eventQueue().nowMicros() + BOUND_MICROS;
-    Optional<T> result = attempt.get();
-    while (result.isEmpty()) {
-      Violation.check(cluster.eventQueue().nowMicros() < end, "stuck: %s", failure);
-      cluster.runFor(200 * SimulationPlan.MILLI);
-      result = attempt.get();
-    }
-    return result.get();
-  }
-
-  /** Runs until a request has its outcome. Empty if it failed. */
-  private <T> Optional<T> ask(
-      Consumer<Consumer<AriadneClient>> by,
-      Function<AriadneClient, CompletableFuture<Outcome<T>>> request) {
-    AtomicReference<CompletableFuture<Outcome<T>>> sent = new AtomicReference<>();
-    by.accept(client -> sent.set(request.apply(client)));
-    BooleanSupplier done =
-        () -> {
-          by.accept(client -> {}); // Wakes the client for the next step of its request.
-          return sent.get() != null && sent.get().isDone();
-        };
-    Violation.check(cluster.await(BOUND_MICROS, done), "stuck: a request has no outcome");
-    return sent.get().join() instanceof Outcome.Ok<T> ok
-        ? Optional.of(ok.value())
-        : Optional.empty();
   }
 
   private List<SimulatedMachine> keepers() {

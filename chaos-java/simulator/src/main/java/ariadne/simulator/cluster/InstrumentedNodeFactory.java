@@ -2,6 +2,7 @@ package ariadne.simulator.cluster;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.HistoryArchive;
 import ariadne.chain.UnreadableBlockException;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Lease;
@@ -157,6 +158,11 @@ final class InstrumentedNodeFactory extends NodeFactory {
   @Override
   public Executor archiveThread(Environment environment) {
     return archiveThread;
+  }
+
+  @Override
+  public HistoryArchive historyArchive(ChainStore chain) {
+    return nodeFactory.historyArchive(chain);
   }
 
   @Override

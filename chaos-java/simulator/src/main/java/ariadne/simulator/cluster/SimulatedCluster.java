@@ -19,6 +19,7 @@ import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -160,10 +161,10 @@ final class SimulatedCluster {
 
   /** The configuration of a node that has moved so often. */
   NodeConfig config(int id, int moves) {
-    return config(id, moves, plan.snapshotBlocks());
+    return config(id, moves, Map.of());
   }
 
-  NodeConfig config(int id, int moves, int snapshotBlocks) {
+  NodeConfig config(int id, int moves, Map<String, String> settings) {
     Properties properties = new Properties();
     properties.put("cluster", SimulatedMachine.CLUSTER);
     properties.put("node", "n" + id);
@@ -174,11 +175,12 @@ final class SimulatedCluster {
       properties.put("id", "" + id);
     }
     properties.put("quota.bytes", "" + plan.quotaBytes());
-    properties.put("snapshot.blocks", "" + snapshotBlocks);
+    properties.put("snapshot.blocks", "" + plan.snapshotBlocks());
     properties.put("log", plan.keepsHistory() ? "archive" : "drop");
     for (int member = 1; member <= plan.nodes(); member++) {
       properties.put("member.n" + member, "10.0.0." + member + ":4000");
     }
+    properties.putAll(settings);
     return NodeConfig.of(properties).withSecret(SimulatedMachine.SECRET);
   }
 

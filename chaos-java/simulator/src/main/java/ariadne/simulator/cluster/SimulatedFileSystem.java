@@ -4,6 +4,7 @@ import ariadne.chain.MemoryFile;
 import ariadne.chain.MemoryFileSystem;
 import ariadne.simulator.SeededRandom;
 import java.io.IOException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 
 /** The disk of one machine. Forces take time and can fail, and so can reads. */
@@ -29,12 +30,42 @@ final class SimulatedFileSystem extends MemoryFileSystem {
   /** Bytes that the reserve file holds. It has no content. */
   private long allocated;
 
+  /** How often the files were moved to another disk, which gives them new ids. */
+  private int moves;
+
+  private boolean hasArchiveMount;
+
   SimulatedFileSystem(long seed, SimulationPlan plan, SimulatedHost host) {
     super(new NodeRandom(new SeededRandom(seed, "disk/" + host.id)));
     this.plan = plan;
     this.host = host;
     this.badSectors = new BadSectors(this, plan);
     this.latencyRandom = new SeededRandom(seed, "disk/pace/" + host.id);
+  }
+
+  void moveFiles() {
+    restore(copy());
+    moves++;
+  }
+
+  /** From now on a rename into or out of the archive fails, as across two file systems. */
+  void mountArchive() {
+    hasArchiveMount = true;
+  }
+
+  @Override
+  public String fileId(Path file) {
+    return plan.storage() ? "disk " + moves : "";
+  }
+
+  @Override
+  public void rename(Path from, Path to) throws IOException {
+    if (hasArchiveMount
+        && from.getParent().endsWith("archive") != to.getParent().endsWith("archive")) {
+      throw new AtomicMoveNotSupportedException(
+          from.toString(), to.toString(), "cross-device link");
+    }
+    super.rename(from, to);
   }
 
   /** Sets how long forces take. */

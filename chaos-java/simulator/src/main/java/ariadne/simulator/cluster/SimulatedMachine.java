@@ -13,6 +13,7 @@ import ariadne.chain.LostBlock;
 import ariadne.chain.LostTail;
 import ariadne.chain.LostVotesException;
 import ariadne.chain.Sha256Hasher;
+import ariadne.chain.StartCounter;
 import ariadne.chain.UnreadableBlockException;
 import ariadne.kv.Store;
 import ariadne.paxos.AcceptorState;
@@ -143,8 +144,13 @@ final class SimulatedMachine implements SimulatedHost.Program {
   }
 
   void restartWithFrequentCompaction() {
-    config = cluster.config(host.id, cluster.network().moves(host.id), 8).withEagerCompaction();
     segmentBytes = 16 << 10;
+    restartWith(Map.of("snapshot.blocks", "8"));
+  }
+
+  void restartWith(Map<String, String> settings) {
+    config =
+        cluster.config(host.id, cluster.network().moves(host.id), settings).withEagerCompaction();
     kill(false);
     start();
   }
@@ -330,6 +336,9 @@ final class SimulatedMachine implements SimulatedHost.Program {
       if (startsWithOtherBlock) {
         startsWithOtherBlock = false;
         writeOtherBlock();
+      }
+      if (cluster.plan().storage()) {
+        StartCounter.admitCopy(fileSystem, config.data());
       }
       chain =
           ChainStore.open(

@@ -135,7 +135,11 @@ public final class Simulation {
     }
     checkRules();
     cluster.history().checkHistory();
-    new HistoryPhase(cluster).run();
+    if (plan.storage()) {
+      new StoragePhase(cluster).run();
+    } else {
+      new HistoryPhase(cluster).run();
+    }
   }
 
   /** When all members run and know the newest rules, the chain must go on by them. */

@@ -51,6 +51,8 @@ public record SimulationSchedule(long seed, SimulationPlan plan, List<ScheduledA
       return LostTails.schedule(seed);
     } else if (seed > 1_000_000 && MovedMembers.isDrawn(seed, plan)) {
       return MovedMembers.schedule(seed); // Lower seeds find mutants, and repeat what they did.
+    } else if (seed > 8_000_000 && StoragePhase.isDrawn(seed)) {
+      return storage(seed);
     }
     boolean isLong = seed > 1_000_000 && LongLists.isDrawn(seed, plan);
     return isLong ? LongLists.schedule(seed) : draw(seed, plan);
@@ -62,6 +64,11 @@ public record SimulationSchedule(long seed, SimulationPlan plan, List<ScheduledA
    */
   public static SimulationSchedule damageEverywhere(long seed) {
     return draw(seed, SimulationPlan.draw(seed).withDamageEverywhere());
+  }
+
+  /** The schedule of a seed that ends with faults of the archive, and a replacement. */
+  public static SimulationSchedule storage(long seed) {
+    return StoragePhase.schedule(seed);
   }
 
   /** The schedule of a seed under another plan. */
