@@ -50,22 +50,22 @@ final class BankCheck implements KeyCheck {
           return wrong(
               key,
               ops.subList(0, place + 1),
-              "process %s read %s in account %s",
-              op.process(),
+              "%s read %s in account %s",
+              CallFormatter.client(op),
               CallFormatter.value(account.getValue()),
               CallFormatter.value(account.getKey()));
         }
         sum = sum.add(balance);
       }
       if (firstReader == null) {
-        firstReader = op.process();
+        firstReader = CallFormatter.client(op);
         total = sum;
       } else if (sum.subtract(total).abs().compareTo(tolerance) > 0) {
         return wrong(
             key,
             ops.subList(0, place + 1),
-            "process %s read %s in all accounts together, but process %s had read %s",
-            op.process(),
+            "%s read %s in all accounts together, but %s had read %s",
+            CallFormatter.client(op),
             sum.toPlainString(),
             firstReader,
             total.toPlainString());

@@ -54,8 +54,8 @@ final class BroadcastCheck implements KeyCheck {
           return wrong(
               AnomalyKind.VALUE_FROM_NOWHERE,
               List.of(read),
-              "process %s read the message %s, which nobody had sent"
-                  .formatted(process(read), CallFormatter.value(message)));
+              "%s read the message %s, which nobody had sent"
+                  .formatted(CallFormatter.client(read), CallFormatter.value(message)));
         }
       }
     }
@@ -75,11 +75,11 @@ final class BroadcastCheck implements KeyCheck {
           return wrong(
               AnomalyKind.LOST_ELEMENT,
               List.of(described(message.getValue()), read),
-              "process %s lacks the message %s in the end, though process %s had sent it,"
+              "%s lacks the message %s in the end, though %s had sent it,"
                       .formatted(
-                          process(read),
+                          CallFormatter.client(read),
                           CallFormatter.value(message.getKey()),
-                          process(message.getValue()))
+                          CallFormatter.client(message.getValue()))
                   + " acknowledged "
                   + CallFormatter.span(message.getValue(), read)
                   + "before that read began");
@@ -114,7 +114,7 @@ final class BroadcastCheck implements KeyCheck {
       return marked;
     }
     Map<Object, Call> last = new LinkedHashMap<>();
-    reads.forEach(read -> last.put(process(read), read));
+    reads.forEach(read -> last.put(read.invocation().process(), read));
     return last.values().stream().filter(read -> read.start() > lastAcknowledged).toList();
   }
 
@@ -128,10 +128,6 @@ final class BroadcastCheck implements KeyCheck {
                   + read.completion().index()
                   + ": a read must return the list of all messages");
     };
-  }
-
-  private static Object process(Call call) {
-    return call.invocation().process();
   }
 
   private static Call described(Call broadcast) {

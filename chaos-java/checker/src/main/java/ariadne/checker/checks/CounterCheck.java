@@ -121,23 +121,23 @@ final class CounterCheck implements KeyCheck {
     if (read.completion().value() != null && !(read.completion().value() instanceof Long)) {
       return wrong(
           List.of(read),
-          "process %s read %s, which is not a count",
-          process(read),
+          "%s read %s, which is not a count",
+          CallFormatter.client(read),
           CallFormatter.value(read.completion().value()));
     }
     if (count > highest) {
       return wrong(
           List.of(read),
-          "process %s read %d, but only %d had been added in all",
-          process(read),
+          "%s read %d, but only %d had been added in all",
+          CallFormatter.client(read),
           count,
           highest);
     }
     if (count < least.acknowledged()) {
       return wrong(
           List.of(read),
-          "process %s read %d, but %d had been acknowledged before",
-          process(read),
+          "%s read %d, but %d had been acknowledged before",
+          CallFormatter.client(read),
           count,
           least.acknowledged());
     }
@@ -155,19 +155,15 @@ final class CounterCheck implements KeyCheck {
     Object value = least.seenBy().completion().value();
     return wrong(
         List.of(least.seenBy(), read),
-        "process %s read %d, but process %s had read %s %sbefore%s",
-        process(read),
+        "%s read %d, but %s had read %s %sbefore%s",
+        CallFormatter.client(read),
         count,
-        process(least.seenBy()),
+        CallFormatter.client(least.seenBy()),
         value,
         CallFormatter.span(least.seenBy(), read),
         value.equals(least.seen())
             ? ""
             : ", and since then the counter must have grown to " + least.seen());
-  }
-
-  private static Object process(Call call) {
-    return call.invocation().process();
   }
 
   /**

@@ -170,10 +170,7 @@ final class LogCheck implements KeyCheck {
   }
 
   private static String text(Call poll) {
-    return "process "
-        + poll.invocation().process()
-        + " read from offset "
-        + poll.invocation().value();
+    return CallFormatter.client(poll) + " read from offset " + poll.invocation().value();
   }
 
   /** Notes an offset, unless another operation told something else. */
@@ -184,11 +181,11 @@ final class LogCheck implements KeyCheck {
           AnomalyKind.LOST_ELEMENT,
           source,
           List.of(other.source),
-          "at offset %d process %s found the element %s, but process %s had found %s there",
+          "at offset %d %s found the element %s, but %s had found %s there",
           offset,
-          source.invocation().process(),
+          CallFormatter.client(source),
           element.text(),
-          other.source.invocation().process(),
+          CallFormatter.client(other.source),
           other.text());
     } else if (element.offset != null && element.offset != offset) {
       return anomaly(

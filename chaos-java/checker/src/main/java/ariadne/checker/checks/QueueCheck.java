@@ -139,8 +139,8 @@ final class QueueCheck implements KeyCheck {
       return anomaly(
           AnomalyKind.VALUE_FROM_NOWHERE,
           List.of(tooEarly.get()),
-          "process %s received the element %s, which nobody %sput in",
-          process(tooEarly.get()),
+          "%s received the element %s, which nobody %sput in",
+          CallFormatter.client(tooEarly.get()),
           CallFormatter.value(value),
           in.isEmpty() ? "" : "had ");
     }
@@ -148,10 +148,10 @@ final class QueueCheck implements KeyCheck {
       return anomaly(
           AnomalyKind.DUPLICATE,
           out.subList(0, 2),
-          "the element %s was received twice, by process %s and by process %s",
+          "the element %s was received twice, by %s and by %s",
           CallFormatter.value(value),
-          process(out.get(0)),
-          process(out.get(1)));
+          CallFormatter.client(out.get(0)),
+          CallFormatter.client(out.get(1)));
     }
     List<Integer> returns = new ArrayList<>();
     in.stream().filter(Call::certain).forEach(call -> returns.add(call.end()));
@@ -217,22 +217,18 @@ final class QueueCheck implements KeyCheck {
           : anomaly(
                   AnomalyKind.LOST_ELEMENT,
                   List.of(in, dequeue),
-                  "process %s found the queue empty, but the element %s was in it: process %s had"
+                  "%s found the queue empty, but the element %s was in it: %s had"
                       + " put it in, acknowledged %sbefore that returned, and %s",
-                  process(dequeue),
+                  CallFormatter.client(dequeue),
                   value,
-                  process(in),
+                  CallFormatter.client(in),
                   CallFormatter.span(in.returnedNanos(), dequeue.returnedNanos()),
                   !cameOut
                       ? "nobody ever received it"
-                      : "process " + process(out.getFirst()) + " received it later")
+                      : CallFormatter.client(out.getFirst()) + " received it later")
               .orElseThrow();
     }
     throw new IllegalStateException("a queue was not empty without an element: please report this");
-  }
-
-  private static Object process(Call call) {
-    return call.invocation().process();
   }
 
   /** The last of the calls is the one with the wrong response. */

@@ -133,8 +133,7 @@ final class SetExplanation {
       return of(
           AnomalyKind.LOST_ELEMENT,
           lackingRead,
-          "read by process "
-              + lackingRead.invocation().process()
+          CallFormatter.attributed("read", lackingRead)
               + " lacks element "
               + CallFormatter.value(element)
               + "; but process "
@@ -185,8 +184,8 @@ final class SetExplanation {
         AnomalyKind.VANISHED_ELEMENT,
         after,
         hasElement(before, element)
-            + "; but the read by process "
-            + after.invocation().process()
+            + "; but the "
+            + CallFormatter.attributed("read", after)
             + ", begun "
             + CallFormatter.span(before, after)
             + "after that one had returned, lacks it: the element vanished.",
@@ -196,10 +195,7 @@ final class SetExplanation {
   }
 
   private static String hasElement(Call read, Object element) {
-    return "read by process "
-        + read.invocation().process()
-        + " has element "
-        + CallFormatter.value(element);
+    return CallFormatter.attributed("read", read) + " has element " + CallFormatter.value(element);
   }
 
   private static Object missing(Call has, Call lacks) {

@@ -290,8 +290,8 @@ final class ZoneExplanation {
     boolean wrote = !newer.action().isReadOnly();
     StringBuilder text =
         new StringBuilder(CallFormatter.observation(read))
-            .append("; but process ")
-            .append(newer.invocation().process());
+            .append("; but ")
+            .append(CallFormatter.client(newer));
     if (before == null) {
       text.append(wrote ? " had written " : " had already seen ");
     } else {

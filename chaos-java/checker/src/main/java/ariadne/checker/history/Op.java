@@ -49,6 +49,7 @@ public record Op(
   private static final Keyword ANSWERED_BY = Keyword.of("answered-by");
   private static final Keyword DOUBT = Keyword.of("doubt");
   private static final Keyword FINAL = Keyword.of("final?");
+  private static final Keyword LAST_READ = Keyword.of("last-read?");
   private static final Keyword LACKS_NIL_READS = Keyword.of("lacks-nil-reads");
   private static final Keyword IS_EXECUTED = Keyword.of("executed");
   private static final Map<Keyword, Object> EXECUTED = Map.of(IS_EXECUTED, true);
@@ -209,6 +210,16 @@ public record Op(
   /** A copy of a read that was made when all nodes had had time to learn everything. */
   public Op asFinal() {
     return withExtra(FINAL, true);
+  }
+
+  /** A copy of a completion from the final reads. Unlike {@link #asFinal}, it affects no check. */
+  public Op asLastRead() {
+    return withExtra(LAST_READ, true);
+  }
+
+  /** Whether it completes one of the reads after the last fault. */
+  public boolean isLastRead() {
+    return Boolean.TRUE.equals(extra.get(LAST_READ));
   }
 
   /** A copy of a completion that keeps the answer as the database sent it. */

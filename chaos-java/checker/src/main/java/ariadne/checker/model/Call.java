@@ -58,6 +58,11 @@ public record Call(Op invocation, Op completion, Action action, int start, int e
     return end != NEVER;
   }
 
+  /** Whether it is one of the reads after the last fault. */
+  public boolean isLastRead() {
+    return completion != null && completion.isLastRead();
+  }
+
   /** The independent key, or null. */
   public Object key() {
     return invocation.key();

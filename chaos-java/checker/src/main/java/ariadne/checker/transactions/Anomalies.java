@@ -106,7 +106,7 @@ final class Anomalies {
 
   /** How a transaction is called in a sentence about it alone. */
   static String name(Call call) {
-    return "a transaction of process " + call.invocation().process();
+    return "a transaction of " + CallFormatter.client(call);
   }
 
   private static String text(Object value) {

@@ -125,7 +125,7 @@ final class CycleExplanation {
   }
 
   private String process(int transaction) {
-    return "process " + calls.get(transaction).invocation().process();
+    return CallFormatter.client(calls.get(transaction));
   }
 
   private static DependencyType type(int type) {

@@ -1,6 +1,7 @@
 package ariadne.checker.verdict;
 
 import ariadne.checker.edn.Edn;
+import ariadne.checker.history.Op;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.KeyHistory;
@@ -40,6 +41,22 @@ public final class CallFormatter {
         : "Key " + value(history.key()) + ": " + text;
   }
 
+  /** Who sent a request: {@code "process 9"}, or {@code "the final reader"}. */
+  public static String client(Call call) {
+    return client(call.isLastRead() ? call.completion() : call.invocation());
+  }
+
+  /** The same for a completion. */
+  public static String client(Op op) {
+    String node = op.responder() == null ? "" : " on " + op.responder();
+    return op.isLastRead() ? "the final reader" + node : "process " + op.process();
+  }
+
+  /** An operation with its sender: {@code "read by process 9"}, or {@code "final read"}. */
+  public static String attributed(String operation, Call call) {
+    return call.isLastRead() ? "final " + operation : operation + " by " + client(call);
+  }
+
   /** An operation and its process, such as {@code "write of 8 by process 9"}. */
   public static String call(Call call) {
     String what =
@@ -57,7 +74,7 @@ public final class CallFormatter {
           case Action.ModelStep step -> step.model().describe(step.operation());
           case Action.Described other -> other.text();
         };
-    return what + " by process " + call.invocation().process();
+    return attributed(what, call);
   }
 
   /** The steps of a transaction, such as {@code r 3 [1 2], append 5 7}. */
@@ -72,8 +89,7 @@ public final class CallFormatter {
     String process = " by process " + call.invocation().process();
     return switch (call.action()) {
       case Action.Read read ->
-          "read"
-              + process
+          attributed("read", call)
               + " returned "
               + (read.value() == null ? "nil (nothing)" : value(read.value()));
       case Action.FailedCas cas -> "failed cas" + process + " saw " + value(cas.seen());

@@ -189,6 +189,7 @@ final class Worker implements Runnable {
       if (completion == null) {
         completion = invocation.info("interrupted", clock.getAsLong());
       }
+      completion = isLast ? completion.asLastRead() : completion;
       recorder.complete(invocation, isFinal ? completion.asFinal() : completion);
       if (completion.type() == OpType.INFO) {
         close();
