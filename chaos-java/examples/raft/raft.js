@@ -130,6 +130,7 @@ class Raft {
 
   /** Replaces the log from this index on. @param {number} index @param {Entry} entry */
   put(index, entry) {
+    if (index <= this.last) this.host.log(`discards entries ${index} to ${this.last}`);
     this.log.length = index - this.base.index - 1;
     this.log.push(entry);
     this.unwritten.push({ index, entry });
@@ -234,6 +235,7 @@ class Raft {
 
   campaign() {
     this.saveVote(this.term + 1, this.name);
+    this.host.log(`campaigns in term ${this.term}`);
     this.role = "candidate";
     this.leader = null;
     this.votes = new Set([this.name]);
@@ -245,7 +247,10 @@ class Raft {
 
   /** @param {number} term */
   stepDown(term) {
-    if (this.role === "leader") this.resetTimer();
+    if (this.role === "leader") {
+      this.host.log(`steps down in term ${term}, having committed entry ${this.commit}`);
+      this.resetTimer();
+    }
     this.saveVote(term, null);
     this.role = "follower";
     this.leader = null;
@@ -261,6 +266,7 @@ class Raft {
     const isUpToDate = byLength ? last >= this.last : lastTerm > ownTerm;
     const granted = term === this.term && isUpToDate && (this.vote ?? from) === from;
     if (granted) {
+      this.host.log(`votes for ${from} in term ${term}`);
       this.saveVote(term, from);
       this.resetTimer();
     }
@@ -277,8 +283,9 @@ class Raft {
     for (const peer of this.peers) {
       this.progress[peer] = { next: this.last + 1, match: 0, round: 0, resendAt: 0, beatAt: 0 };
     }
+    const log = `last entry ${this.last} of term ${this.termAt(this.last)}`;
+    this.host.log(`leads in term ${term}: ${log}, committed ${this.commit}`);
     this.put(this.firstOwnIndex, { term });
-    this.host.log(`leads in term ${term}`);
   }
 
   // Replication
