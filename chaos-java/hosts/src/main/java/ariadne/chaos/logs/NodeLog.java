@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import org.apache.commons.io.IOUtils;
 public record NodeLog(Path file) {
   /** In the folder of a node. */
   public static final String NAME = "node.log";
+
+  /** Defaults for a node's environment. Python would otherwise print in blocks of 8 kB. */
+  public static final Map<String, String> UNBUFFERED = Map.of("PYTHONUNBUFFERED", "1");
 
   private static final int MAX_BYTES = 1 << 20;
   private static final int MAX_LINE_BYTES = 1 << 16;
