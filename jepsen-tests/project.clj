@@ -22,7 +22,7 @@
   (let [places [["node-java/node/target" #".*(?<!-tests)[.]jar"]
                 ["node-java/node/target/lib" #".*[.]jar"]
                 ["chaos-java/databases/target/lib"
-                 #"(ariadne-(checker|faults|report|verdict|engine)|d3)-.*"]]]
+                 #"(ariadne-(checker|faults|report|verdict|hosts|engine)|commons-io|d3)-.*"]]]
     (when (some (comp empty? jars) places)
       (leiningen.core.main/warn "building Ariadne ...")
       (run-program "node-java/archive/deployable"))

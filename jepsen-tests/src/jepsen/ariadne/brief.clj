@@ -34,15 +34,25 @@
 (defn- lab-fault [{:keys [requested healed] :as fault}]
   (InjectedFault. (lab-kind fault) (vec (affected-nodes fault)) requested healed "" "" []))
 
+(defn- grudge [op]
+  (reduce (fn [cuts [node unheard]] (.plus cuts (Grudge/oneWay (vec unheard) [node])))
+          (Grudge/oneWay [] [])
+          (last (:value op))))
+
+(defn lanes
+  "The nodes on which the page draws a fault. One without an effect is drawn on its targets."
+  [{:keys [kind op observed?] :as fault}]
+  (if (= :partition kind)
+    (.isolated (grudge op))
+    (vec (sort (set (affected-nodes (cond-> fault (not observed?) (update :op dissoc :effect))))))))
+
 (defn- cut-links
   "The links of each partition, unless a ping crossed it."
   [faults]
   (into {} (for [{:keys [kind op] :as fault} faults
                  :when (and (= :partition kind) (every? (comp zero? :replies) (vals (:effect op))))]
              [(lab-fault fault)
-              (reduce (fn [cuts [node unheard]] (.plus cuts (Grudge/oneWay (vec unheard) [node])))
-                      (Grudge/oneWay [] [])
-                      (last (:value op)))])))
+              (grudge op)])))
 
 (defn- changing-during?
   "Whether a fault was being injected or healed during a call. That takes many ssh commands."

@@ -47,7 +47,7 @@
 
 (def ^:private checked-keys
   "What the checker reads of an operation. Other values may be no EDN."
-  [:index :type :process :f :value :time :position :node :id :seen :error])
+  [:index :type :process :f :value :time :position :node :id :seen :error :last-read?])
 
 (defn- line [op]
   (binding [*print-length* nil, *print-level* nil, *print-namespace-maps* false]
@@ -62,7 +62,7 @@
 (defn report
   "Checks operations against `model`, one of `models`. `chains` is a map of nodes to blocks.
   Returns a map as in results.edn: :valid?, :rungs, :failures and so on. Its metadata has the
-  checker's own :history, :model and :counterexample, for the report page."
+  checker's own :history, :model, :report and :counterexample, for the report page."
   [ops model chains]
   (let [positions (chains/positions chains)
         ops (map #(with-position positions %) (filter client-op? ops))
@@ -77,5 +77,5 @@
                                                      chains)))]
         (with-meta (cond-> (dissoc (clojure-of (ResultsFormatter/map report)) :stats)
                      (seq found) (assoc :valid? false, :oddities found))
-                   {:history checked, :model (models model)
+                   {:history checked, :model (models model), :report report
                     :counterexample (.orElse (.counterexample report) nil)})))))

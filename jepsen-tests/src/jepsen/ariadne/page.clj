@@ -8,11 +8,11 @@
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page-faults :as page-faults]
-   [jepsen.ariadne.statuses :as statuses])
+   [jepsen.ariadne.statuses :as statuses]
+   [jepsen.ariadne.timeline :as timeline])
   (:import
    (ariadne.chaos.page CounterexampleOperations HistorySpans)
    (ariadne.chaos.report Exercise FileLink PhaseMark ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief RunReport$CoverageNote TestFacts TestRecord TestTitle TimeSpan VerdictKind)
-   (java.time OffsetDateTime)
    (java.util Optional OptionalLong)))
 
 (defn- kind [valid?]
@@ -61,8 +61,8 @@
         [from to] (apply max-key (fn [[from to]] (- to from)) (partition 2 1 times))]
     (TimeSpan. from to)))
 
-(defn- test-record [test history client-ops]
-  (TestRecord. (.toInstant (OffsetDateTime/parse (str (:start-time test))))
+(defn- test-record [directory test history client-ops]
+  (TestRecord. (timeline/origin directory test)
                (long (* 1e9 (:time-limit test)))
                "Jepsen" (vec (:nodes test)) (page-faults/records history) [] [] []
                (longest-outage (remove :last-read? client-ops) (workload-end test client-ops))
@@ -105,12 +105,15 @@
   [directory test history results verdicts]
   (let [file (io/file directory "index.html")
         ops (filter (comp integer? :process) history)
-        counts (frequencies (map :type ops))]
+        counts (frequencies (map :type ops))
+        samples (statuses/stored directory)
+        record (test-record directory test history ops)
+        facts (page-faults/node-facts history samples)]
     (ReportPage/write
       (.toPath file)
       (ReportData. (TestTitle. (:name test) (name (:workload test)) (:concurrency test)
                                (OptionalLong/empty) (str (:version (:tested test))))
-                   (test-record test history ops)
+                   record
                    (verdict test history results verdicts)
                    (counterexample results)
                    (TestFacts. (counts :ok 0) (counts :fail 0) (counts :info 0)
@@ -120,6 +123,7 @@
                    (remarks ops results)
                    []
                    (links directory)
-                   (page-faults/node-facts history (statuses/stored directory))
-                   (phases test ops)))
+                   facts
+                   (phases test ops))
+      (timeline/build directory record facts samples results))
     file))

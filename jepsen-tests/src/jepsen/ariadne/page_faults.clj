@@ -2,6 +2,7 @@
   "Converts the nemesis's operations to the faults, downtimes and clock offsets of the lab's report.
   Needs no Jepsen."
   (:require
+   [jepsen.ariadne.brief :as brief]
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.effects :as effects]
    [jepsen.ariadne.fault-text :as text]
@@ -31,7 +32,8 @@
                   start end
                   (if observed? "" "no effect was observed")
                   (look kind)
-                  (text/effect kind op))))
+                  (text/effect kind op)
+                  (brief/lanes fault))))
 
 (defn- offsets
   "The nemesis's clock readings. For a node that it could not read after a reset, the next sample

@@ -32,6 +32,11 @@
     (try
       (doseq [path ["rate.png" "independent/7/linear.svg"]]
         (doto (io/file directory path) io/make-parents (spit "")))
+      (spit (io/file directory "jepsen.log")
+            "2026-01-02 02:05:00,000{GMT}\tINFO\tjepsen.core: Relative time begins now\n")
+      (doto (io/file directory "n3/node.log")
+        io/make-parents
+        (spit "2026-01-02T02:05:03.500Z renews its lease\n"))
       (slurp (page/write! (str directory) test-map ops
                           {:valid? valid?, :knossos knossos, :ariadne ours}
                           (list* {:checker :knossos, :title "Knossos", :valid? (:valid? knossos)}
@@ -57,6 +62,12 @@
                        "\"./independent/7/linear.svg" "\"./rate.png" "\"allPoints\":3")))
     (doseq [unknown ["clock-skew.png" "<li>seed" "of the time available" "node restart"]]
       (is (missing html unknown)))))
+
+(deftest the-timeline-counts-log-times-from-the-end-of-the-setup
+  (is (nil? (missing (page-of (apply history (conj writes [:ok :read [7 1] {:node "n3"}]))
+                              false rejected)
+                     "had 1 incident" "n3 are estimates" "write of 2 is acknowledged"
+                     "3500000,\"renews its lease" "read of 1 returns" ">Counterexample</h2>"))))
 
 (deftest the-headline-is-jepsens-verdict-when-checkers-disagree
   (is (nil? (missing (page-of (apply history writes) false rejected)

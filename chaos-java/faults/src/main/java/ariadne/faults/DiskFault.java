@@ -73,7 +73,9 @@ public record DiskFault(String shape, List<String> nodes, DiskTrouble trouble, l
 
     @Override
     public String aftermath(Fault fault) {
-      return "its disk failed";
+      return ((DiskFault) fault).trouble() == DiskTrouble.SLOW
+          ? "its disk was slow"
+          : "its disk failed";
     }
 
     @Override

@@ -3,7 +3,9 @@ package ariadne.faults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
@@ -134,6 +136,24 @@ public record Grudge(SortedSet<DirectedLink> cuts) {
       }
     }
     return texts;
+  }
+
+  /** The smaller side: of each cut link, the end that lost more links, or both ends if equal. */
+  public List<String> isolated() {
+    Map<String, Integer> lost = new HashMap<>();
+    for (DirectedLink cut : cuts) {
+      lost.merge(cut.from(), 1, Integer::sum);
+      lost.merge(cut.to(), 1, Integer::sum);
+    }
+    return cuts.stream()
+        .flatMap(
+            cut ->
+                Stream.of(cut.from(), cut.to())
+                    .filter(
+                        end -> lost.get(end) >= Math.max(lost.get(cut.from()), lost.get(cut.to()))))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** The nodes that have working links to and from this one, and the node itself. */

@@ -63,13 +63,14 @@ final class DependencyRulesTest {
           entry("evidence", List.of(EDN, FAULTS, DISK, "ariadne.command")),
           entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
           entry("logs", List.of(IO)),
+          entry("incident", uses("evidence logs page report verdict", CHECKER, FAULTS)),
           entry("terminal", uses("evidence report")),
-          entry("shrink", uses("evidence results verdict", FAULTS)),
+          entry("shrink", uses("evidence report results verdict", FAULTS)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
           entry("network", uses("lab process", FAULTS, LOG, IO)),
           entry("local", uses("clock evidence lab logs network process", FAULTS, DISK, LOG, IO)),
-          entry("image", uses("lab json", "org.apache.commons..")),
+          entry("image", uses("lab logs json", "org.apache.commons..")),
           entry("ssh", uses("evidence lab logs network process", FAULTS, "com.jcraft.jsch..", LOG)),
           entry("nemesis", uses("lab", FAULTS, LOG)),
           entry("api", uses("cli plan tested")),
@@ -97,13 +98,14 @@ final class DependencyRulesTest {
           entry(
               "analysis",
               uses(
-                  "cluster evidence lab logs nemesis plan report verdict workload",
+                  "cluster evidence incident lab logs nemesis plan report verdict workload",
                   CHECKER,
                   FAULTS)),
           entry(
               "results",
               uses(
-                  "analysis evidence json lab logs page plan report terminal verdict workload",
+                  "analysis evidence incident json lab logs page plan report terminal verdict"
+                      + " workload",
                   IO,
                   "ariadne.command",
                   CHECKER,

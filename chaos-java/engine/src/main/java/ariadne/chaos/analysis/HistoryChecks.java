@@ -4,8 +4,11 @@ import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.HistoryEvidence.MissingWrites;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.incident.HistoryIncidents;
+import ariadne.chaos.incident.TestIncidents;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
+import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
@@ -26,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The checks of a test's history.
@@ -125,6 +129,21 @@ record HistoryChecks(
         : Optional.empty();
   }
 
+  /** The incidents of the history. Allowed losses are omitted if the test found anything worse. */
+  TestIncidents incidents(List<TestFinding> findings, SequentialModel model) {
+    TestAnalyzer.Analysis decisive =
+        withoutLosable.filter(it -> anomaly(it).isPresent()).orElse(whole);
+    boolean matters =
+        findings.stream()
+            .anyMatch(
+                it ->
+                    it.type().isOfHistory()
+                        && (it.standing() != Standing.ALLOWED || it.equals(findings.getFirst())));
+    return !matters
+        ? TestIncidents.NONE
+        : HistoryIncidents.of(decisive.history(), model, decisive.report());
+  }
+
   private TestAnalyzer.Analysis analysisOf(HistoryBasis basis) {
     return basis.check().equals(check(whole)) ? whole : withoutLosable.orElseThrow();
   }
@@ -147,14 +166,16 @@ record HistoryChecks(
       failures.addAll(Checker.check(reduced, model, budget, CheckOptions.standard()).failures());
     }
     failures.addAll(analysis.report().failures());
+    TreeMap<Long, Counterexample> byTime = new TreeMap<>();
     for (KeyFailure failure : failures) {
       if (failure.verdict() instanceof Verdict.Invalid invalid
-          && doubt(invalid.counterexample()).isEmpty()
-          && LostWrites.shownBy(invalid.counterexample(), lost).isPresent()) {
-        return Optional.of(invalid.counterexample());
+          && doubt(invalid.counterexample()).isEmpty()) {
+        LostWrites.shownBy(invalid.counterexample(), lost)
+            .ifPresent(
+                write -> byTime.putIfAbsent(write.returnedNanos(), invalid.counterexample()));
       }
     }
-    return Optional.empty();
+    return byTime.values().stream().findFirst();
   }
 
   private static HistoryCheck check(TestAnalyzer.Analysis analysis) {

@@ -4,6 +4,9 @@ import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.Availability;
 import ariadne.chaos.evidence.Evidence.LoggedCrash;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.incident.Incident;
+import ariadne.chaos.incident.NodeIncidents;
+import ariadne.chaos.incident.TestIncidents;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
@@ -12,13 +15,19 @@ import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.chaos.workload.Workload;
+import ariadne.checker.CheckBudget;
+import ariadne.checker.CheckOptions;
+import ariadne.checker.Checker;
 import ariadne.checker.CheckerReport;
+import ariadne.checker.KeyFailure;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.io.IOException;
@@ -26,6 +35,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A test with its findings.
@@ -43,6 +54,7 @@ public record JudgedTest(
     Evidence evidence,
     List<TestFinding> findings,
     Optional<Counterexample> counterexample,
+    TestIncidents incidents,
     Path directory,
     Optional<String> abort) {
 
@@ -63,7 +75,7 @@ public record JudgedTest(
             plan.contract().mayLose().windows(recorded.faults(), recorded.test().nodes().size()),
             workload.model(),
             plan.level());
-    Exercise exercise = recorded.test().exercise();
+
     Evidence evidence =
         new Evidence(
             recorded.test().nodes(),
@@ -73,11 +85,7 @@ public record JudgedTest(
             recorded.recovery(),
             checks.evidence(recorded.finalReads()),
             recorded.unsynced(),
-            new Availability(
-                exercise.tooLittle(),
-                exercise.possibleServedShare().stream().boxed().findFirst(),
-                exercise.silences().stream().findFirst().map(Silence::words).orElse(""),
-                Optional.of(recorded.delays().tally(recorded.ops()))),
+            availability(recorded),
             recorded.host());
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
@@ -98,8 +106,36 @@ public record JudgedTest(
         evidence,
         findings,
         counterexample,
+        incidents(
+            checks.incidents(findings, workload.model()),
+            findings,
+            new FindingText(evidence, plan.contract()),
+            recorded.test()),
         directory,
         Optional.empty());
+  }
+
+  private static Availability availability(RecordedTest recorded) {
+    Exercise exercise = recorded.test().exercise();
+    return new Availability(
+        exercise.tooLittle(),
+        exercise.possibleServedShare().stream().boxed().findFirst(),
+        exercise.silences().stream().findFirst().map(Silence::words).orElse(""),
+        Optional.of(recorded.delays().tally(recorded.ops())));
+  }
+
+  private static TestIncidents incidents(
+      TestIncidents ofHistory, List<TestFinding> findings, FindingText text, TestRecord test) {
+    List<Incident> others = new ArrayList<>(NodeIncidents.outages(test, text.evidence().runs()));
+    if (others.isEmpty()
+        && (test.exercise().tooLittle()
+            || findings.stream().anyMatch(it -> it.type() == FindingType.LOW_AVAILABILITY))) {
+      NodeIncidents.longestOutage(test, text.evidence().runs()).ifPresent(others::add);
+    }
+    findings.stream()
+        .filter(TestFinding::affectsVerdict)
+        .forEach(finding -> NodeIncidents.of(finding, text).ifPresent(others::add));
+    return ofHistory.plus(others).withLosses(text.evidence().history().lost().acknowledgedNanos());
   }
 
   private static List<LoggedCrash> loggedCrashes(
@@ -133,6 +169,7 @@ public record JudgedTest(
         evidence,
         findings,
         counterexample,
+        incidents,
         directory,
         Optional.of(reason));
   }
@@ -157,6 +194,29 @@ public record JudgedTest(
             OperationCounts.of(observed()),
             it.keyCount(),
             it.orders());
+  }
+
+  /** Whether the rejected keys would have no anomaly if only their final reads counted. */
+  public boolean passesWithLag() {
+    Set<Object> keys =
+        analysis.report().failures().stream().map(KeyFailure::key).collect(Collectors.toSet());
+    List<Op> ops =
+        StaleReads.excused(
+            recorded.ops().stream().filter(op -> keys.contains(op.key())).toList(),
+            workload.model(),
+            recorded.finalReads().startNanos());
+    return Checker.check(
+            History.of(ops), workload.model(), CheckBudget.ofSeconds(1), CheckOptions.standard())
+        .counterexample()
+        .isEmpty();
+  }
+
+  /** The first incident of a finding. That of a loss has a write that stayed lost. */
+  public Optional<Incident> incidentOf(TestFinding finding) {
+    return incidents
+        .firstWith(evidence.history().lost().acknowledgedNanos())
+        .filter(it -> finding.type() == FindingType.LOST_WRITES)
+        .or(() -> incidents.first(finding));
   }
 
   /** The finding that the verdict is about; empty if none made it invalid or unknown. */

@@ -8,6 +8,7 @@ import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.checks.NodeChain;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param schedule the faults that occurred, as a file that causes them again
  * @param missedEvents a sentence for each fault whose event never came
  * @param freezes of all links, while the failover pace changed its cuts
+ * @param clockSteps the offsets that the lab set, before and after each change
  * @param events how often the nodes logged each event that the target declares
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
@@ -39,6 +41,7 @@ public record RecordedTest(
     List<SkippedFault> skippedFaults,
     FailoverCounts failovers,
     List<TimeSpan> freezes,
+    List<MeasuredOffset> clockSteps,
     LinkEffects links,
     LabDelays delays,
     Map<String, Long> events,

@@ -4,6 +4,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.incident.HistoryIncidents;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
  */
 public record FailureLead(
     String anomaly, List<String> nodes, String observation, List<String> faultLines) {
+  /** A fault can explain a loss if it interrupts a replication or an fsync that was still due. */
+  private static final long IMMEDIATE_NANOS = 1_000_000_000L;
+
   /** Empty unless the test failed, and its evidence has a node and a time. */
   public static Optional<FailureLead> of(JudgedTest test) {
     return test.decisive()
@@ -80,6 +84,7 @@ public record FailureLead(
   }
 
   private static FailureLead ofRecovery(JudgedTest test, TestFinding finding) {
+    String node = finding.nodes().getFirst();
     return new FailureLead(
         test.text().name(finding),
         finding.nodes(),
@@ -87,7 +92,7 @@ public record FailureLead(
             + (finding.type() == FindingType.FAILS_TO_START
                 ? " exited at every start."
                 : " stayed unavailable."),
-        List.of(faultText(test).last(finding.nodes().getFirst(), finding.fault())));
+        faultText(test).sinceSuccess(node, test.evidence().lastWorkedNanos(node), finding.fault()));
   }
 
   private static Optional<FailureLead> ofHistory(
@@ -104,8 +109,19 @@ public record FailureLead(
           test.recorded().cutLinks());
     }
     List<Call> write = List.of(lost.get());
-    TimeSpan since = new TimeSpan(lost.get().invokedNanos(), span(write, found).endNanos());
-    return ofCalls(test.text().name(finding), write, loss(lost.get()), faultText(test), since);
+    long acknowledged = lost.get().returnedNanos();
+    // A fault that began after the loss was visible, or long after the writes, is a coincidence.
+    long until =
+        test.incidents()
+            .firstWith(List.of(acknowledged))
+            .map(it -> Math.min(it.revealedNanos(), it.onset().endNanos() + IMMEDIATE_NANOS))
+            .orElse(acknowledged + IMMEDIATE_NANOS);
+    TimeSpan window = new TimeSpan(lost.get().invokedNanos(), Math.max(acknowledged, until));
+    String name =
+        HistoryIncidents.isDelete(lost.get())
+            ? HistoryIncidents.DELETED_KEY
+            : test.text().name(finding);
+    return ofCalls(name, write, loss(lost.get()), faultText(test), window);
   }
 
   /**
@@ -124,17 +140,31 @@ public record FailureLead(
     if (nodes(subjects).isEmpty()) {
       return Optional.empty();
     }
+    NodeFaultText text = new NodeFaultText(faults, cutLinks);
+    List<Call> rejected = HistoryIncidents.rejectedWrite(found).stream().toList();
+    if (!nodes(rejected).isEmpty()) {
+      return ofCalls(
+          HistoryIncidents.REJECTED_WRITE,
+          rejected,
+          rejection(rejected.getFirst(), found.culprit()),
+          text,
+          span(rejected));
+    }
+    Optional<Call> contradicted =
+        new CounterexampleOperations(found, history, model).contradicted();
+    boolean wasDeleted =
+        found.kind() == AnomalyKind.STALE_READ
+            && contradicted.filter(HistoryIncidents::isDelete).isPresent();
     String predicate =
-        new CounterexampleOperations(found, history, model)
-            .contradicted()
+        contradicted
             .flatMap(earlier -> contradiction(found, earlier))
             .orElseGet(() -> responses(found.kind(), subjects));
     return ofCalls(
-        FindingText.name(found.kind()),
+        wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind()),
         subjects,
         predicate,
-        new NodeFaultText(faults, cutLinks),
-        span(subjects, found));
+        text,
+        new TimeSpan(span(subjects, found).startNanos(), span(subjects).endNanos()));
   }
 
   private static Optional<FailureLead> ofCalls(
@@ -153,6 +183,14 @@ public record FailureLead(
             nodes,
             FindingText.plain(ReportFormatter.listed(nodes) + " " + predicate + "."),
             faults.around(nodes, span(subjects), window)));
+  }
+
+  private static String rejection(Call write, Call read) {
+    return "rejected %s at %s, but %s returned it"
+        .formatted(
+            written(write),
+            ReportFormatter.time(write.returnedNanos(), 1),
+            node(read).orElse("a read"));
   }
 
   private static String loss(Call write) {
@@ -175,7 +213,9 @@ public record FailureLead(
               + CallFormatter.value(wrong.valueBefore())
               + after
               + (earlier.action().isReadOnly() ? "returned " : "acknowledged ")
-              + CallFormatter.value(earlier.valueAfter()));
+              + (HistoryIncidents.isDelete(earlier)
+                  ? written(earlier)
+                  : CallFormatter.value(earlier.valueAfter())));
     }
     if (found.kind() == AnomalyKind.DUPLICATE
         && !(value instanceof Collection)
@@ -213,7 +253,9 @@ public record FailureLead(
   }
 
   private static String written(Call write) {
-    return CallFormatter.value(LostWrites.written(write.invocation()));
+    return HistoryIncidents.isDelete(write)
+        ? "the delete"
+        : CallFormatter.value(LostWrites.written(write.invocation()));
   }
 
   private static Optional<String> node(Call call) {

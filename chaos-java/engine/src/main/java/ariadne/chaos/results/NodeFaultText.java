@@ -48,6 +48,23 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         : sentences;
   }
 
+  /** The first faults on a node after its last write, and the one that it did not recover from. */
+  List<String> sinceSuccess(
+      String node, Optional<Long> workedNanos, Optional<InjectedFault> preceding) {
+    Stream<Optional<InjectedFault>> first =
+        faults.stream()
+            .filter(
+                fault ->
+                    hits(fault, node) && fault.endNanos() >= workedNanos.orElse(Long.MAX_VALUE))
+            .sorted(Comparator.comparingLong(InjectedFault::startNanos))
+            .limit(MAX_SENTENCES)
+            .map(Optional::of);
+    return Stream.concat(first, Stream.of(preceding))
+        .map(fault -> last(node, fault))
+        .distinct()
+        .toList();
+  }
+
   /** A sentence about the fault that a node did not recover from, or else its last one. */
   String last(String node, Optional<InjectedFault> preceding) {
     return preceding
@@ -71,6 +88,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
     Map<FaultKind, List<InjectedFault>> byKind = new LinkedHashMap<>();
     faults.stream()
         .filter(fault -> hits(fault, node) && distance(fault, window) == 0)
+        .filter(fault -> fault.activeNanos() <= at.endNanos() || canUndoAWrite(fault.kind()))
         .sorted(Comparator.comparingLong(fault -> distance(fault, at)))
         .forEach(
             fault -> byKind.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault));
@@ -95,6 +113,14 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         .sorted(Comparator.comparing(fault -> !fault.kind().traits().restartsNodes()))
         .forEach(fault -> clauses.add(predicate(node, List.of(fault)) + timing(fault, at)));
     return clauses.stream().map(clause -> node + " " + clause + ".");
+  }
+
+  private static boolean canUndoAWrite(FaultKind kind) {
+    return kind.traits().stopsNodes()
+        || kind.traits().restartsNodes()
+        || kind.traits().isOfDisks()
+        || kind == FaultKind.PARTITION
+        || kind == FaultKind.LEAD;
   }
 
   /**

@@ -2,22 +2,29 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.ChainDump;
 import ariadne.chaos.analysis.JudgedTest;
-import ariadne.chaos.logs.NodeLog;
+import ariadne.chaos.evidence.Evidence.LoggedCrash;
+import ariadne.chaos.incident.Incident;
+import ariadne.chaos.incident.TimelineBuilder;
+import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.page.HistorySpans;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.CounterexampleDrawing;
 import ariadne.chaos.report.FileLink;
-import ariadne.chaos.report.LogLine;
+import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.NodeFacts;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.OperationSpan;
+import ariadne.chaos.report.PhaseMark;
 import ariadne.chaos.report.ReportData;
 import ariadne.chaos.report.ReportPage;
 import ariadne.chaos.report.TestFacts;
+import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TestTitle;
-import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.EvidenceFile;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
@@ -25,8 +32,10 @@ import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
+import ariadne.command.Warnings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +46,6 @@ import java.util.Properties;
 final class ReportBuilder {
   /** Maven writes it into each jar. */
   private static final String BUILD = "/META-INF/maven/ariadne/ariadne-engine/pom.properties";
-
-  /** Before and after each operation of a counterexample. */
-  private static final long AROUND_NANOS = 2_000_000_000;
 
   private final TestSpec plan;
   private final JudgedTest result;
@@ -62,7 +68,18 @@ final class ReportBuilder {
     return build.getProperty("version", "");
   }
 
-  void write(RunCaveats caveats) throws IOException {
+  IncidentTimeline write(RunCaveats caveats) throws IOException {
+    TestRecord test = result.test().withFaults(result.recorded().activeFaults());
+    NodeFacts nodes = new NodeFactsBuilder(result, summary).build();
+    IncidentTimeline timeline;
+    try {
+      timeline = timeline(test, nodes);
+    } catch (IOException | RuntimeException e) {
+      // No log, whatever it contains, may cost a test its verdict.
+      String reason = "the timeline can't be built: " + FindingText.plain(e.toString());
+      Warnings.print(reason);
+      timeline = IncidentTimeline.missing(reason);
+    }
     List<OperationSpan> operations = HistorySpans.of(result.observed());
     ReportPage.write(
         result.directory().resolve("index.html"),
@@ -73,7 +90,7 @@ final class ReportBuilder {
                 plan.concurrency(),
                 OptionalLong.of(plan.seed()),
                 version()),
-            result.test().withFaults(result.recorded().activeFaults()),
+            test,
             summary.verdict(caveats),
             counterexample(operations.size()),
             facts(),
@@ -85,10 +102,15 @@ final class ReportBuilder {
                 Launcher.named("./ariadne check ")
                     + ShellQuotes.quote(result.directory().resolve("history.edn").toString())),
             files(),
-            new NodeFactsBuilder(result, summary).build()));
+            nodes,
+            List.of(
+                PhaseMark.workloadEnd(test.workedNanos()),
+                PhaseMark.finalReads(result.recorded().finalReads().startNanos()))),
+        timeline);
+    return timeline;
   }
 
-  private Optional<CounterexampleDrawing> counterexample(long historySize) throws IOException {
+  private Optional<CounterexampleDrawing> counterexample(long historySize) {
     if (result.counterexample().isEmpty()) {
       return Optional.empty();
     }
@@ -107,26 +129,31 @@ final class ReportBuilder {
             drawn.arrows(),
             historySize,
             result.test().leaders(),
-            log(operations),
             result.messages()));
   }
 
-  /** What the nodes logged around these operations. */
-  private List<LogLine> log(List<CounterexampleDrawing.DrawnOperation> operations)
-      throws IOException {
-    List<TimeSpan> spans =
-        operations.stream()
-            .map(
-                operation ->
-                    new TimeSpan(
-                        operation.invokeNanos() - AROUND_NANOS,
-                        operation.lastNanos() + AROUND_NANOS))
-            .toList();
-    LogExcerpt log = new LogExcerpt(result.test().start(), spans);
-    for (String node : result.test().nodes()) {
-      log.read(node, NodeLog.of(result.directory(), node).file());
+  private IncidentTimeline timeline(TestRecord test, NodeFacts nodes) throws IOException {
+    TimelineBuilder builder = new TimelineBuilder(result.directory(), test, nodes, clocks());
+    List<Incident> more = new ArrayList<>();
+    for (LoggedCrash crash : result.evidence().loggedCrashes()) {
+      more.add(builder.logged(crash.node(), crash.line()));
     }
-    return log.lines();
+    if (more.isEmpty()) {
+      result
+          .decisive()
+          .filter(it -> result.incidents().first(it).isEmpty())
+          .ifPresent(it -> more.add(Incident.untimed(summary.sentence(it), test.workedNanos())));
+    }
+    return builder.build(result.incidents().plus(more));
+  }
+
+  /** The offsets that remote nodes reported, or else those that the lab set. */
+  private List<MeasuredOffset> clocks() {
+    return !plan.hosts().isRemote() || result.test().samples().isEmpty()
+        ? result.recorded().clockSteps()
+        : result.test().samples().stream()
+            .map(it -> new MeasuredOffset(it.node(), it.timeNanos(), it.offsetMillis()))
+            .toList();
   }
 
   private TestFacts facts() {
@@ -167,10 +194,11 @@ final class ReportBuilder {
     return findings;
   }
 
-  private List<FileLink> files() {
+  private List<FileLink> files() throws IOException {
     List<FileLink> files =
         new ArrayList<>(
             List.of(
+                new FileLink(IncidentTimeline.TEXT_FILE, "the incidents, with logs and faults"),
                 new FileLink("history.edn", "all operations, in Jepsen's format"),
                 new FileLink("results.edn", "the verdict and the result of each check"),
                 new FileLink(EvidenceFile.NAME, "the evidence for the verdict"),
@@ -186,6 +214,9 @@ final class ReportBuilder {
     }
     for (String node : result.test().nodes()) {
       files.add(new FileLink(node + "/node.log", "log of " + node));
+      for (Path copy : LogCopier.copies(result.directory().resolve(node))) {
+        files.add(new FileLink(result.directory().relativize(copy).toString(), "log of " + node));
+      }
     }
     for (NodeChain chain : result.recorded().chains()) {
       files.add(

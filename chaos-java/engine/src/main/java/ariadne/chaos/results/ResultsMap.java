@@ -136,6 +136,9 @@ final class ResultsMap {
     if (finding.nanos() < Long.MAX_VALUE) {
       map.put(Keyword.of("time-nanos"), finding.nanos());
     }
+    judged
+        .incidentOf(finding)
+        .ifPresent(it -> map.put(Keyword.of("incident"), EdnRecords.toEdn(it.causeWindow())));
     map.put(Keyword.of("title"), judged.text().title(finding));
     map.put(Keyword.of("sentence"), summary.sentence(finding));
     map.put(Keyword.of("group"), FindingGroup.of(finding, judged.evidence()));

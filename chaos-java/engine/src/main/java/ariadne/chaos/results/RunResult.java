@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -42,6 +44,7 @@ public record RunResult(
    * @param group see {@link FindingGroup}
    * @param declaration the line of the contract that allows it, or would; may be empty
    * @param nanos its time in the test; the greatest number if that is unknown
+   * @param incident the time around its first incident; empty before release 0.6
    */
   public record StoredFinding(
       Standing standing,
@@ -51,7 +54,8 @@ public record RunResult(
       String sentence,
       String group,
       String declaration,
-      long nanos) {}
+      long nanos,
+      Optional<TimeSpan> incident) {}
 
   /**
    * How much a test exercised; empty for a crash test.
@@ -131,7 +135,10 @@ public record RunResult(
         (map.text("observation") + " " + map.text("sentence")).strip(),
         FindingGroup.ofStored(map.text("group"), map.text("title")),
         map.text("declaration"),
-        map.has("time-nanos") ? map.number("time-nanos") : Long.MAX_VALUE);
+        map.has("time-nanos") ? map.number("time-nanos") : Long.MAX_VALUE,
+        Optional.of(map.nested("incident"))
+            .filter(it -> it.number("start-nanos") < it.number("end-nanos"))
+            .map(it -> new TimeSpan(it.number("start-nanos"), it.number("end-nanos"))));
   }
 
   /** The findings that kept the run from passing. */

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.UnsyncedText;
@@ -79,7 +80,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
   }
 
   /** Writes what was found, and the page, with the caveats that were printed before the verdict. */
-  public void write(JudgedTest judged, RunCaveats printed) throws IOException {
+  public IncidentTimeline write(JudgedTest judged, RunCaveats printed) throws IOException {
     RunCaveats caveats = printed.plus(new TestSummary(judged).caveats());
     EdnMap results = caveats.addTo(new EdnMap(new ResultsMap(judged).results()));
     if (judged.analysis().indeterminateInChain() > 0) { // Now they have positions.
@@ -95,7 +96,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     if (CheckFile.isPromised()) {
       writeCheckPage(judged);
     }
-    new ReportBuilder(judged).write(caveats);
+    return new ReportBuilder(judged).write(caveats);
   }
 
   /** Writes the results of a test that ended before its verdict. */

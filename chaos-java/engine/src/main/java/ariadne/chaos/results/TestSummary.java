@@ -12,6 +12,7 @@ import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.ReportVerdict.VerdictBrief;
@@ -140,7 +141,8 @@ public final class TestSummary {
         && plan.contract().mayLagSeconds() == 0
         && StaleReads.areExcusedIn(model)
         && finding.type() == FindingType.INVALID_HISTORY
-        && FindingTags.of(finding).contains("stale-read");
+        && FindingTags.of(finding).contains("stale-read")
+        && result.passesWithLag();
   }
 
   /** Why the lab did not finish its work. */
@@ -278,7 +280,7 @@ public final class TestSummary {
   private Optional<String> optionalFaults() {
     List<FaultKind> kinds =
         Stream.of(FaultKind.CLOCK, FaultKind.POWER)
-            .filter(kind -> faultCounts().containsKey(kind.label()))
+            .filter(kind -> result.incidents().allFollow(kind, result.recorded().faults()))
             .toList();
     List<String> rest = plan.without(kinds).nemeses();
     if (!plan.pacesFailovers() || kinds.isEmpty() || rest.isEmpty()) {
@@ -368,13 +370,13 @@ public final class TestSummary {
         .limit(MAX_ANSWERS)
         .map(
             call ->
-                "%s%s by process %s: "
-                        .formatted(
-                            call.invocation().f(),
-                            call.invocation().value() == null
+                CallFormatter.attributed(
+                        call.invocation().f()
+                            + (call.invocation().value() == null
                                 ? ""
-                                : " " + CallFormatter.value(call.invocation().value()),
-                            call.invocation().process())
+                                : " " + CallFormatter.value(call.invocation().value())),
+                        call)
+                    + ": "
                     + FindingText.plain(call.completion().rawAnswer().orElseThrow()))
         .toList();
   }
@@ -441,9 +443,21 @@ public final class TestSummary {
 
   /** Prints the verdict and the summary. */
   public void print(TestOutput output) {
+    print(output, IncidentTimeline.NONE);
+  }
+
+  /** The same with the first incident and its stack traces. */
+  public void print(TestOutput output, IncidentTimeline timeline) {
     ReportVerdict verdict = verdict(RunCaveats.NONE);
     output.print(verdict);
     output.out().println();
+    if (!timeline.incidents().isEmpty()) {
+      output.print("incident 1", timeline.incidents().getFirst().sentence());
+    }
+    if (timeline.incidents().size() > 1) {
+      output.print("incidents", timeline.summary());
+    }
+    timeline.traceLines().forEach(line -> output.print("stack trace", line));
     printEvidence(output);
     printStatistics(output);
     printRemarks(output);
@@ -451,6 +465,10 @@ public final class TestSummary {
     result.decisive().flatMap(it -> optionalFaults()).ifPresent(text -> output.print("hint", text));
     if (!verdict.brief().next().isEmpty()) {
       output.printWhole("next", verdict.brief().next());
+    }
+    if (!timeline.incidents().isEmpty()) {
+      output.printWhole(
+          "timeline", result.directory().resolve(IncidentTimeline.TEXT_FILE).toString());
     }
     output.printWhole("report", result.directory().resolve("index.html").toString());
   }

@@ -568,6 +568,7 @@ final class NemesisRecorder implements NemesisListener {
         event.endNanos().orElseThrow(),
         event.notReal(),
         new FaultLook(traits.letter(), traits.colour().label()),
-        "");
+        "",
+        fault.links().cuts().isEmpty() ? fault.nodes() : fault.links().isolated());
   }
 }

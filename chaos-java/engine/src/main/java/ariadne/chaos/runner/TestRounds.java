@@ -5,6 +5,8 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogRecorder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.terminal.TestOutput;
@@ -13,6 +15,7 @@ import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
@@ -57,7 +60,14 @@ final class TestRounds {
   /** Starts the cluster, and returns the last round. */
   RoundRecord run(RoundListener listener) throws IOException, InterruptedException {
     output.status("starting " + ReportFormatter.counted(plan.nodes(), "node"));
-    try (ClusterUnderTest cluster = connector.connect(lab, plan, this::event)) {
+    List<String> local = plan.hosts().isRemote() ? List.of() : lab.nodes();
+    List<LogCopier> copiers =
+        local.stream()
+            .filter(node -> !logFiles().isEmpty())
+            .map(node -> TestRunner.logCopier(plan, lab, node))
+            .toList();
+    try (LogRecorder logs = new LogRecorder(local.stream().map(lab::logFile).toList(), copiers);
+        ClusterUnderTest cluster = connector.connect(lab, plan, this::event)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, output);
       serving.start(clock);
       TestSpec next = plan;
@@ -76,11 +86,31 @@ final class TestRounds {
         RoundRecord round =
             new RoundRecord(number, now, workload, runner.run(), serving.workloads());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
+          store(logs, copiers);
           return round;
         }
         next = next.next();
       }
     }
+  }
+
+  private List<String> logFiles() {
+    return plan.target().folder().list("log-file");
+  }
+
+  private void store(LogRecorder logs, List<LogCopier> copiers) throws InterruptedException {
+    try {
+      logs.store(clock.originNanos());
+    } catch (IOException e) {
+      output.print("warning", "the times of the logs can't be written: " + e.getMessage());
+    }
+    String reason =
+        plan.hosts().isRemote()
+            ? "remote files are not followed"
+            : "no node wrote such a file; a relative path begins at $LAB_DATA";
+    IntStream.range(0, logFiles().size())
+        .filter(i -> copiers.stream().noneMatch(copier -> copier.hasFound(i)))
+        .forEach(i -> output.print("warning", "--log-file " + logFiles().get(i) + ": " + reason));
   }
 
   /** Prints a line with the time of the round. */

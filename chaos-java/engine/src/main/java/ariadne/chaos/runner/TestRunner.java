@@ -19,12 +19,14 @@ import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.TrafficSource;
+import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.HostMeter;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.terminal.TestOutput;
@@ -36,6 +38,7 @@ import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import ariadne.disk.SyncForwarder;
 import ariadne.disk.UnforcedFile;
+import ariadne.faults.ClockSkewFault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
@@ -229,6 +232,7 @@ final class TestRunner {
         nemesis.skipped(),
         nemesis.failovers(),
         nemesis.freezes(),
+        clockSteps(faults),
         links,
         delays,
         events.counts(),
@@ -242,6 +246,24 @@ final class TestRunner {
         unsynced,
         hostState(sound, nemesis).withLeakingCuts(links.leakingCuts(faults)),
         failure);
+  }
+
+  private static List<MeasuredOffset> clockSteps(List<NemesisEvent> faults) {
+    List<MeasuredOffset> steps = new ArrayList<>();
+    for (NemesisEvent event : faults) {
+      if (event.fault() instanceof ClockSkewFault skew && event.notReal().isEmpty()) {
+        long end = event.endNanos().orElseThrow();
+        skew.settings()
+            .forEach(
+                (node, clock) -> {
+                  steps.add(new MeasuredOffset(node, event.startNanos(), 0));
+                  steps.add(new MeasuredOffset(node, event.startNanos(), clock.offsetMillis()));
+                  steps.add(new MeasuredOffset(node, end, clock.offsetMillis()));
+                  steps.add(new MeasuredOffset(node, end, 0));
+                });
+      }
+    }
+    return steps;
   }
 
   private void observeLinks() {
@@ -294,7 +316,14 @@ final class TestRunner {
             .run(lab.nodes(), isReadable, !interrupted);
   }
 
-  /** Those of the power cuts of this round. */
+  static LogCopier logCopier(TestSpec plan, Lab lab, String node) {
+    return new LogCopier(
+        lab.logFile(node).getParent(),
+        plan.target().folder().list("log-file"),
+        lab.environment(node));
+  }
+
+  /** Those of the power cuts of this round, except logs: the lab itself reads them. */
   private List<UnsyncedFile> unsyncedFiles() {
     List<UnsyncedFile> all = new ArrayList<>();
     if (lab instanceof FaultyDisks disks) {
@@ -307,6 +336,7 @@ final class TestRunner {
     }
     return all.stream()
         .filter(file -> file.cutNanos() >= 0)
+        .filter(it -> !logCopier(plan, lab, it.node()).follows(it.file().path()))
         .sorted(Comparator.comparingLong(UnsyncedFile::cutNanos))
         .toList();
   }

@@ -12,6 +12,7 @@ import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.StoredTests;
@@ -31,6 +32,7 @@ import java.time.LocalDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.io.function.IOConsumer;
 
 /** A whole test: it runs the cluster, checks the history, and writes everything to the store. */
@@ -116,15 +118,16 @@ public final class WholeTest {
       output.print(
           "warning", closeFailure.getMessage()); // The verdict names only the first failure.
     }
+    AtomicReference<IncidentTimeline> timeline = new AtomicReference<>(IncidentTimeline.NONE);
     run.finish(
         () -> {
-          files.write(judged, output.caveats());
+          timeline.set(files.write(judged, output.caveats()));
           files.addRound(judged, last.workloads(), output.caveats());
           publish(store);
         });
     writeIndex();
     output.clear();
-    new TestSummary(judged).print(output);
+    new TestSummary(judged).print(output, timeline.get());
     // What was found is true. What was not found may be due to a lab that failed.
     LabException failure = recorded.failure() != null ? recorded.failure() : closeFailure;
     if (failure != null && judged.validity() != Validity.INVALID) {

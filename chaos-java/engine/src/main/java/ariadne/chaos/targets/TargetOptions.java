@@ -155,6 +155,14 @@ public final class TargetOptions {
               + " before the others (default: all start together).")
   private String startOrder;
 
+  @Option(
+      names = "--log-file",
+      paramLabel = "FILE",
+      description =
+          "A log that each node writes itself, for the timeline of a test. The path is relative"
+              + " to $LAB_DATA, and may contain $LAB_NODE or *. Repeatable.")
+  private List<String> logFiles;
+
   @Mixin private ImageOptions image = new ImageOptions();
 
   private TargetFolder folder = TargetFolder.NONE;
@@ -236,6 +244,11 @@ public final class TargetOptions {
     image.setDefaults(
         folder.path(), folder.property("image", ""), folder.property("arguments", ""));
     addUpgrade();
+    folder = folder.with("log-file", logFiles == null ? null : String.join(",", logFiles));
+    require(
+        !image.isGiven() || folder.list("log-file").stream().noneMatch(it -> it.startsWith("/")),
+        "with an image, --log-file needs a path in $LAB_DATA; or let the node log to standard"
+            + " error");
     Path place = folder.path() == null ? Path.of("").toAbsolutePath() : folder.path();
     DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
     Path cache =
@@ -335,6 +348,7 @@ public final class TargetOptions {
                 "--fault-seconds",
                 "--ready",
                 "--start-order",
+                "--log-file",
                 "--upgrade",
                 "--upgrade-image"));
     options.addAll(optionsOf(http));

@@ -361,6 +361,7 @@ public final class TestFixture {
             Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
             failovers,
             List.of(),
+            List.of(),
             LinkEffects.UNOBSERVED,
             LabDelays.NONE,
             Map.of(),

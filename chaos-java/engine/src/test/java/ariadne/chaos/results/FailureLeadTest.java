@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.checker.history.Op;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,5 +119,66 @@ final class FailureLeadTest {
         .containsExactly("Crash: n2 exited with code 3 at 9.0 s.", "The test had no faults.");
     run.withInjected(NodeFaultTextTest.fault(FaultKind.PAUSE, "n2", 7, 8));
     assertThat(FailureLead.of(run.result(Path.of("store")))).isEmpty();
+  }
+
+  @Test
+  void aKillLongAfterALostWriteIsNotNamed() {
+    assertThat(
+            lines(
+                TestFixture.of("register")
+                    .ok(3, "n2", "write", 1, "4")
+                    .ok(21, "n1", "read", 1, "nil")))
+        .endsWith("No fault was active on n2 at that time.");
+  }
+
+  @Test
+  void aKillAfterTheLossWasVisibleIsNotNamed() {
+    assertThat(
+            lines(
+                TestFixture.of("register")
+                    .ok(4, "n2", "write", 1, "4")
+                    .ok(5, "n2", "write", 2, "5")
+                    .ok(5, "n1", "read", 1, "nil")
+                    .ok(21, "n1", "read", 2, "nil")))
+        .endsWith("No fault was active on n2 at that time.");
+  }
+
+  @Test
+  void aRejectedWriteIsNamedWithItsOwnFaults() {
+    Op write = Op.invoke(9, "write", 1L, 8L, 3 * TestFixture.SECOND);
+    TestFixture run =
+        TestFixture.of("register")
+            .with(write, write.fail("HTTP 400", write.timeNanos() + 1).withNode("n3"))
+            .ok(6, "n2", "read", 1, "8");
+
+    assertThat(lines(run))
+        .containsExactly(
+            "A rejected write took effect: n3 rejected 8 at 3.0 s, but n2 returned it.",
+            "n3 had clock skew at that time.");
+    assertThat(lines(TestFixture.of("register").ok(6, "n2", "read", 1, "8")).getFirst())
+        .startsWith("Value from nowhere: ");
+  }
+
+  @Test
+  void aDeletedKeyThatReturnsIsCalledThat() {
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "8")
+            .ok(2, "n1", "write", 1, "nil")
+            .ok(3, "n3", "read", 1, "8");
+    assertThat(lines(run).getFirst()).startsWith("A deleted key returned: n3 returned 8, ");
+    assertThat(lines(run.ok(21, "n3", "read", 1, "8")).getFirst())
+        .startsWith("A deleted key returned: n1 acknowledged the delete ");
+  }
+
+  @Test
+  void aFinalReadHasNoProcessNumber() {
+    Op read = Op.invoke(1_530_000_002, "read", 1L, null, 21 * TestFixture.SECOND);
+    TestFixture run =
+        stale().with(read, read.ok(1L, read.timeNanos() + 1).withNode("n1").asLastRead());
+
+    assertThat(new TestSummary(judged(run)).sentence())
+        .contains("final read returned 1")
+        .doesNotContain("1530000002");
   }
 }

@@ -101,9 +101,13 @@ final class StoredFilesTest {
     assertThat(directory.resolve("index.html"))
         .content()
         .contains("n2 was leader")
-        .contains("2 lines")
-        .containsPattern("4.900 s</td><td>n1</td>.*INFO  serves &lt;b&gt;reads&lt;/b&gt;")
-        .containsPattern("4.900 s</td><td>n1</td>.*from a cache")
+        .contains("from a cache")
+        .doesNotContain("<b>reads");
+
+    assertThat(directory.resolve("timeline.txt"))
+        .content()
+        .containsPattern("4.900 n1 .*INFO  serves <b>reads</b>")
+        .containsPattern("4.900 n1 .*from a cache")
         .doesNotContain("long before", "long after");
   }
 

@@ -13,6 +13,7 @@ import ariadne.checker.history.Op;
 import ariadne.disk.UnforcedFile;
 import ariadne.disk.UnforcedFile.LaterUse;
 import ariadne.faults.FailoverCounts;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -63,7 +64,14 @@ final class TestSummaryTest {
   @Test
   void aFailureAtTheFailoverPaceSaysHowToOmitPowerCuts() {
     FaultRecord power = TestFixture.fault("power", "n1", 1, 2, "");
-    assertThat(printedAtFailoverPace(TestFixture.stale().withFaults(power)))
+    TestFixture run = TestFixture.stale().withFaults(power);
+    assertThat(
+            printedAtFailoverPace(
+                run.withInjected(NodeFaultTextTest.fault(FaultKind.POWER, "n1", 9, 10))))
+        .doesNotContain("--nemesis");
+    assertThat(
+            printedAtFailoverPace(
+                run.withInjected(NodeFaultTextTest.fault(FaultKind.POWER, "n1", 1, 2))))
         .containsIgnoringWhitespaces(
             "tolerate power cuts, leave them out with --nemesis kill next");
     assertThat(printedAtFailoverPace(TestFixture.stale())).doesNotContain("--nemesis");

@@ -6,6 +6,7 @@ import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.NodeProgram.NodeContext;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.lab.SystemTool;
+import ariadne.chaos.logs.NodeLog;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
@@ -238,7 +239,7 @@ public final class ImageProgram implements NodeProgram {
 
   /** Later ones win. */
   private List<String> environment(String node, ImageUser user, Map<String, String> known) {
-    Map<String, String> all = new LinkedHashMap<>();
+    Map<String, String> all = new LinkedHashMap<>(NodeLog.UNBUFFERED);
     List<String> said = new ArrayList<>(List.of(PATH, "HOME=" + user.home(), "HOSTNAME=" + node));
     said.addAll(image.config().environment());
     for (String each : said) {

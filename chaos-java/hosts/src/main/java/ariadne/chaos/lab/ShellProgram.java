@@ -79,6 +79,7 @@ public record ShellProgram(
               peers.add(name + "=" + address);
             });
     Map<String, String> environment = new LinkedHashMap<>(variables);
+
     environment.put("LAB_NODE", node.name());
     environment.put("LAB_IP", ip(node.listen()));
     environment.put("LAB_LISTEN", node.listen());

@@ -189,6 +189,7 @@ final class NodeProcess {
 
   private ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = SystemTool.logged(family.builder(command), log());
+    builder.environment().putAll(NodeLog.UNBUFFERED);
     builder.environment().putAll(environment());
     return builder;
   }

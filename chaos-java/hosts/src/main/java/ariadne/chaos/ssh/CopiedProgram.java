@@ -3,6 +3,7 @@ package ariadne.chaos.ssh;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.logs.NodeLog;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import java.io.ByteArrayInputStream;
@@ -189,6 +190,7 @@ record CopiedProgram(
   private String script(String node) {
     Map<String, String> variables = new TreeMap<>(environment());
     variables.keySet().removeIf(name -> !name.startsWith("LAB_")); // PATH is this machine's.
+    variables.putAll(NodeLog.UNBUFFERED);
     variables.put("LAB_CACHE", node + "/cache");
     variables.putAll(database.variables());
     StringBuilder script = new StringBuilder("PATH=$PATH:" + node + "/programs\nexec env --");

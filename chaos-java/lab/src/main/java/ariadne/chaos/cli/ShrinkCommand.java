@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.command.Main;
@@ -78,11 +79,33 @@ public final class ShrinkCommand implements Subcommand {
     System.out.println(
         "shrinking " + faults + (faults == 1 ? " fault" : " faults") + " of " + shown(directory));
 
-    MinimalFaults found =
-        new ShrunkTest(test, output, TestProcess::run, new DottedLines(), finding - 1)
-            .shrink(new ShrunkTest.Effort(minutes, tries, CONFIRMATIONS, 1));
+    ShrunkTest search =
+        new ShrunkTest(test, output, TestProcess::run, new DottedLines(), finding - 1);
+    ShrunkTest.Effort effort = new ShrunkTest.Effort(minutes, tries, CONFIRMATIONS, 1);
+    Thread onSignal = new Thread(() -> printBest(search), "best result");
+    Runtime.getRuntime().addShutdownHook(onSignal);
+    search.forecast(effort).forEach(System.out::println);
+    try {
+      MinimalFaults found = search.shrink(effort);
+      printScript();
+      return found.with() > 0 ? Main.DONE : Main.UNKNOWN;
+    } finally {
+      JvmExit.blockIfBegun();
+      Runtime.getRuntime().removeShutdownHook(onSignal);
+    }
+  }
+
+  private void printBest(ShrunkTest search) {
+    try {
+      search.writeBest();
+      printScript();
+    } catch (IOException e) {
+      System.err.println("ariadne: the best result can't be written: " + e.getMessage());
+    }
+  }
+
+  private void printScript() throws IOException {
     System.out.println("again        " + shown(output).resolve("run"));
-    return found.with() > 0 ? Main.DONE : Main.UNKNOWN;
   }
 
   /** The path without links, from here if it is below. */
@@ -96,7 +119,7 @@ public final class ShrinkCommand implements Subcommand {
   private static final class DottedLines implements ShrunkTest.TestListener {
     private static final int DOT_SECONDS = 5;
 
-    private ScheduledExecutorService dots;
+    private volatile ScheduledExecutorService dots;
 
     @Override
     public void begins(int number, int seconds, String faults) {
@@ -116,6 +139,9 @@ public final class ShrinkCommand implements Subcommand {
 
     @Override
     public void found(String line) {
+      if (dots != null) {
+        dots.close();
+      }
       System.out.println(line);
     }
   }

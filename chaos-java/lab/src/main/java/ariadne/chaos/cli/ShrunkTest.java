@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.shrink.FaultReducer;
 import ariadne.chaos.shrink.MinimalFaults;
@@ -21,10 +22,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.io.FileUtils;
 
 /** Repeats a failed test with ever fewer faults, and writes a program that shows the failure. */
@@ -38,6 +41,12 @@ final class ShrunkTest {
   /** Some databases fail without any fault, but not within the first seconds. */
   private static final long LEAST_MILLIS = 10_000;
 
+  /** The confirmation of a long schedule gets fewer tests, so that it takes about this long. */
+  private static final int CONFIRMATION_SECONDS = 300;
+
+  /** A rough time for starting the nodes, recovery, final reads and the check. */
+  private static final int OVERHEAD_SECONDS = 12;
+
   private final StoredTest test;
   private final TestSpec spec;
   private final Path output;
@@ -47,6 +56,11 @@ final class ShrunkTest {
   private long deadlineNanos;
   private final AtomicInteger count = new AtomicInteger();
   private volatile String sentence = "";
+
+  /** The smallest schedule that has failed, at first the original. */
+  private final AtomicReference<FailedTry> best = new AtomicReference<>();
+
+  private record FailedTry(FaultSchedule schedule, int seconds, boolean isOriginal) {}
 
   /** Hears of the tests. */
   interface TestListener {
@@ -93,44 +107,97 @@ final class ShrunkTest {
     this.starter = starter;
     this.listener = listener;
     this.goal = new ShrinkGoal(test.result(), finding, test.schedule().kinds());
+    best.set(new FailedTry(test.schedule(), test.seconds(), true));
+  }
+
+  /** What the search begins with, and how long it will take. */
+  List<String> forecast(Effort effort) {
+    FaultSchedule incident = goal.incidentFaults(test.schedule());
+    int seconds = incident.faults().isEmpty() ? test.seconds() : seconds(incident);
+    int confirming =
+        Math.ceilDiv(
+            2 * confirmations(effort, seconds) * (seconds + OVERHEAD_SECONDS) + test.seconds(), 60);
+    List<String> lines = new ArrayList<>();
+    if (!incident.faults().isEmpty()) {
+      lines.add(
+          "The search starts with the "
+              + ReportFormatter.counted(incident.faults().size(), "fault")
+              + " of the first incident.");
+    }
+    lines.add(
+        "It takes up to %d min, and about %d min more to confirm the result."
+            .formatted(effort.minutes(), confirming));
+    lines.add("Ctrl-C stops it, and prints the best result so far.");
+    return lines;
+  }
+
+  private static int confirmations(Effort effort, int seconds) {
+    return Math.min(
+        effort.confirmations(),
+        Math.max(2, CONFIRMATION_SECONDS * effort.parallel() / (2 * seconds)));
+  }
+
+  /** Writes and reports the smallest schedule that has failed so far. Any thread may call it. */
+  void writeBest() throws IOException {
+    FailedTry found = best.get();
+    String counts =
+        found.isOriginal()
+            ? "Interrupted before any replay had failed, so the schedule is unchanged."
+            : "Interrupted. A replay failed with %d of %d faults; this is not confirmed."
+                .formatted(found.schedule().faults().size(), test.schedule().faults().size());
+    Files.createDirectories(output);
+    write(found.schedule(), found.seconds(), counts);
+    listener.found("");
+    if (!found.isOriginal()) {
+      text(found.schedule()).lines().skip(1).forEach(listener::found);
+    }
+    listener.found(counts);
   }
 
   /** Looks for the fewest faults, and writes them. */
   MinimalFaults shrink(Effort effort) throws IOException, InterruptedException {
     deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(effort.minutes());
     FaultSchedule none = new FaultSchedule(List.of());
-    if (goal.isSuspected() && !repeats(effort.tries())) { // It may have come from the machine.
+    FaultReducer reducer = new FaultReducer(this::fails, effort.tries(), effort.parallel());
+    FaultSchedule incident = goal.incidentFaults(test.schedule());
+    boolean incidentFails = reducer.failsOnce(incident);
+    // A suspected failure may have come from the machine.
+    if (goal.isSuspected() && !incidentFails && !repeats(effort.tries())) {
       return write(test.schedule(), test.seconds(), 0, 0, effort.tries(), Optional.empty());
     }
+    long controlStart = System.nanoTime();
     // A race may need longer than the few seconds around one fault.
     if (runTest(none, test.seconds())) {
       return write(none, test.seconds(), 1, 1, 1, Optional.empty());
     }
-    FaultReducer reducer = new FaultReducer(this::fails, effort.tries(), effort.parallel());
+    deadlineNanos += System.nanoTime() - controlStart; // It must not use up a small budget.
+
     FaultSchedule fewest =
-        spec.pace() == FaultPace.FAILOVER
-            ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
-            : reducer.reduce(test.schedule());
+        incidentFails
+            ? reducer.reduceFailing(incident.faults())
+            : spec.pace() == FaultPace.FAILOVER
+                ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
+                : reducer.reduce(test.schedule());
+    int confirmations = confirmations(effort, seconds(fewest));
     int with;
     int without;
     Optional<Integer> withKills = Optional.empty();
     try (ParallelTests tests = new ParallelTests(effort.parallel())) {
-      with = tests.count(effort.confirmations(), i -> runTest(fewest, seconds(fewest)));
-      without = tests.count(effort.confirmations(), i -> runTest(none, seconds(fewest)));
+      with = tests.count(confirmations, i -> runTest(fewest, seconds(fewest)));
+      without = tests.count(confirmations, i -> runTest(none, seconds(fewest)));
       Optional<FaultSchedule> kills = fewest.withKillsForPowerCuts(test.nodes());
       // Only if it fails most of the time does it mean something that it does not with kills.
-      if (kills.isPresent() && 2 * with > effort.confirmations() && without == 0) {
+      if (kills.isPresent() && 2 * with > confirmations && without == 0) {
         goal.acceptRelatedUnder(kills.orElseThrow().kinds());
         withKills =
             Optional.of(
-                tests.count(
-                    effort.confirmations(), i -> runTest(kills.orElseThrow(), seconds(fewest))));
+                tests.count(confirmations, i -> runTest(kills.orElseThrow(), seconds(fewest))));
       }
     }
 
     listener.found("");
     text(fewest).lines().skip(1).forEach(listener::found);
-    return write(fewest, seconds(fewest), with, without, effort.confirmations(), withKills);
+    return write(fewest, seconds(fewest), with, without, confirmations, withKills);
   }
 
   /** Whether the whole test ends the same way again. */
@@ -162,7 +229,14 @@ final class ShrunkTest {
                   .with(it -> it.timeLimitSeconds = seconds));
       boolean failed = goal.isMetBy(RunResult.read(result.directory()), schedule.kinds());
       listener.ends(number, summary(schedule), failed);
-      sentence = failed ? result.sentence() : sentence;
+      if (failed) {
+        sentence = result.sentence();
+        best.updateAndGet(
+            old ->
+                old.isOriginal() || schedule.faults().size() < old.schedule().faults().size()
+                    ? new FailedTry(schedule, seconds, false)
+                    : old);
+      }
       return failed;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

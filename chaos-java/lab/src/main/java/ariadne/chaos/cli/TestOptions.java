@@ -456,7 +456,8 @@ public final class TestOptions {
   }
 
   private void useNoFaults() {
-    for (String option : List.of("--schedule", "--lab", "--port", "--ready", "--start-order")) {
+    for (String option :
+        List.of("--schedule", "--lab", "--port", "--ready", "--start-order", "--log-file")) {
       require(!isGiven(option), option + " has no effect" + SpecRules.ONLY_CONNECTS);
     }
     nodes(1).nemesis("none");

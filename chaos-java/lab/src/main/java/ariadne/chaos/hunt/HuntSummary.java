@@ -6,6 +6,7 @@ import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.HuntFigures;
+import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunReport;
@@ -21,6 +22,7 @@ import ariadne.chaos.verdict.RunFinding;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -290,6 +292,11 @@ public final class HuntSummary {
         Launcher.named("./ariadne shrink ")
             + ShellQuotes.quote(test.toString())
             + (first.finding() == 0 ? "" : " --finding " + (first.finding() + 1));
+    List<FileLink> links = new ArrayList<>();
+    links.add(new FileLink(first.directory() + "/index.html", "first seen"));
+    if (Files.exists(test.resolve(IncidentTimeline.TEXT_FILE))) {
+      links.add(new FileLink(first.directory() + "/" + IncidentTimeline.TEXT_FILE, "timeline"));
+    }
     List<String> schedule =
         shrunk == null ? List.of() : shrunk.faults().schedule().strip().lines().toList();
     return new FindingCard(
@@ -299,7 +306,7 @@ public final class HuntSummary {
         shrunk == null ? unshrunk : shrunk.faults().sentence(),
         new CardEvidence("faults", schedule, List.of(), List.of()),
         shrunk == null ? shrink : ShellQuotes.quote(folder.resolve(shrunk.program()).toString()),
-        List.of(new FileLink(first.directory() + "/index.html", "first seen")));
+        links);
   }
 
   private String often(HuntCause cause) {

@@ -80,7 +80,7 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
     windows.add(all.faults()); // Other nodes lead in a replay, so later faults may be the ones.
     for (List<ScheduledFault> window : windows) {
       if (failsOnce(compact(window))) {
-        return compact(Reduction.reduce(window, part -> failsOnce(compact(part))));
+        return reduceFailing(window);
       }
     }
     return all;
@@ -94,7 +94,13 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
     }
   }
 
-  private boolean failsOnce(FaultSchedule schedule) throws InterruptedException {
+  /** Reduces a schedule that has just failed, by trying ever smaller parts of it. */
+  public FaultSchedule reduceFailing(List<ScheduledFault> faults) throws InterruptedException {
+    return compact(Reduction.reduce(faults, part -> failsOnce(compact(part))));
+  }
+
+  /** Whether one of the tries fails. An empty schedule is not tried. */
+  public boolean failsOnce(FaultSchedule schedule) throws InterruptedException {
     for (int i = 0; i < tries && !schedule.faults().isEmpty(); i++) {
       if (test.fails(schedule)) {
         return true;

@@ -1,11 +1,13 @@
 package ariadne.chaos.shrink;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultSchedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +45,24 @@ public final class ShrinkGoal {
 
   /** When the original test failed; after its end if that is unknown. */
   public long failedMillis() {
-    return wanted.map(StoredFinding::nanos).orElse(Long.MAX_VALUE) / 1_000_000;
+    return wanted
+            .map(it -> it.incident().map(TimeSpan::endNanos).orElse(it.nanos()))
+            .orElse(Long.MAX_VALUE)
+        / 1_000_000;
+  }
+
+  /** The faults around the first incident, without the time before them; none if it is unknown. */
+  public FaultSchedule incidentFaults(FaultSchedule all) {
+    return FaultReducer.compact(
+        wanted.flatMap(StoredFinding::incident).stream()
+            .flatMap(
+                span ->
+                    all.faults().stream()
+                        .filter(
+                            it ->
+                                it.endMillis() >= span.startNanos() / 1_000_000
+                                    && it.startMillis() <= span.endNanos() / 1_000_000))
+            .toList());
   }
 
   public boolean isSuspected() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.SystemTool;
+import ariadne.chaos.logs.LogTimes;
+import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.history.Op;
@@ -21,6 +23,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +95,7 @@ final class LabTruthTest {
     List<Op> history = HistoryReader.read(test.resolve("history.edn")).ops();
     journal = StoreJournal.read(test, history);
     assertOperations(history);
+    assertLogTimes();
     assertFaults();
     assertOutage(ending);
     if (pace.equals("failover")) {
@@ -131,6 +136,23 @@ final class LabTruthTest {
 
     assertThat(results.number("dropped-packets")).isPositive();
     assertThat(output).contains("relay dropped");
+  }
+
+  /** No line is stamped before it was printed, and most within milliseconds. */
+  private void assertLogTimes() throws IOException {
+    Map<String, StoreJournal.JournalEntry> writes = journal.writes();
+    List<Long> delays = new ArrayList<>();
+    for (String node : NODES) {
+      Path log = NodeLog.of(test, node).file();
+      LogTimes times = LogTimes.read(log).orElseThrow();
+      Matcher line = Pattern.compile("wrote (\\d+)\n").matcher(Files.readString(log));
+      while (line.find()) {
+        delays.add(times.at(line.start()).nanos() - writes.get(line.group(1)).nanos());
+      }
+    }
+    delays.sort(null);
+    assertThat(delays).hasSizeGreaterThan(10).allMatch(it -> it > -SECOND / 100);
+    assertThat(delays.get(delays.size() / 2)).isLessThan(SECOND / 50);
   }
 
   private void assertOperations(List<Op> history) {

@@ -1,6 +1,7 @@
 package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.plan.TargetFolder;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,20 +89,9 @@ final class ShrunkTestTest {
                   isProved,
                   fails.test(Files.readString(schedule)) ? "wanted" : "another bug"));
         };
-    ShrunkTest.TestListener listener =
-        new ShrunkTest.TestListener() {
-          @Override
-          public void begins(int number, int seconds, String schedule) {}
 
-          @Override
-          public void ends(int number, String schedule, boolean failed) {}
-
-          @Override
-          public void found(String line) {
-            lines.add(line);
-          }
-        };
-    new ShrunkTest(test, directory, starter, listener, 0).shrink(new ShrunkTest.Effort(1, 2, 3, 1));
+    new ShrunkTest(test, directory, starter, listener(lines), 0)
+        .shrink(new ShrunkTest.Effort(1, 2, 3, 1));
     return lines.getLast();
   }
 
@@ -112,5 +103,65 @@ final class ShrunkTestTest {
             .formatted(
                 isProved ? "false" : ":unknown", isProved ? ":proved" : ":suspected", group));
     return directory;
+  }
+
+  @Test
+  void theFirstIncidentIsTriedFirstAndSurvivesAnInterruption(@TempDir Path directory)
+      throws Exception {
+    Files.writeString(
+        directory.resolve("results.edn"),
+        "{:valid? false :findings [{:standing :proved :group \"wanted\""
+            + " :incident {:start-nanos 19000000000 :end-nanos 23000000000}}]}");
+    FaultSchedule faults =
+        FaultSchedule.parse(
+            "ariadne schedule 1\n1 pause n2 for 1\n20 kill n1 for 1\n40 kill n3 for 1\n", 60_000);
+    StoredTest test =
+        new StoredTest(
+            RunResult.read(directory),
+            "",
+            "",
+            false,
+            1,
+            60,
+            List.of("n1", "n2", "n3"),
+            faults,
+            false);
+    List<String> lines = new ArrayList<>();
+    AtomicInteger runs = new AtomicInteger();
+    TestProcess.TestStarter starter =
+        spec -> {
+          if (runs.incrementAndGet() > 1) {
+            throw new InterruptedException();
+          }
+          return new TestProcess.TestResult(1, "", 0, directory);
+        };
+    ShrunkTest search = new ShrunkTest(test, directory, starter, listener(lines), 0);
+    ShrunkTest.Effort effort = new ShrunkTest.Effort(2, 2, 4, 1);
+
+    assertThatThrownBy(() -> search.shrink(effort)).isInstanceOf(InterruptedException.class);
+    search.writeBest();
+
+    assertThat(String.join(" ", search.forecast(effort)))
+        .contains("1 fault of the first", "up to 2 min, and about 4 min more");
+    assertThat(lines).contains("2.000 kill n1 for 1.000").last().asString().contains("1 of 3");
+    assertThat(directory.resolve("schedule.txt"))
+        .content()
+        .contains("kill n1")
+        .doesNotContain("n3");
+  }
+
+  private static ShrunkTest.TestListener listener(List<String> lines) {
+    return new ShrunkTest.TestListener() {
+      @Override
+      public void begins(int number, int seconds, String schedule) {}
+
+      @Override
+      public void ends(int number, String schedule, boolean failed) {}
+
+      @Override
+      public void found(String line) {
+        lines.add(line);
+      }
+    };
   }
 }

@@ -9,6 +9,7 @@ import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,10 @@ final class ShrinkGoalTest {
   private static RunResult failed(String... groups) {
     List<StoredFinding> findings =
         Stream.of(groups)
-            .map(it -> new StoredFinding(Standing.PROVED, true, List.of(), "", "", it, "", 0))
+            .map(
+                it ->
+                    new StoredFinding(
+                        Standing.PROVED, true, List.of(), "", "", it, "", 0, Optional.empty()))
             .toList();
     return new RunResult(Path.of(""), Validity.INVALID, "", "", findings, null, null);
   }

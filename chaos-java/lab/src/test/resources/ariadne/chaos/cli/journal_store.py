@@ -29,6 +29,8 @@ heard = {peer: time.monotonic() for peer in PEERS if peer != NODE}
 
 def note(event, subject="-", nanos=0):
     os.write(JOURNAL, f"{time.monotonic_ns()} {NODE} {event} {subject} {nanos}\n".encode())
+    if event == "answers" and subject != "-":
+        print(f"wrote {subject}\n", end="")  # Without a date or a flush.
 
 
 def load(name):

@@ -61,7 +61,7 @@ public final class CounterexampleOperations {
             : proof; // The sentence calls the first one A.
   }
 
-  /** Draws a counterexample from the history alone, without leaders, logs or messages. */
+  /** Draws a counterexample from the history alone, without leaders or messages. */
   public static CounterexampleDrawing drawing(
       Counterexample found, History history, SequentialModel model) {
     CounterexampleOperations drawn = new CounterexampleOperations(found, history, model);
@@ -103,13 +103,14 @@ public final class CounterexampleOperations {
                     call.completion() == null || call.completion().responder() == null
                         ? ""
                         : call.completion().responder(),
-                    text(call),
+                    text(call, calls),
                     call.completion() == null
                         ? OperationOutcome.INFO
                         : outcome(call.completion().type()),
                     call.invokedNanos(),
                     call.completion() == null ? OperationSpan.NEVER : call.returnedNanos(),
-                    call.equals(culprit)))
+                    call.equals(culprit),
+                    call.isLastRead()))
         .toList();
   }
 
@@ -155,7 +156,8 @@ public final class CounterexampleOperations {
                 .thenComparingInt(Call::end));
   }
 
-  private String text(Call call) {
+  /** An operation in words, among the others of its counterexample. */
+  public static String text(Call call, List<Call> calls) {
     // The checker may have looked at one key only. People want to see the whole transaction.
     if (call.invocation().f().equals("txn")) {
       Op completion = call.completion();

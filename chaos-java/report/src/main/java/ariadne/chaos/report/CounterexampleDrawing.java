@@ -18,7 +18,6 @@ import java.util.Optional;
  *     the last one that returned before it
  * @param historySize number of operations in the whole history
  * @param leaders of the whole test, in the order of time; empty if they are not known
- * @param log what the nodes logged around the operations, in the order of time
  * @param messages what they said around the operations
  */
 public record CounterexampleDrawing(
@@ -28,7 +27,6 @@ public record CounterexampleDrawing(
     List<Arrow> arrows,
     long historySize,
     List<ElectedLeader> leaders,
-    List<LogLine> log,
     MessageDrawing messages) {
 
   /** Without a word on the nodes. */
@@ -38,7 +36,7 @@ public record CounterexampleDrawing(
       List<DrawnOperation> operations,
       List<Arrow> arrows,
       long historySize) {
-    this(sentence, key, operations, arrows, historySize, List.of(), List.of(), MessageDrawing.NONE);
+    this(sentence, key, operations, arrows, historySize, List.of(), MessageDrawing.NONE);
   }
 
   public CounterexampleDrawing {
@@ -47,7 +45,7 @@ public record CounterexampleDrawing(
     operations = List.copyOf(operations);
     arrows = List.copyOf(arrows);
     leaders = List.copyOf(leaders);
-    log = List.copyOf(log);
+
     for (Arrow arrow : arrows) {
       Objects.checkIndex(arrow.from(), operations.size());
       Objects.checkIndex(arrow.to(), operations.size());
@@ -68,7 +66,20 @@ public record CounterexampleDrawing(
       OperationOutcome outcome,
       long invokeNanos,
       long returnNanos,
-      boolean wrong) {
+      boolean wrong,
+      boolean isFinalRead) {
+    /** An operation of the workload. */
+    public DrawnOperation(
+        long process,
+        String node,
+        String text,
+        OperationOutcome outcome,
+        long invokeNanos,
+        long returnNanos,
+        boolean wrong) {
+      this(process, node, text, outcome, invokeNanos, returnNanos, wrong, false);
+    }
+
     public DrawnOperation {
       Objects.requireNonNull(node);
       Objects.requireNonNull(text);
@@ -171,6 +182,7 @@ public record CounterexampleDrawing(
     for (DrawnOperation operation : operations) {
       Map<String, Object> tree = new LinkedHashMap<>();
       tree.put("process", operation.process());
+      tree.put("client", operation.isFinalRead() ? "final read" : "process " + operation.process());
       tree.put("node", operation.node());
       tree.put("text", operation.text());
       tree.put("outcome", operation.outcome().ordinal());

@@ -8,10 +8,9 @@ import java.util.List;
  * A fault as the charts and the table show it, with the same label and colour in both.
  *
  * @param label letter of its kind and its number in the test: {@code P1}
- * @param lane faults that overlap in time get different lanes, from 0
  * @param endNanos end of the fault, or of the test if the fault never ended
  */
-record FaultBand(FaultRecord fault, String label, int lane, long endNanos) {
+record FaultBand(FaultRecord fault, String label, long endNanos) {
   /** The class of its colour. */
   String colour() {
     return fault.look().colour();
@@ -24,20 +23,12 @@ record FaultBand(FaultRecord fault, String label, int lane, long endNanos) {
   static List<FaultBand> of(List<FaultRecord> faults, long runEndNanos) {
     List<FaultRecord> sorted = new ArrayList<>(faults);
     sorted.sort(Comparator.comparingLong(FaultRecord::startNanos));
-    List<Long> laneEnds = new ArrayList<>();
+
     List<FaultBand> bands = new ArrayList<>();
     for (FaultRecord fault : sorted) {
       long end = fault.endNanos() < fault.startNanos() ? runEndNanos : fault.endNanos();
-      int lane = 0;
-      while (lane < laneEnds.size() && laneEnds.get(lane) > fault.startNanos()) {
-        lane++;
-      }
-      if (lane == laneEnds.size()) {
-        laneEnds.add(end);
-      } else {
-        laneEnds.set(lane, end);
-      }
-      bands.add(new FaultBand(fault, fault.look().letter() + (bands.size() + 1), lane, end));
+
+      bands.add(new FaultBand(fault, fault.look().letter() + (bands.size() + 1), end));
     }
     return bands;
   }

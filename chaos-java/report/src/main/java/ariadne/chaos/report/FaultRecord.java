@@ -14,6 +14,7 @@ import java.util.List;
  * @param notReal why it was no fault, as a node that still answered after its kill; else empty
  * @param look of its kind
  * @param measured the effect that the test measured, in words; may be empty
+ * @param lanes the nodes in whose lanes it is drawn; empty for all
  */
 public record FaultRecord(
     String kind,
@@ -25,7 +26,34 @@ public record FaultRecord(
     long endNanos,
     String notReal,
     FaultLook look,
-    String measured) {
+    String measured,
+    List<String> lanes) {
+  /** A fault that is drawn on the nodes that it stopped. */
+  public FaultRecord(
+      String kind,
+      String shape,
+      String target,
+      List<String> nodes,
+      String mechanism,
+      long startNanos,
+      long endNanos,
+      String notReal,
+      FaultLook look,
+      String measured) {
+    this(
+        kind,
+        shape,
+        target,
+        nodes,
+        mechanism,
+        startNanos,
+        endNanos,
+        notReal,
+        look,
+        measured,
+        nodes);
+  }
+
   /** The measured effect, or why there was none. An event that merely overlapped is no effect. */
   String effect() {
     return notReal.isEmpty() ? measured : notReal;
@@ -34,6 +62,6 @@ public record FaultRecord(
   /** The same fault with a later start. */
   public FaultRecord from(long nanos) {
     return new FaultRecord(
-        kind, shape, target, nodes, mechanism, nanos, endNanos, notReal, look, measured);
+        kind, shape, target, nodes, mechanism, nanos, endNanos, notReal, look, measured, lanes);
   }
 }

@@ -67,7 +67,7 @@ final class PageData {
     tree.put("colour", band.colour());
     tree.put("description", ReportFormatter.joined(band.fault().shape(), band.fault().target()));
     tree.put("ineffective", band.isIneffective());
-    tree.put("lane", band.lane());
+    tree.put("lanes", band.fault().lanes());
     tree.put("start", band.fault().startNanos() / 1000);
     tree.put("end", band.endNanos() / 1000);
     return tree;

@@ -21,7 +21,8 @@ public final class PageTemplate {
     Path draft =
         target.resolveSibling(target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
     try {
-      Files.writeString(draft, page);
+      // Unlike writeString, this accepts a text that was cut within a surrogate pair.
+      Files.write(draft, page.getBytes(StandardCharsets.UTF_8));
       Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE); // A reader always finds one.
     } finally {
       Files.deleteIfExists(draft);

@@ -16,13 +16,13 @@ public final class ReportPage {
   private static final String D3 = "/META-INF/maven/org.webjars.npm/d3/pom.properties";
 
   private static final List<String> STYLES =
-      List.of("colours.css", "page.css", "charts.css", "messages.css");
+      List.of("colours.css", "page.css", "charts.css", "messages.css", "incidents.css");
 
   private static final List<String> SCRIPTS =
       List.of(
-          ("format.js svg.js cycle.js counterexample.js data.js tooltip.js bands.js axes.js"
-                  + " charts.js overview.js latency.js quantiles.js rate.js nodes.js clocks.js"
-                  + " timeline.js messages.js start.js")
+          ("format.js svg.js cycle.js counterexample.js data.js incidents.js tooltip.js"
+                  + " bands.js axes.js charts.js overview.js nodes.js latency.js quantiles.js"
+                  + " rate.js clocks.js timeline.js messages.js start.js")
               .split(" "));
 
   private ReportPage() {}
@@ -36,11 +36,24 @@ public final class ReportPage {
     PageTemplate.write(file, of(page));
   }
 
+  /** Writes the page with an incident timeline, and that timeline as text beside it. */
+  public static void write(Path file, ReportData page, IncidentTimeline timeline)
+      throws IOException {
+    PageTemplate.write(file.resolveSibling(IncidentTimeline.TEXT_FILE), TimelineText.of(timeline));
+    PageTemplate.write(file, of(page, timeline));
+  }
+
   static String of(ReportData page) throws IOException {
+    return of(page, IncidentTimeline.NONE);
+  }
+
+  static String of(ReportData page, IncidentTimeline timeline) throws IOException {
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("title", PageHead.title(page));
     parts.put("style", PageTemplate.resources(STYLES));
     parts.put("verdict", PageHead.verdict(page));
+    parts.put("incidents", TimelineSection.incidents(timeline));
+    parts.put("traces", TimelineSection.traces(timeline));
     parts.put("findings", NodeSections.findings(page.nodes(), page.verdict().sentence()));
     parts.put("processes", NodeSections.processes(page.nodes()));
     parts.put("counterexample", PageHead.counterexample(page));

@@ -130,7 +130,7 @@ final class VerdictHead {
     <th class="n">invoked</th><th class="n">returned</th><th class="n">latency</th></tr>
     </thead>
     <tbody>%s</tbody></table></div></details>
-    %s</section>
+    </section>
     """
         .formatted(
             sentence,
@@ -139,8 +139,7 @@ final class VerdictHead {
             of,
             html(key),
             nodes(drawing, faults),
-            rows,
-            log(drawing.log()));
+            rows);
   }
 
   /** Who led, and what the lab did to the nodes during the main operation; empty if nothing. */
@@ -167,26 +166,6 @@ final class VerdictHead {
             + ".</p>";
   }
 
-  private static String log(List<LogLine> lines) {
-    if (lines.isEmpty()) {
-      return "";
-    }
-    StringBuilder rows = new StringBuilder();
-    for (LogLine line : lines) {
-      rows.append(
-          "<tr><td class=\"n\">%s</td><td>%s</td><td class=\"long\"><code>%s</code></td></tr>\n"
-              .formatted(
-                  ReportFormatter.time(line.timeNanos(), 3), html(line.node()), html(line.text())));
-    }
-    return """
-    <details><summary>Node logs around that time: %s, timed by each node's clock</summary>
-    <div class="card wide tall"><table class="log">
-    <thead><tr><th class="n">time</th><th>node</th><th>line</th></tr></thead>
-    <tbody>%s</tbody></table></div></details>
-    """
-        .formatted(counted(lines.size(), "line"), rows);
-  }
-
   private static String row(CounterexampleDrawing.DrawnOperation operation) {
     String returned =
         operation.returned() ? ReportFormatter.time(operation.returnNanos(), 6) : "never";
@@ -197,7 +176,7 @@ final class VerdictHead {
     return ("<tr><td>%s</td><td>%s</td><td>%s</td><td>%s</td><td class=\"n\">%s</td>"
             + "<td class=\"n\">%s</td><td class=\"n\">%s</td></tr>\n")
         .formatted(
-            operation.process(),
+            operation.isFinalRead() ? "final read" : operation.process(),
             html(operation.node()),
             html(operation.text()),
             operation.outcome().word(),

@@ -1,12 +1,12 @@
-// Draws the faults, in the same way in every chart: a coloured band over the time of the fault, and
-// above it a tab with its label. The table of faults has the same labels. A fault without an
-// effect has a hollow tab and no band.
+// Draws the faults: as labelled tabs in the lanes of their nodes, and as coloured bands behind the
+// other charts. The table of faults has the same labels. A fault without an effect has a hollow tab
+// and no band.
 const Bands = (() => {
-  const lanes = Math.min(4, d3.max(Data.faults, f => f.lane + 1) || 0);
-  const tabHeight = 13;
-  const top = lanes * (tabHeight + 1) + 6;
+  const tabHeight = 12;
+  const top = 8;
+  // More bands than this would hide a chart, so they appear only after zooming in.
+  const maxBands = 40;
 
-  const laneOf = f => Math.min(f.lane, lanes - 1);
   const look = f => f.colour + (f.ineffective ? " ineffective" : "");
   const title = f => `${f.label} ${f.kind}${f.ineffective ? " (no effect)" : ""}`;
   const within = (x, range) => Data.faults
@@ -14,31 +14,43 @@ const Bands = (() => {
     .filter(b => x(b.f.end) >= range[0] && x(b.f.start) <= range[1])
     .map(b => ({ ...b, width: Math.max(2, b.right - b.left) }));
 
-  function tabText({ f, width }, withKind) {
+  function tabText({ f, width }) {
     const long = title(f);
-    if (withKind && width > long.length * 5.8 + 8) return long;
-    if (width > f.label.length * 6.4 + 3) return f.label;
-    return width > 9 ? f.label[0] : "";
+    if (width > long.length * 5.8 + 8) return long;
+    return width > f.label.length * 6.4 + 3 ? f.label : "";
   }
 
-  function draw(g, x, range, bottom, withKind) {
-    const bands = within(x, range);
-    g.selectAll(null).data(bands.filter(b => !b.f.ineffective)).join("rect")
+  function draw(g, x, range, bottom) {
+    const bands = within(x, range).filter(b => !b.f.ineffective);
+    g.selectAll(null).data(bands.length > maxBands ? [] : bands).join("rect")
       .attr("class", b => "band " + b.f.colour)
       .attr("x", b => b.left).attr("width", b => b.width)
-      .attr("y", b => laneOf(b.f) * (tabHeight + 1) + 4)
-      .attr("height", b => bottom - laneOf(b.f) * (tabHeight + 1) - 4);
-    const tabs = g.selectAll(null).data(bands).join("g");
+      .attr("y", top).attr("height", bottom - top)
+      .append("title").text(b => `${title(b.f)}: ${b.f.description}`);
+  }
+
+  // The faults of one node. Those that overlap in time get different rows.
+  function lane(node) {
+    const ends = [];
+    const rows = new Map();
+    for (const f of Data.faults.filter(f => !f.lanes.length || f.lanes.includes(node))) {
+      const free = ends.findIndex(end => end <= f.start);
+      rows.set(f, free < 0 ? ends.length : free);
+      ends[rows.get(f)] = f.end;
+    }
+    return { rows, height: ends.length * (tabHeight + 1) };
+  }
+
+  function drawLane(g, x, range, { rows }, laneTop) {
+    const y = b => laneTop + rows.get(b.f) * (tabHeight + 1);
+    const tabs = g.selectAll(null).data(within(x, range).filter(b => rows.has(b.f))).join("g");
     tabs.append("rect")
       .attr("class", b => "tab " + look(b.f))
       .attr("x", b => b.left).attr("width", b => b.width)
-      .attr("y", b => laneOf(b.f) * (tabHeight + 1) + 4).attr("height", tabHeight).attr("rx", 2);
+      .attr("y", y).attr("height", tabHeight).attr("rx", 2);
     tabs.append("text")
       .attr("class", b => "tab-text " + look(b.f))
-      .attr("x", b => b.left + (b.width > 24 ? 4 : b.width / 2))
-      .attr("text-anchor", b => b.width > 24 ? "start" : "middle")
-      .attr("y", b => laneOf(b.f) * (tabHeight + 1) + 14)
-      .text(b => tabText(b, withKind));
+      .attr("x", b => b.left + 2).attr("y", b => y(b) + 10).text(tabText);
     tabs.append("title").text(b => `${title(b.f)}: ${b.f.description}`);
   }
 
@@ -57,5 +69,5 @@ const Bands = (() => {
     }
   }
 
-  return { top, draw, title, activeAt, hatches };
+  return { top, draw, lane, drawLane, title, activeAt, hatches };
 })();

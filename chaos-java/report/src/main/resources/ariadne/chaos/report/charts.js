@@ -44,7 +44,7 @@ const Charts = (() => {
       const size = { range, top: Bands.top, bottom, width, height };
       const background = chart.svg.append("g");
       Axes.time(background, x, range, Bands.top, bottom);
-      Bands.draw(background, x, range, bottom, chart === charts[0]);
+      if (chart.id !== "nodes") Bands.draw(background, x, range, bottom);
       chart.draw(chart.svg.append("g"), x, size, `url(#clip-${chart.id})`);
       Axes.phases(chart.svg.append("g"), x, size, !chart.hasLanes);
       chart.selection = chart.svg.append("rect").attr("class", "zoom-area").attr("y", 0)

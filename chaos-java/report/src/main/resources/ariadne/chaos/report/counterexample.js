@@ -63,7 +63,7 @@ const Counterexample = (() => {
   function drawLanes(drawing, found, width, open) {
     const narrow = width < 560;
     const rowHeight = narrow ? 66 : 58;
-    const left = 84 + 8 * Math.max(...found.operations.map(o => String(o.process).length));
+    const left = 20 + 8 * Math.max(...found.operations.map(o => o.client.length));
     const scale = timeScale(found.operations, [narrow ? 4 : left, width - (open ? 60 : 14)]);
     const { times, x, range } = scale;
     const rows = lanes(found.operations, x, narrow);
@@ -72,12 +72,12 @@ const Counterexample = (() => {
     const top = during ? Bands.top : 0;
     const bottom = rows.length * rowHeight + 16;
     size(drawing, width, top + bottom + 30);
-    if (during) Bands.draw(d3.select(drawing), x, range, top + bottom, true);
+    if (during) Bands.draw(d3.select(drawing), x, range, top + bottom);
     const svg = Svg.add(drawing, "g", { transform: `translate(0,${top})` });
     eventLines(svg, scale, bottom, width);
     if (!narrow) {
       rows.forEach(row => Svg.add(svg, "text", { class: "client", x: 0, y: y(row[0]) + 5 },
-        "process " + row[0].process));
+        row[0].client));
     }
     arrows(svg, found, x, y, width);
     bars(svg, found, scale, y, width, narrow);
@@ -108,7 +108,7 @@ const Counterexample = (() => {
   }
 
   const description = operations => byStart(operations)
-    .map(o => `process ${o.process}: ${o.text}, ${Format.outcomes[o.outcome]}`).join("; ");
+    .map(o => `${o.client}: ${o.text}, ${Format.outcomes[o.outcome]}`).join("; ");
 
   function eventLines(parent, { times, x }, bottom, width) {
     for (const t of times) {
@@ -140,7 +140,7 @@ const Counterexample = (() => {
       const mark = wrong ? "✕ " : ["", "failed: ", "indeterminate: "][o.outcome];
       const label = Svg.add(text, "tspan");
       if (o.node) Svg.add(text, "tspan", { class: "by" }, `, by ${o.node}`);
-      const prefix = (narrow ? `process ${o.process}: ` : "") + mark;
+      const prefix = (narrow && !o.text.startsWith(o.client) ? `${o.client}: ` : "") + mark;
       const minX = narrow ? 0 : range[0];
       const room = fit(text, label, prefix, o.text, width - 4 - minX);
       Svg.set(text, { x: Math.max(minX, Math.min(x(o.start), width - room - 4)) });

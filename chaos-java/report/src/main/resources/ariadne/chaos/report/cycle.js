@@ -32,7 +32,7 @@ const Cycle = (() => {
       const node = o.node ? `, ${o.node}` : "";
       y = paragraph(svg, "transaction", `${letter(from)}: ${o.text}`, y, room);
       const outcome = ["", ", failed", ", indeterminate"][o.outcome];
-      y = paragraph(svg, "by", `process ${o.process}${node}${outcome}`, y, room) + 8;
+      y = paragraph(svg, "by", `${o.client}${node}${outcome}`, y, room) + 8;
       const left = x(o.start);
       const right = o.end === null ? width - margin : Math.max(left + 3, x(o.end));
       const bar = Svg.add(svg, "g", { class: "operation " + Format.classes[o.outcome] });

@@ -1,25 +1,28 @@
-// A lane for each node: when it led, with its ballot, and when it was down.
+// A lane for each node: when it led, when it was down, and below that its faults.
 (() => {
-  const lane = 25;
+  const stateHeight = 20;
   const nodes = [...new Set([...Data.nodes, ...Data.leaderships.map(l => l.node),
     ...Data.down.map(d => d.node)])];
-  if (!Data.leaderships.length && !Data.down.length) return;
+  if (!Data.leaderships.length && !Data.down.length && !Data.faults.length) return;
 
   const hasLeaders = Data.leaderships.length > 0;
-  const middle = (node, size) => size.top + 6 + nodes.indexOf(node) * lane + lane / 2;
+  const lanes = nodes.map(Bands.lane);
+  const above = count => Bands.top + d3.sum(lanes.slice(0, count), l => stateHeight + l.height + 6);
+  const middle = node => above(nodes.indexOf(node)) + stateHeight / 2;
 
   function draw(g, x, size, clip) {
     g.selectAll(null).data(nodes).join("line").attr("class", "grid")
       .attr("x1", size.range[0]).attr("x2", size.range[1])
-      .attr("y1", n => middle(n, size)).attr("y2", n => middle(n, size));
+      .attr("y1", (_, i) => above(i) - 2).attr("y2", (_, i) => above(i) - 2);
     g.selectAll(null).data(nodes).join("text").attr("class", "ink").attr("text-anchor", "end")
-      .attr("x", size.range[0] - 7).attr("y", n => middle(n, size) + 4).text(n => n);
+      .attr("x", size.range[0] - 7).attr("y", n => middle(n) + 4).text(n => n);
     const inner = g.append("g").attr("clip-path", clip);
     const seen = s => x(s.end) >= size.range[0] && x(s.start) <= size.range[1];
     const left = s => Math.max(size.range[0], x(s.start));
     const width = s => Math.max(2, Math.min(size.range[1], x(s.end)) - left(s));
-    leads(inner, Data.leaderships.filter(seen), left, width, s => middle(s.node, size));
-    downs(inner, Data.down.filter(seen), left, width, s => middle(s.node, size));
+    lanes.forEach((lane, i) => Bands.drawLane(inner, x, size.range, lane, above(i) + stateHeight));
+    leads(inner, Data.leaderships.filter(seen), left, width, s => middle(s.node));
+    downs(inner, Data.down.filter(seen), left, width, s => middle(s.node));
   }
 
   function leads(g, spans, left, width, y) {
@@ -58,11 +61,11 @@
   Charts.add({
     id: "nodes",
     hasLanes: true,
-    title: hasLeaders ? "Leaders and nodes that were down" : "Nodes that were down",
-    note: (hasLeaders ? "solid: leader, with its ballot; " : "") + "hatched: down, as observed",
+    title: hasLeaders ? "Leaders and faults, by node" : "Faults, by node",
+    note: (hasLeaders ? "grey: leader, with its ballot; " : "") + "hatched: down, as observed",
     label: (hasLeaders ? `Leaders over time; terms: ${Data.leaderships.length}. ` : "")
       + `Nodes that were down over time; outages: ${Data.down.length}.`,
-    height: () => Bands.top + 12 + nodes.length * lane + 22,
+    height: () => above(nodes.length) + 22,
     draw,
     read
   });

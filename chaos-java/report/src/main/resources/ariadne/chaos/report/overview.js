@@ -52,19 +52,16 @@ const Overview = (() => {
     steps.push([Data.end, steps[steps.length - 1][1]]);
     Axes.time(svg.append("g"), x, range, Bands.top, bottom);
     svg.append("path").attr("class", "silhouette").attr("d", area(steps));
-    Bands.draw(svg.append("g"), x, range, bottom, true);
-    markCounterexample(bottom);
+    Bands.draw(svg.append("g"), x, range, bottom);
+    markIncidents(bottom);
     brush.extent([[range[0], 2], [range[1], bottom]]);
     brushGroup = svg.append("g").call(brush);
   }
 
-  // Marks the counterexample.
-  function markCounterexample(bottom) {
-    if (!Data.counterexample || !Data.counterexample.operations.length) return;
-    const at = x(d3.max(Data.counterexample.operations, o => o.start));
-    const text = svg.append("text").attr("class", "wrong-mark halo").attr("x", at)
-      .attr("y", bottom - 4).attr("text-anchor", "middle").text("✕");
-    text.append("title").text("Counterexample");
+  function markIncidents(bottom) {
+    svg.selectAll(null).data(Incidents.times).join("text").attr("class", "wrong-mark halo")
+      .attr("x", x).attr("y", bottom - 4).attr("text-anchor", "middle").text("✕")
+      .append("title").text((_, i) => `Incident ${i + 1}`);
   }
 
   function brushed(event) {

@@ -17,19 +17,6 @@ final class FaultBandTest {
   }
 
   @Test
-  void overlappingFaultsHaveDifferentLanes() {
-    List<FaultBand> bands =
-        FaultBand.of(
-            List.of(
-                fault("kill", 0, 30),
-                fault("clock", 10, 20),
-                fault("pause", 20, 40),
-                fault("kill", 30, 50)),
-            100);
-    assertThat(bands).extracting(FaultBand::lane).containsExactly(0, 1, 1, 0);
-  }
-
-  @Test
   void aFaultThatNeverEndedEndsWithTheRun() {
     List<FaultBand> bands = FaultBand.of(List.of(fault("partition", 10, OperationSpan.NEVER)), 100);
     assertThat(bands).extracting(FaultBand::endNanos).containsExactly(100L);

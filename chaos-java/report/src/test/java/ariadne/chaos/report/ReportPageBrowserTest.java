@@ -2,12 +2,15 @@ package ariadne.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.report.IncidentTimeline.IncidentView;
+import ariadne.chaos.report.TimelineEvent.EventRole;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
@@ -60,8 +63,8 @@ final class ReportPageBrowserTest {
     assertThat(count(dom, "class=\"points ")).isBetween(3, 5);
     assertThat(count(dom, "class=\"quantile ")).isEqualTo(3);
     assertThat(count(dom, "class=\"band "))
-        .as("four visible faults in five charts, and all eight in the strip")
-        .isEqualTo(4 * 5 + 8);
+        .as("four visible faults in four charts, and all eight in the strip")
+        .isEqualTo(4 * 4 + 8);
     assertThat(count(dom, "class=\"lead\"")).isEqualTo(2);
     assertThat(count(dom, "class=\"down ")).isEqualTo(2);
     assertThat(count(dom, "class=\"op ")).isGreaterThan(100);
@@ -78,8 +81,9 @@ final class ReportPageBrowserTest {
     FaultLook look = SampleReports.look("clock");
     List<FaultRecord> faults =
         List.of(
-            new FaultRecord("clock", "", "n1", List.of(), "", 0, 100_000_000, "", look, ""),
-            new FaultRecord("clock", "", "n2", List.of(), "", 0, 200_000_000, "undone", look, ""));
+            new FaultRecord("clock", "", "n1", List.of("n1"), "", 0, 100_000_000, "", look, ""),
+            new FaultRecord(
+                "clock", "", "n2", List.of("n2"), "", 0, 200_000_000, "undone", look, ""));
     TestRecord test = empty.test();
     ReportData page =
         new ReportData(
@@ -116,9 +120,62 @@ final class ReportPageBrowserTest {
     assertThat(dom).contains(">workload ends<", ">final reads begin<");
     assertThat(count(chart, "class=\"phase\"")).isEqualTo(2);
     assertThat(chart).contains(">leads 1.2.3<", "C1 clock: n1", "C2 clock (no effect): n2");
-    assertThat(count(chart, "class=\"band ")).isEqualTo(1);
+    assertThat(count(chart, "class=\"tab earth\"")).isEqualTo(1);
     assertThat(count(chart, "class=\"tab earth ineffective\"")).isEqualTo(1);
     assertThat(count(dom, "badge earth ineffective")).isEqualTo(1);
+  }
+
+  private static TimelineEvent line(long second, String node, String text, int series) {
+    long nanos = second * 1_000_000_000;
+    return new TimelineEvent(EventRole.LOG, List.of(node), nanos, nanos, text, 1, series);
+  }
+
+  @Test
+  void theIncidentTimelineIsWidenedSearchedAndPaged() throws Exception {
+    IncidentTimeline timeline =
+        new IncidentTimeline(
+            List.of("n1", "n2"),
+            "<b>two</b>",
+            List.of(
+                new IncidentView("<b>one</b>", 0, new TimeSpan(0, 5_000_000_000L), Set.of(1)),
+                new IncidentView(
+                    "two", 0, new TimeSpan(29_000_000_000L, 31_000_000_000L), Set.of(4))),
+            List.of(
+                line(1, "n2", "a1", 1),
+                line(2, "n2", "a2", 1),
+                line(3, "n1", "b", 2),
+                line(7, "n1", "c", 3),
+                line(30, "n1", "d</script><b>", 4)),
+            List.of(),
+            List.of());
+
+    String dom =
+        domOf(
+            withScript(
+                ReportPage.of(SampleReports.run(VerdictKind.INVALID), timeline),
+                """
+                const control = name => document.getElementById("incident-" + name);
+                const cells = () => [...document.querySelectorAll(".is-log > div")];
+                const seen = [];
+                const note = () => seen.push(cells().map(c => c.lastChild.data[0]).join(""));
+                const column = document.querySelector(".is-head").lastChild;
+                note();
+                const left = element => element.getBoundingClientRect().left;
+                seen.push(left(cells()[0]) === left(column));
+                document.querySelector(".event button").click();
+                note();
+                for (const name of ["reset", "widen", "widen", "next", "previous"]) {
+                  control(name).click();
+                  note();
+                }
+                control("search").value = "SCRIPT";
+                control("search").dispatchEvent(new Event("input"));
+                note();
+                seen.push(document.querySelectorAll("#incidents b").length);
+                document.body.dataset.seen = seen.join(" ");
+                """));
+
+    assertThat(body(dom)).contains("data-seen=\"a true aa a ab abc d a d 0\"");
   }
 
   @Test

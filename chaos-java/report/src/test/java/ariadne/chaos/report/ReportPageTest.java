@@ -104,7 +104,6 @@ final class ReportPageTest {
                     List.of(),
                     1,
                     List.of(new ElectedLeader(HOSTILE, 0)),
-                    List.of(new LogLine(1, HOSTILE, HOSTILE)),
                     new MessageDrawing(
                         List.of(new DrawnMessage(HOSTILE, HOSTILE, HOSTILE, 1, 2, HOSTILE, 1)),
                         HOSTILE))),

@@ -63,7 +63,6 @@ final class SampleReports {
             drawing.arrows(),
             drawing.historySize(),
             drawing.leaders(),
-            drawing.log(),
             new MessageDrawing(messages, "")));
   }
 

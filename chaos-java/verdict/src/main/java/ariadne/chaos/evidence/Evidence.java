@@ -67,4 +67,9 @@ public record Evidence(
   public Optional<NodeRun> runAt(String node, long nanos) {
     return runsOf(node).reversed().stream().filter(run -> run.startNanos() <= nanos).findFirst();
   }
+
+  /** When a node last acknowledged a write. */
+  public Optional<Long> lastWorkedNanos(String node) {
+    return runsOf(node).stream().flatMap(run -> run.lastWorkedNanos().stream()).max(Long::compare);
+  }
 }

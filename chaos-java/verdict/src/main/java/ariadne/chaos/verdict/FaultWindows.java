@@ -120,7 +120,8 @@ final class FaultWindows {
     return hits.stream()
         .filter(fault -> fault.endNanos() >= workedNanos)
         .min(
-            Comparator.comparing((InjectedFault fault) -> -hardness(fault.kind()))
+            Comparator.comparing(
+                    (InjectedFault fault) -> isOnlySlow(fault) ? 0 : -hardness(fault.kind()))
                 .thenComparing(InjectedFault::startNanos))
         .or(() -> hits.stream().min(mostLikelyFirst(node)));
   }
@@ -130,6 +131,10 @@ final class FaultWindows {
         .thenComparing(fault -> hardness(fault.kind()))
         .thenComparing(InjectedFault::startNanos)
         .reversed();
+  }
+
+  private static boolean isOnlySlow(InjectedFault fault) {
+    return fault.kind() == FaultKind.DISK && fault.diskErrors().isEmpty();
   }
 
   private static int hardness(FaultKind kind) {

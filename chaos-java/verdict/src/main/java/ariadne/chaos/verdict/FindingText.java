@@ -22,9 +22,13 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Words findings for people. No code reads these sentences back. */
 public record FindingText(Evidence evidence, Contract contract) {
+  private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[\\d;]*m");
+  private static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
   /** What was observed, and what the contract says or could say about it. */
   public String sentence(TestFinding finding) {
@@ -349,9 +353,7 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   /** Without colours and control codes: terminals, scripts and XML would obey them. */
   public static String plain(String text) {
-    return text.replaceAll("\\x1b\\[[\\d;]*m", "")
-        .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]", " ")
-        .strip();
+    return CONTROL.matcher(COLOUR.matcher(text).replaceAll("")).replaceAll(" ").strip();
   }
 
   private static String format(String pattern, Object... values) {

@@ -1,0 +1,86 @@
+package ariadne.chaos.incident;
+
+import ariadne.chaos.report.TimeSpan;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.stream.Stream;
+
+/**
+ * Failures that began at about the same time.
+ *
+ * @param sentence what was observed
+ * @param nodes on which it began
+ * @param onset from the beginning of its first failure to that of its last
+ * @param revealedNanos when a client or the lab first saw that something was wrong
+ * @param proof the observations that show it; never empty
+ */
+public record Incident(
+    IncidentKind kind,
+    String sentence,
+    List<String> nodes,
+    TimeSpan onset,
+    long revealedNanos,
+    List<IncidentStep> proof) {
+  private static final long LEAD_NANOS = 3_000_000_000L;
+  private static final long TAIL_NANOS = 1_000_000_000L;
+
+  /** What an incident consists of. */
+  public enum IncidentKind {
+    ANOMALIES,
+    NODE_FAILURE,
+    OUTAGE
+  }
+
+  /** How near an observation is to the cause. A final read only sees the aftermath. */
+  public enum Nearness {
+    AT_CAUSE,
+    POSSIBLE,
+    AFTERMATH
+  }
+
+  /** One observation. */
+  public record IncidentStep(List<String> nodes, long nanos, String text, Nearness nearness) {}
+
+  /** Something that a node did at one time. */
+  public static Incident ofNode(String node, long nanos, String sentence, String step) {
+    return new Incident(
+        IncidentKind.NODE_FAILURE,
+        sentence,
+        List.of(node),
+        new TimeSpan(nanos, nanos),
+        nanos,
+        List.of(new IncidentStep(List.of(node), nanos, step, Nearness.AT_CAUSE)));
+  }
+
+  /** A failure that shows only in the final state, so that its timeline covers the whole test. */
+  public static Incident untimed(String sentence, long workedNanos) {
+    return new Incident(
+        IncidentKind.NODE_FAILURE,
+        sentence + " It is unknown when this began.",
+        List.of(),
+        new TimeSpan(0, workedNanos),
+        workedNanos,
+        List.of(new IncidentStep(List.of(), workedNanos, "the workload ends", Nearness.AT_CAUSE)));
+  }
+
+  /** The whole proof, with what led up to it. */
+  public TimeSpan window() {
+    return around(proof.stream());
+  }
+
+  /** The part of the window in which the cause most likely lies. */
+  public TimeSpan causeWindow() {
+    return around(proof.stream().filter(it -> it.nearness() != Nearness.AFTERMATH));
+  }
+
+  private TimeSpan around(Stream<IncidentStep> steps) {
+    LongSummaryStatistics times = steps.mapToLong(IncidentStep::nanos).summaryStatistics();
+    times.accept(onset.startNanos());
+    times.accept(onset.endNanos());
+    return new TimeSpan(times.getMin() - LEAD_NANOS, times.getMax() + TAIL_NANOS);
+  }
+
+  public boolean includes(long nanos) {
+    return onset.startNanos() <= nanos && nanos <= onset.endNanos();
+  }
+}

@@ -1,0 +1,112 @@
+package ariadne.chaos.incident;
+
+import ariadne.chaos.incident.Incident.IncidentKind;
+import ariadne.chaos.incident.Incident.IncidentStep;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.report.TimelineEvent;
+import ariadne.chaos.report.TimelineEvent.EventRole;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the rows of an incident that fit on one screen. It knows no protocol: a row matters if it
+ * is near the proof, or if lines like it are rare in the rest of the test.
+ */
+final class KeyRows {
+  private static final int MAX_ROWS = 50;
+
+  /** A cause precedes its effect, so rows before an observation count as nearer. */
+  private static final double BEFORE = 0.4;
+
+  private final EventSeries series;
+  private final List<TimelineEvent> events;
+  private final Map<Long, Long> totals;
+
+  KeyRows(EventSeries series, List<TimelineEvent> events) {
+    this.series = series;
+    this.events = events;
+    totals = countByShape(events);
+  }
+
+  private Map<Long, Long> countByShape(List<TimelineEvent> some) {
+    return some.stream()
+        .collect(
+            Collectors.groupingBy(series::shape, Collectors.summingLong(TimelineEvent::count)));
+  }
+
+  /** The distance of a time span from the nearest observation that may be close to the cause. */
+  static double secondsFrom(Incident incident, long from, long to) {
+    double nearest = distance(incident.onset().startNanos(), from, to);
+    for (IncidentStep step : incident.proof()) {
+      double seconds = distance(step.nanos(), from, to);
+      nearest =
+          Math.min(
+              nearest,
+              switch (step.nearness()) {
+                case AT_CAUSE -> seconds;
+                case POSSIBLE -> 0.3 + 4 * seconds;
+                case AFTERMATH -> nearest;
+              });
+    }
+    return nearest;
+  }
+
+  private static double distance(long nanos, long from, long to) {
+    return Math.max(0, Math.max((double) (from - nanos), BEFORE * (nanos - to))) / 1e9;
+  }
+
+  /** The series to show first. */
+  Set<Integer> of(Incident incident) {
+    TimeSpan window = incident.window();
+    TimeSpan cause = incident.kind() == IncidentKind.ANOMALIES ? incident.causeWindow() : window;
+    List<TimelineEvent> rows =
+        new ArrayList<>(
+            TimelineEvent.folded(events.stream().filter(it -> it.overlaps(window)).toList()));
+    Map<Long, Long> here = countByShape(events.stream().filter(it -> it.overlaps(cause)).toList());
+    Map<Integer, Double> costs = new HashMap<>();
+    for (TimelineEvent row : rows) {
+      double seconds = secondsFrom(incident, row.nanos(), row.lastNanos());
+      // Between a write and the read that missed it, any crash may have done the damage.
+      boolean isSuspect =
+          row.role() == EventRole.STOP
+              && row.overlaps(cause)
+              && incident.onset().startNanos() < row.nanos()
+              && row.nanos() < incident.revealedNanos();
+      costs.put(row.series(), 0.5 + (isSuspect ? seconds / 10 : seconds));
+    }
+    rows.sort(Comparator.comparing(row -> costs.get(row.series())));
+    Map<List<Object>, Integer> ranks = new HashMap<>();
+    for (TimelineEvent row : rows) {
+      long shape = series.shape(row);
+      int rank = ranks.merge(List.of(shape, row.nodes()), 1, Integer::sum);
+      double share = (double) here.getOrDefault(shape, 0L) / totals.get(shape);
+      double weight =
+          switch (row.role()) {
+            case PROOF ->
+                incident.proof().stream().anyMatch(it -> it.nanos() == row.nanos()) ? 0 : 4;
+            case TRACE -> rank == 1 && share > 0.5 ? 0.001 : 0.5 * rank;
+            case STOP -> 0.25;
+            case FAULT, PROCESS -> 0.7;
+            case DETAIL -> 4; // The row of the fault also says when it ends.
+            case LOG ->
+                (0.8 + 0.2 * rank)
+                    * (1 - 0.7 * share)
+                    / (share > 0.5 ? Math.max(1, row.count() / 20.0) : 1);
+          };
+      // A talkative node must not crowd out the others.
+      int ofNode =
+          row.role() == EventRole.LOG ? ranks.merge(List.of(row.nodes()), 1, Integer::sum) : 0;
+      costs.put(row.series(), costs.get(row.series()) * weight * Math.max(1, ofNode / 15.0));
+    }
+    return rows.stream()
+        .map(TimelineEvent::series)
+        .sorted(Comparator.comparing(costs::get))
+        .limit(MAX_ROWS)
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,137 @@
+package ariadne.chaos.incident;
+
+import ariadne.chaos.incident.HistoryAnomaly.MissedWrite;
+import ariadne.checker.model.Action;
+import ariadne.checker.model.Call;
+import ariadne.checker.model.KeyHistory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Finds all acknowledged or observed writes that a later read of one register or set did not
+ * reflect. The checker stops at one counterexample for each key, which need not be the first.
+ */
+final class MissedWrites {
+  private final KeyHistory history;
+  private final List<Call> reads;
+  private final Map<Object, List<Call>> writers = new HashMap<>();
+  private final Map<Object, List<Call>> readers = new HashMap<>();
+
+  /** The writes that no read has missed yet, by their start. */
+  private final NavigableMap<Integer, Call> unmissed = new TreeMap<>();
+
+  MissedWrites(KeyHistory history) {
+    this.history = history;
+    reads =
+        history.calls().stream()
+            .filter(MissedWrites::observes)
+            .sorted(Comparator.comparingInt(Call::end))
+            .toList();
+    reads.forEach(
+        it -> readers.computeIfAbsent(it.valueBefore(), value -> new ArrayList<>()).add(it));
+    for (Call call : history.calls()) {
+      if (!call.action().isReadOnly()) {
+        writers.computeIfAbsent(call.valueAfter(), value -> new ArrayList<>()).add(call);
+        if (!call.isStartValue()) {
+          unmissed.put(call.start(), call);
+        }
+      }
+    }
+  }
+
+  private static boolean observes(Call call) {
+    return call.certain()
+        && !(call.action() instanceof Action.Write
+            || call.action() instanceof Action.Add
+            || call.action() instanceof Action.UnexplainedCas);
+  }
+
+  List<HistoryAnomaly> find() {
+    List<HistoryAnomaly> found = new ArrayList<>();
+    for (Call read : reads) {
+      boolean isSet = read.action() instanceof Action.ReadSet;
+      int after = isSet ? -1 : Math.min(writtenBy(read), read.start());
+      List<Call> missed =
+          unmissed.subMap(after, false, read.start(), true).values().stream()
+              .filter(write -> doneBy(write) < read.start() && !contains(read, write))
+              .toList();
+      missed.forEach(write -> unmissed.remove(write.start()));
+      if (isSet) {
+        missed.forEach(write -> found.add(anomaly(read, List.of(write))));
+      } else if (!missed.isEmpty()) {
+        found.add(anomaly(read, missed));
+      }
+    }
+    return found;
+  }
+
+  /** The place in the history by which the value of a read had certainly been written. */
+  private int writtenBy(Call read) {
+    return writers.getOrDefault(read.valueBefore(), List.of()).stream()
+        .filter(write -> write.start() < read.end())
+        .mapToInt(this::doneBy)
+        .max()
+        .orElse(read.valueBefore() == null ? -1 : Call.NEVER);
+  }
+
+  /** A write has taken effect once it is acknowledged, or a read has returned its unique value. */
+  private int doneBy(Call write) {
+    Object value = write.valueAfter();
+    if (value == null || writers.get(value).size() > 1 || !readers.containsKey(value)) {
+      return write.end();
+    }
+    return Math.clamp(readers.get(value).getFirst().end(), write.start(), write.end());
+  }
+
+  private static boolean contains(Call read, Call write) {
+    return read.action() instanceof Action.ReadSet set
+        && write.action() instanceof Action.Add add
+        && set.elements().contains(add.element());
+  }
+
+  /** The reads that returned what a write wrote. Those of a later write of that value are not. */
+  private List<Call> sightings(Call write) {
+    if (write.action() instanceof Action.Add) {
+      return reads.stream().filter(read -> contains(read, write)).toList();
+    }
+    int next =
+        writers.get(write.valueAfter()).stream()
+            .mapToInt(Call::start)
+            .filter(start -> start > write.end())
+            .min()
+            .orElse(Call.NEVER);
+    return readers.getOrDefault(write.valueAfter(), List.of()).stream()
+        .filter(read -> read.end() > write.start() && read.end() < next)
+        .toList();
+  }
+
+  private HistoryAnomaly anomaly(Call read, List<Call> writes) {
+    List<MissedWrite> missed = new ArrayList<>();
+    List<Call> proof = List.of(writes.getFirst(), read);
+    boolean survived = false;
+    for (Call write : writes) {
+      List<Call> sightings = sightings(write);
+      Map<List<String>, Call> byNode = new HashMap<>();
+      sightings.forEach(it -> byNode.putIfAbsent(HistoryAnomaly.nodes(it), it));
+      missed.add(new MissedWrite(write, List.copyOf(byNode.values())));
+      for (Call sighting : sightings) {
+        if (sighting.start() > read.end()) {
+          survived |= HistoryAnomaly.nodes(sighting).equals(HistoryAnomaly.nodes(read));
+        } else {
+          proof = List.of(write, sighting, read); // The database had everything up to this write.
+        }
+      }
+    }
+    // If the same node shows the write later, only this read went wrong.
+    boolean isStale = survived && !read.isLastRead();
+    String name =
+        HistoryIncidents.isDelete(writes.getLast()) ? HistoryIncidents.DELETED_KEY : "missed write";
+    return new HistoryAnomaly(
+        name, history.key(), isStale ? read : proof.getFirst(), read, proof, missed);
+  }
+}

@@ -1,0 +1,146 @@
+package ariadne.chaos.incident;
+
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.incident.Incident.IncidentKind;
+import ariadne.chaos.incident.Incident.IncidentStep;
+import ariadne.chaos.incident.Incident.Nearness;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.TestFinding;
+import ariadne.chaos.verdict.TestFinding.ExitBasis;
+import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.faults.FaultKind;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** The incidents that are no anomalies of the history: crashes, failed recoveries and outages. */
+public final class NodeIncidents {
+  /** Under changing faults, several elections in a row may take nearly as long. */
+  private static final long LONG_OUTAGE_NANOS = 10_000_000_000L;
+
+  private static final long STEP_NANOS = 100_000_000;
+
+  private NodeIncidents() {}
+
+  /** The incident of a finding about an exit or a recovery; otherwise empty. */
+  public static Optional<Incident> of(TestFinding finding, FindingText text) {
+    String name = FindingText.capitalized(text.name(finding));
+    if (finding.basis() instanceof ExitBasis(NodeRun run)) {
+      return Optional.of(
+          Incident.ofNode(
+              run.node(),
+              run.endNanos(),
+              "%s of %s at %s."
+                  .formatted(name, run.node(), ReportFormatter.time(run.endNanos(), 3)),
+              text.title(finding)));
+    } else if (!(finding.basis() instanceof ProbeBasis)) {
+      return Optional.empty();
+    }
+    String node = finding.nodes().getFirst();
+    Optional<Long> worked = text.evidence().lastWorkedNanos(node);
+    long since =
+        Math.min(
+            finding.nanos(),
+            worked.or(() -> finding.fault().map(InjectedFault::startNanos)).orElse(0L));
+    long healed = text.evidence().recovery().healedNanos();
+    List<IncidentStep> proof = new ArrayList<>();
+    worked.ifPresent(
+        it ->
+            proof.add(
+                new IncidentStep(
+                    List.of(node), it, "its last acknowledged write", Nearness.AT_CAUSE)));
+    proof.add(new IncidentStep(List.of(), healed, "the lab ends all faults", Nearness.AFTERMATH));
+    proof.add(
+        new IncidentStep(
+            finding.nodes(), finding.nanos(), "still unavailable", Nearness.AFTERMATH));
+    long until = Math.max(since, finding.fault().map(InjectedFault::endNanos).orElse(since));
+    return Optional.of(
+        new Incident(
+            IncidentKind.NODE_FAILURE,
+            "%s: %s acknowledged no write%s, and was still unavailable at %s."
+                .formatted(
+                    name,
+                    node,
+                    worked.map(it -> " after " + ReportFormatter.time(it, 3)).orElse(""),
+                    ReportFormatter.time(finding.nanos(), 1)),
+            finding.nodes(),
+            new TimeSpan(since, until),
+            finding.nanos(),
+            proof));
+  }
+
+  /** The long outages with a quorum. A node without known runs counts as running. */
+  public static List<Incident> outages(TestRecord test, List<NodeRun> runs) {
+    List<Silence> silences = new ArrayList<>(test.exercise().silences());
+    Silence total = longest(test, runs);
+    if (total.majorityNanos() >= LONG_OUTAGE_NANOS) {
+      silences.add(total);
+    }
+    List<Incident> outages = new ArrayList<>();
+    for (Silence silence : silences) {
+      long from = silence.startNanos();
+      if (outages.stream()
+          .allMatch(it -> it.onset().overlapNanos(from, from + silence.lengthNanos()) == 0)) {
+        outages.add(outage(silence));
+      }
+    }
+    return outages;
+  }
+
+  /** The longest time without any success, if it had a quorum for a second. */
+  public static Optional<Incident> longestOutage(TestRecord test, List<NodeRun> runs) {
+    return Optional.of(longest(test, runs))
+        .filter(it -> it.majorityNanos() >= 1_000_000_000L)
+        .map(NodeIncidents::outage);
+  }
+
+  private static Silence longest(TestRecord test, List<NodeRun> runs) {
+    TimeSpan span = test.unavailable();
+    long steps =
+        LongStream.range(0, span.lengthNanos() / STEP_NANOS)
+            .filter(step -> hasQuorum(test, runs, span.startNanos() + step * STEP_NANOS))
+            .count();
+    return new Silence("operation", span.startNanos(), span.lengthNanos(), steps * STEP_NANOS);
+  }
+
+  /** Whether a majority of the nodes ran without a fault, apart from clock skew. */
+  private static boolean hasQuorum(TestRecord test, List<NodeRun> runs, long nanos) {
+    Set<String> disturbed =
+        test.faults().stream()
+            .filter(it -> it.startNanos() <= nanos && nanos <= it.endNanos())
+            .filter(it -> !it.kind().equals(FaultKind.CLOCK.label()))
+            .flatMap(it -> (it.lanes().isEmpty() ? test.nodes() : it.lanes()).stream())
+            .collect(Collectors.toCollection(HashSet::new));
+    Set<String> down =
+        runs.stream().map(NodeRun::node).collect(Collectors.toCollection(HashSet::new));
+    runs.stream()
+        .filter(it -> it.startNanos() <= nanos && nanos <= it.endNanos())
+        .map(NodeRun::node)
+        .forEach(down::remove);
+    disturbed.addAll(down);
+    return 2 * disturbed.size() < test.nodes().size();
+  }
+
+  private static Incident outage(Silence silence) {
+    long from = silence.startNanos();
+    long to = from + silence.lengthNanos();
+    return new Incident(
+        IncidentKind.OUTAGE,
+        "Outage from " + ReportFormatter.time(from, 3) + ": " + silence.words() + ".",
+        List.of(),
+        new TimeSpan(from, to),
+        from,
+        List.of(
+            new IncidentStep(List.of(), from, "the outage begins", Nearness.AT_CAUSE),
+            new IncidentStep(List.of(), to, "the outage or the workload ends", Nearness.AT_CAUSE)));
+  }
+}

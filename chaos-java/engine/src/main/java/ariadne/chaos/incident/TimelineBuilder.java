@@ -1,0 +1,266 @@
+package ariadne.chaos.incident;
+
+import ariadne.chaos.incident.Incident.IncidentKind;
+import ariadne.chaos.incident.LogDigest.TraceTally;
+import ariadne.chaos.incident.TimedLog.LogTimeSource;
+import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.NodeLog;
+import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.IncidentTimeline.IncidentView;
+import ariadne.chaos.report.IncidentTimeline.LoggedTrace;
+import ariadne.chaos.report.NodeFacts;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
+import ariadne.chaos.report.NodeFacts.ProcessRow;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.report.TimelineEvent;
+import ariadne.chaos.report.TimelineEvent.EventRole;
+import ariadne.faults.FaultKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Builds the timeline of one test from its directory. The lab and the Jepsen suite share it. */
+public final class TimelineBuilder {
+  private static final int LOG_PAGE_BYTES = 1_800_000;
+  private static final int MAX_INCIDENTS = 50;
+  private static final int MAX_TRACES = 40;
+
+  private final TestRecord test;
+  private final NodeFacts facts;
+  private final List<TimedLog> logs = new ArrayList<>();
+  private final Map<String, List<MeasuredOffset>> offsets = new HashMap<>();
+  private final EventSeries series = new EventSeries();
+  private final List<TraceTally> traces = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+
+  /** How many of each thing were left out. */
+  private final Map<String, Long> omitted = new LinkedHashMap<>();
+
+  private long longLines;
+
+  /**
+   * @param clocks what is known of the nodes' clocks
+   */
+  public TimelineBuilder(
+      Path directory, TestRecord test, NodeFacts facts, List<MeasuredOffset> clocks) {
+    this.test = test;
+    this.facts = facts;
+    for (String node : test.nodes()) {
+      List<MeasuredOffset> clock =
+          clocks.stream()
+              .filter(it -> it.node().equals(node))
+              .sorted(Comparator.comparingLong(MeasuredOffset::timeNanos))
+              .toList();
+      offsets.put(node, clock);
+      try {
+        List<Path> files = new ArrayList<>(LogCopier.copies(directory.resolve(node)));
+        files.addFirst(NodeLog.of(directory, node).file());
+        for (Path file : files) {
+          if (file.toFile().length() > 0) {
+            logs.add(TimedLog.of(node, file, test, clock));
+          }
+        }
+      } catch (IOException e) {
+        unreadable(node, e);
+      }
+    }
+  }
+
+  private void unreadable(String node, IOException e) {
+    notes.add("A log of " + node + " can't be read: " + LogDigest.plain(e.toString()) + ".");
+  }
+
+  /** The incident of a log line that fails the test, such as a declared crash. */
+  public Incident logged(String node, String line) throws IOException {
+    Optional<TimedLog> log = logs.stream().filter(it -> it.node().equals(node)).findFirst();
+    Optional<Long> nanos = log.isPresent() ? log.get().timeOf(line) : Optional.empty();
+    return Incident.ofNode(
+        node,
+        nanos.orElse(test.workedNanos()),
+        node + " reported: " + LogDigest.plain(line),
+        nanos.isPresent()
+            ? "this line fails the test"
+            : "the workload ends; the time of that report is unknown");
+  }
+
+  /** Reads the logs. Call it only once. */
+  public IncidentTimeline build(TestIncidents all) {
+    List<Incident> incidents = all.all().stream().limit(MAX_INCIDENTS).toList();
+    omitted.put("later incident", (long) all.all().size() - incidents.size());
+    test.faults().forEach(this::addFault);
+    facts.processes().forEach(this::addProcess);
+    logs.forEach(log -> addLog(log, incidents));
+    incidents.stream()
+        .flatMap(it -> it.proof().stream())
+        .forEach(
+            step ->
+                series.add(
+                    EventRole.PROOF,
+                    step.nodes().stream().filter(test.nodes()::contains).toList(),
+                    step.nanos(),
+                    step.nanos(),
+                    step.text()));
+    List<TimelineEvent> events = series.inOrder();
+    KeyRows keyRows = new KeyRows(series, events);
+    List<IncidentView> views =
+        incidents.stream()
+            .map(
+                it ->
+                    new IncidentView(
+                        it.sentence(), it.onset().startNanos(), it.window(), keyRows.of(it)))
+            .toList();
+    List<LoggedTrace> listed = listTraces(incidents);
+    addNotes();
+    return new IncidentTimeline(test.nodes(), all.summary(), views, events, listed, notes);
+  }
+
+  private void addFault(FaultRecord fault) {
+    long end = Math.max(fault.startNanos(), fault.endNanos());
+    String name = fault.kind() + " " + fault.target();
+    if (fault.notReal().isEmpty()) {
+      series.add(
+          fault.nodes().isEmpty() ? EventRole.FAULT : EventRole.STOP,
+          fault.lanes(),
+          fault.startNanos(),
+          end,
+          name + ", until " + ReportFormatter.time(end, 3));
+      series.add(EventRole.DETAIL, fault.lanes(), end, end, "end of " + fault.kind());
+    } else {
+      series.add(EventRole.DETAIL, fault.lanes(), fault.startNanos(), end, "no effect: " + name);
+    }
+  }
+
+  private void addProcess(ProcessRow process) {
+    List<String> node = List.of(process.node());
+    series.add(
+        EventRole.PROCESS, node, process.startNanos(), process.startNanos(), "process starts");
+    process
+        .endNanos()
+        .ifPresent(
+            end -> {
+              boolean isOfFault =
+                  test.faults().stream()
+                      .anyMatch(
+                          it ->
+                              it.nodes().contains(process.node())
+                                  && it.startNanos() <= end
+                                  && end <= it.endNanos());
+              series.add(
+                  isOfFault ? EventRole.DETAIL : EventRole.PROCESS,
+                  node,
+                  end,
+                  end,
+                  process.ending());
+            });
+  }
+
+  private void addLog(TimedLog log, List<Incident> incidents) {
+    NavigableSet<Long> starts =
+        facts.processes().stream()
+            .filter(it -> it.node().equals(log.node()))
+            .map(ProcessRow::startNanos)
+            .collect(Collectors.toCollection(TreeSet::new));
+    try (LogDigest scan = new LogDigest(log, incidents, LOG_PAGE_BYTES / logs.size())) {
+      List<LogDigest.ScannedLine> lines = scan.read();
+      if (log.source() == LogTimeSource.RECORDED) {
+        List<FaultRecord> skews =
+            test.faults().stream()
+                .filter(
+                    it ->
+                        it.kind().equals(FaultKind.CLOCK.label())
+                            && it.lanes().contains(log.node()))
+                .toList();
+        new LateStamps(test.start(), skews, offsets.get(log.node())).correct(lines);
+      }
+      series.addLog(log.node(), lines, starts);
+      traces.addAll(scan.traces());
+      omitted.merge("stack trace", scan.unreadTraces(), Long::sum);
+      if (!incidents.isEmpty()) {
+        omitted.merge("log line", scan.omittedLines(), Long::sum);
+        longLines += scan.longLines();
+      }
+    } catch (IOException e) {
+      unreadable(log.node(), e);
+    }
+  }
+
+  private List<LoggedTrace> listTraces(List<Incident> incidents) {
+    traces.sort(Comparator.comparingLong(it -> it.nanos));
+    Map<Long, Long> firstOnAnyNode = new HashMap<>();
+    List<LoggedTrace> all = new ArrayList<>();
+    for (TraceTally it : traces) {
+      long first = firstOnAnyNode.computeIfAbsent(it.shape, shape -> it.nanos);
+      boolean isNew = !incidents.isEmpty() && isNew(it, first, incidents.getFirst());
+      all.add(
+          new LoggedTrace(
+              it.node, it.trace.message(), it.trace.source(), it.count, it.nanos, it.text, isNew));
+    }
+    // Of the new ones, the one nearest to a crash or a wrong response comes first.
+    all.sort(
+        Comparator.comparingLong(
+            it ->
+                it.isNew()
+                    ? Math.abs(it.nanos() - incidents.getFirst().revealedNanos())
+                    : Long.MAX_VALUE));
+    omitted.merge(
+        "stack trace",
+        all.stream().skip(MAX_TRACES).mapToLong(LoggedTrace::count).sum(),
+        Long::sum);
+    return all.stream().limit(MAX_TRACES).toList();
+  }
+
+  /** Traces from before the workload are routine. So are broken connections, unless a node dies. */
+  private static boolean isNew(TraceTally tally, long firstOnAnyNode, Incident incident) {
+    TimeSpan window = incident.window();
+    boolean isFatal =
+        incident.kind() == IncidentKind.NODE_FAILURE
+            && incident.nodes().contains(tally.node)
+            && Math.abs(incident.revealedNanos() - tally.nanos) < 1_000_000_000L;
+    return isFatal
+        || (firstOnAnyNode >= Math.max(0, window.startNanos())
+            && tally.nanos <= window.endNanos()
+            && !tally.trace.isOfConnection());
+  }
+
+  private void addNotes() {
+    note(
+        LogTimeSource.TIMESTAMPS,
+        "The log times of %s are estimates, from their own timestamps and the known clock"
+            + " offsets.");
+    note(
+        LogTimeSource.POSITION,
+        "The log times of %s are rough estimates: lines without a recognized date are spread evenly"
+            + " over the test.");
+    List<String> parts =
+        omitted.entrySet().stream()
+            .filter(it -> it.getValue() > 0)
+            .map(it -> ReportFormatter.counted(it.getValue(), it.getKey()))
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (longLines > 0) {
+      parts.add("the rest of " + ReportFormatter.counted(longLines, "long line"));
+    }
+    if (!parts.isEmpty()) {
+      notes.add("Left out: " + ReportFormatter.listed(parts) + ". The log files are complete.");
+    }
+  }
+
+  private void note(LogTimeSource source, String pattern) {
+    List<String> nodes =
+        logs.stream().filter(it -> it.source() == source).map(TimedLog::node).distinct().toList();
+    if (!nodes.isEmpty()) {
+      notes.add(pattern.formatted(ReportFormatter.listed(nodes)));
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package ariadne.chaos.incident;
+
+import static ariadne.chaos.analysis.TestFixture.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.checker.model.Calls;
+import ariadne.checker.model.KeyHistory;
+import ariadne.checker.model.SequentialModel;
+import ariadne.faults.FaultKind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+final class TestIncidentsTest {
+  private static TestIncidents of(TestFixture run) {
+    return run.result(Path.of("store")).incidents();
+  }
+
+  private static TestFixture losses() {
+    return TestFixture.of("register")
+        .ok(1, "n1", "write", 1, "1")
+        .ok(5, "n2", "write", 2, "2")
+        .ok(6, "n2", "write", 3, "3")
+        .ok(15, "n3", "write", 1, "4")
+        .ok(16, "n3", "read", 1, "4")
+        .ok(21, "n1", "read", 1, "1")
+        .ok(22, "n1", "read", 2, "nil")
+        .ok(23, "n1", "read", 3, "nil");
+  }
+
+  @Test
+  void lossesOfAllKeysAreGroupedByTheTimeOfTheirWrites() {
+    TestIncidents incidents = of(losses());
+
+    assertThat(incidents.all())
+        .extracting(Incident::sentence)
+        .containsExactly(
+            "Missed write from 5.000 s to 6.000 s: reads on n1 missed 2 writes on 2 keys,"
+                + " acknowledged by n2. No read ever returned any of those writes.",
+            "Missed write at 15.000 s: reads on n1 missed 1 write on 1 key, acknowledged by n3."
+                + " Other reads on n3 returned it.");
+    assertThat(incidents.all().getFirst().window().startNanos()).isLessThan(4 * SECOND);
+    assertThat(incidents.summary()).contains("2 incidents", "3 writes on 3 keys");
+  }
+
+  @Test
+  void aStaleReadBeginsAtTheReadIfItsWriteSurvived() {
+    TestFixture run =
+        TestFixture.of("set").ok(1, "n1", "add", 1, "5").ok(9, "n2", "read", 1, "#{}");
+    assertThat(of(run).all().getFirst().onset().startNanos() / SECOND).isEqualTo(1);
+
+    run.ok(21, "n2", "read", 1, "#{5}");
+    assertThat(of(run).all().getFirst().onset().startNanos() / SECOND).isEqualTo(9);
+  }
+
+  @Test
+  void divergedReplicasBeginAtTheWriteThatOnlyOneHas() {
+    Op write = Op.invoke(9, "write", 1L, 2L, 12 * SECOND);
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "1")
+            .with(write, write.info("timeout", 13 * SECOND))
+            .ok(21, "n1", "read", 1, "2")
+            .ok(22, "n2", "read", 1, "1");
+
+    assertThat(of(run).all()).singleElement().matches(it -> it.includes(13 * SECOND));
+    assertThat(run.result(Path.of("store")).passesWithLag()).isFalse();
+  }
+
+  @Test
+  void theIncidentOfALossIsNotAnEarlierStaleRead() {
+    JudgedTest test =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "1")
+            .ok(2, "n2", "read", 1, "nil")
+            .ok(15, "n1", "write", 1, "2")
+            .ok(21, "n1", "read", 1, "1")
+            .result(Path.of("store"));
+
+    assertThat(test.incidentOf(test.findings().getFirst())).contains(test.incidents().all().get(1));
+    assertThat(test.incidents().summary()).endsWith("is in incident 2.");
+  }
+
+  @Test
+  void aLinearizableHistoryHasNoMissedWrite() {
+    for (int seed = 0; seed < 300; seed++) {
+      for (KeyHistory key :
+          Calls.byKey(linearizable(new Random(seed)), SequentialModel.CAS_REGISTER)) {
+        assertThat(new MissedWrites(key).find()).as("seed " + seed).isEmpty();
+      }
+    }
+  }
+
+  /** Each of five clients invokes, takes effect and returns in three separate steps. */
+  private static History linearizable(Random random) {
+    List<Op> ops = new ArrayList<>();
+    Op[] open = new Op[5];
+    Object value = null;
+    for (long time = 0; time < 150; time++) {
+      int client = random.nextInt(open.length);
+      Op op = open[client];
+      if (op == null) {
+        boolean writes = random.nextBoolean();
+        Long written = writes && random.nextInt(5) > 0 ? Long.valueOf(random.nextInt(20)) : null;
+        open[client] = Op.invoke(time, writes ? "write" : "read", 1L, written, time);
+        ops.add(open[client]);
+      } else if (op.type() == OpType.INVOKE) {
+        value = op.f().equals("write") ? op.value() : value;
+        open[client] = random.nextInt(9) == 0 ? op.info("timeout", time) : op.ok(value, time);
+      } else {
+        ops.add(op.withTime(time));
+        open[client] = null;
+      }
+    }
+    return History.of(ops);
+  }
+
+  @Test
+  void otherWorkloadsCrashesAndOutagesAreIncidents() {
+    assertThat(of(TestFixture.valid()).all()).isEmpty();
+    assertThat(of(TestFixture.missedUpdate().crashed("gap").thatWasSilent(0.5)).all())
+        .extracting(it -> it.sentence().replaceFirst(":.*", ""))
+        .containsExactly(
+            "Lost update at 4.000 s", "Crash of n2 at 9.000 s.", "Outage from 3.000 s");
+  }
+
+  @Test
+  void aProofWithOnlyACulpritHasItsTime() {
+    assertThat(
+            of(TestFixture.of("bank")
+                    .ok(1, "n1", "read", 1, "{0 5}")
+                    .ok(2, "n2", "read", 1, "{0 6}"))
+                .all())
+        .singleElement()
+        .matches(it -> it.sentence().startsWith("Wrong balance at 2.000 s"));
+  }
+
+  @Test
+  void anOutageWithoutAQuorumIsNoIncident() {
+    TestRecord usual = TestFixture.valid().result(Path.of("store")).test();
+    FaultRecord one = TestFixture.fault("kill", "n1", 0, 15, "");
+    TestRecord test =
+        new TestRecord(
+            usual.start(),
+            usual.workedNanos(),
+            "",
+            usual.nodes(),
+            List.of(one),
+            List.of(),
+            List.of(),
+            List.of(),
+            new TimeSpan(0, 15 * SECOND),
+            usual.exercise());
+
+    assertThat(NodeIncidents.outages(test, List.of())).hasSize(1);
+    assertThat(NodeIncidents.outages(test, List.of(TestFixture.exit(1, "")))).isEmpty();
+    assertThat(
+            NodeIncidents.outages(
+                test.withFaults(List.of(one, TestFixture.fault("pause", "n2", 0, 8, ""))),
+                List.of()))
+        .isEmpty();
+  }
+
+  @Test
+  void aKindOfFaultIsSuggestedOnlyIfItPrecedesEveryIncident() {
+    TestIncidents incidents = of(losses());
+    InjectedFault first = clock("n2", 4);
+
+    assertThat(incidents.allFollow(FaultKind.CLOCK, List.of(first, clock("n3", 14)))).isTrue();
+    assertThat(incidents.allFollow(FaultKind.CLOCK, List.of(first, clock("n1", 14)))).isFalse();
+    assertThat(incidents.allFollow(FaultKind.CLOCK, List.of(first, clock("n3", 17)))).isFalse();
+  }
+
+  private static InjectedFault clock(String node, long second) {
+    return new InjectedFault(
+        FaultKind.CLOCK, List.of(node), second * SECOND, (second + 2) * SECOND, "", "", List.of());
+  }
+}

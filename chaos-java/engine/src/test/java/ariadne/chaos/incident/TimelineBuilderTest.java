@@ -1,0 +1,187 @@
+package ariadne.chaos.incident;
+
+import static ariadne.chaos.analysis.TestFixture.SECOND;
+import static ariadne.chaos.incident.TimelineFixture.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
+import ariadne.chaos.report.TimelineEvent;
+import ariadne.chaos.results.StoreDirectory;
+import ariadne.chaos.results.TestFiles;
+import ariadne.chaos.terminal.RunCaveats;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TimelineBuilderTest {
+  @TempDir private Path directory;
+  private TimelineFixture logs;
+
+  @BeforeEach
+  void createLogs() {
+    logs = new TimelineFixture(directory);
+  }
+
+  @Test
+  void recordedTimesDecideTheOrderWhateverTheLinesSay() throws IOException {
+    IncidentTimeline timeline =
+        logs.log(9.1, "n1", "2031-01-01T00:00:00.000Z asks")
+            .log(9.2, "n2", "I0102 03:04:05 \033[31mgrants\007")
+            .log(9.3, "n1", "[2020-01-01 00:00:00,000] wins")
+            .log(9.4, "n2", "lease until 2020-01-01 00:00:00 ends")
+            .build();
+
+    assertThat(rows(timeline))
+        .extracting(TimelineEvent::text)
+        .containsExactly(
+            "asks", "I0102 03:04:05 grants", "wins", "lease until 2020-01-01 00:00:00 ends");
+    assertThat(timeline.notes()).isEmpty();
+  }
+
+  @Test
+  void aLineThatWasNoticedLateMovesBackOnlyIfItsClockIsKnown() throws IOException {
+    logs.log(1.501, "n1", TestFixture.START.plusMillis(1500) + " prompt");
+    logs.log(9.3, "n1", TestFixture.START.plusMillis(69_100) + " late and skewed");
+    logs.log(9.2, "n2", TestFixture.START.plusMillis(8_900) + " always behind");
+
+    assertThat(rows(logs.build(new MeasuredOffset("n1", 5 * SECOND, 60_000))))
+        .extracting(it -> it.nanos() / 1_000_000)
+        .containsExactly(1501L, 9100L, 9200L);
+  }
+
+  @Test
+  void repetitionsAndBurstsAreFoldedButAFewDifferentNumbersAreNot() throws IOException {
+    logs.log(8, "n1", "votes for n1 in term 60").log(8.2, "n1", "votes for n3 in term 60");
+    logs.log(8.3, "n1", "no leader").log(8.9, "n1", "no leader").log(12, "n1", "no leader");
+    IntStream.range(0, 1000).forEach(i -> logs.log(9 + i / 1e3, "n2", "installs " + i));
+
+    assertThat(rows(logs.build()))
+        .extracting(it -> it.count() + " " + it.text())
+        .containsExactly(
+            "1 votes for n1 in term 60",
+            "1 votes for n3 in term 60",
+            "2 no leader",
+            "1000 installs 0",
+            "1 no leader");
+  }
+
+  @Test
+  void aRareLineIsShownBeforeNearerRoutineLines() throws IOException {
+    for (int i = 0; i < 2000; i++) {
+      logs.log(i / 50.0, "n1", "routine " + "x".repeat(1 + i % 40) + " " + i);
+    }
+    IncidentTimeline timeline = logs.log(8.5, "n2", "forgets").build();
+
+    Set<Integer> key = timeline.incidents().getFirst().keySeries();
+    assertThat(key).hasSizeLessThan(55);
+    assertThat(rows(timeline))
+        .filteredOn(it -> key.contains(it.series()) && it.nanos() < 8.6e9)
+        .extracting(TimelineEvent::text)
+        .containsExactly("forgets");
+  }
+
+  /** The forms of etcd, Redis, NATS, Kafka, RabbitMQ, PostgreSQL, ZooKeeper and MariaDB. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"level\":\"info\",\"ts\":\"2026-11-23T12:00:01.250Z\",\"msg\":\"elected\"}",
+        "{\"level\":\"info\",\"ts\":\"2026-11-23T13:00:01.250+0100\",\"msg\":\"elected\"}",
+        "2171:M 23 Nov 2026 12:00:01.250 # elected",
+        "[2171] 2026/11/23 12:00:01.250000 [INF] elected",
+        "[2026-11-23 12:00:01,250] INFO elected (kafka.server)",
+        "2026-11-23 10:00:01.250000-02:00 [info] <0.9.0> elected",
+        "2026-11-23 12:00:01.250 UTC [71] LOG:  elected",
+        "2026-11-23 12:00:01,250 [myid:1] - INFO  elected",
+      })
+  void withoutARecordTheTimestampsAreEstimates(String line) throws IOException {
+    Files.writeString(logs.file("n1"), line);
+
+    IncidentTimeline timeline = logs.build();
+
+    assertThat(rows(timeline)).extracting(TimelineEvent::nanos).containsExactly(1_250_000_000L);
+    assertThat(timeline.notes()).singleElement().asString().contains("n1 are estimates");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-60, 60})
+  void anEstimateUndoesAClockStep(int step) throws IOException {
+    Files.write(
+        logs.file("n1"),
+        Stream.of(1, 5 + step, 9)
+            .map(it -> TestFixture.START.plusSeconds(it) + " at " + it)
+            .toList());
+
+    IncidentTimeline timeline =
+        logs.build(
+            new MeasuredOffset("n1", 3 * SECOND, 0),
+            new MeasuredOffset("n1", 4 * SECOND, step * 1000L),
+            new MeasuredOffset("n1", 7 * SECOND, step * 1000L),
+            new MeasuredOffset("n1", 8 * SECOND, 0));
+
+    assertThat(rows(timeline)).extracting(it -> it.nanos() / SECOND).containsExactly(1L, 5L, 9L);
+  }
+
+  @Test
+  void aLogWithoutAnyTimesSaysSo() throws IOException {
+    Files.writeString(logs.file("n2"), "one\ntwo\n");
+
+    assertThat(logs.build().notes()).singleElement().asString().contains("n2 are rough estimates");
+  }
+
+  @Test
+  void aDeclaredCrashHasTheTimeOfItsLine() throws IOException {
+    logs.log(1, "n1", "FATAL y").log(4, "n1", "FATAL é");
+
+    assertThat(logs.builder().logged("n1", "FATAL é").revealedNanos()).isEqualTo(4 * SECOND);
+  }
+
+  @Test
+  void hugeLogsKeepTheRareLineAndGiveASmallPage() throws IOException {
+    StoreDirectory store =
+        StoreDirectory.create(directory, "test", LocalDateTime.of(2026, 1, 1, 0, 0));
+    directory = store.path();
+    createLogs();
+    Random random = new Random(1);
+    for (int i = 0; i < 40_000; i++) {
+      logs.log(i / 4e3, "n1", i == 19_000 ? "the rare line" : "request " + i);
+      logs.log(
+          i / 4e3, "n2", "<".repeat(100) + Character.toString(0x4e00 + random.nextInt(20_000)));
+    }
+    logs.log(5, "n3", "</script>".repeat(1_200_000)).log(5.1, "n3", "after it").write();
+
+    TestFiles files = new TestFiles(TestFixture.PLAN, store);
+    JudgedTest test = TestFixture.stale().result(directory);
+    files.write(test.recorded());
+    IncidentTimeline timeline = files.write(test, RunCaveats.NONE);
+
+    assertThat(rows(timeline))
+        .extracting(TimelineEvent::text)
+        .contains("the rare line", "after it");
+    assertThat(
+            rows(timeline).stream()
+                .filter(it -> it.text().startsWith("request"))
+                .mapToLong(TimelineEvent::count)
+                .sum())
+        .isEqualTo(39_999);
+    assertThat(Files.size(directory.resolve("index.html"))).isLessThan(3_000_000);
+    assertThat(directory.resolve("index.html"))
+        .content()
+        .contains("log lines and the rest of 1 long line")
+        .doesNotContain("</script></script>");
+    assertThat(Files.readAllLines(directory.resolve("timeline.txt")).subList(0, 62))
+        .anyMatch(it -> it.endsWith("the rare line"));
+  }
+}

@@ -1,0 +1,83 @@
+package ariadne.chaos.report;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What happened on the nodes around each incident of a test.
+ *
+ * @param summary how many incidents there were, and what they share
+ * @param incidents failures in the order of time, and then other incidents
+ * @param events in the order of time
+ * @param traces the new ones first, and otherwise in the order of time
+ * @param notes which times are estimates, and what was left out
+ */
+public record IncidentTimeline(
+    List<String> nodes,
+    String summary,
+    List<IncidentView> incidents,
+    List<TimelineEvent> events,
+    List<LoggedTrace> traces,
+    List<String> notes) {
+  public static final String TEXT_FILE = "timeline.txt";
+  public static final IncidentTimeline NONE = missing("");
+
+  /** A timeline that only says why it is empty. */
+  public static IncidentTimeline missing(String reason) {
+    return new IncidentTimeline(List.of(), reason, List.of(), List.of(), List.of(), List.of());
+  }
+
+  /**
+   * One incident.
+   *
+   * @param nanos when it began
+   * @param window includes what led up to it
+   * @param keySeries the series of the window that are shown first
+   */
+  public record IncidentView(
+      String sentence, long nanos, TimeSpan window, Set<Integer> keySeries) {}
+
+  /**
+   * A distinct stack trace or panic of one node.
+   *
+   * @param source file and line; empty if the trace names none
+   * @param text the beginning of its first occurrence
+   * @param isNew whether it first occurred at the first incident
+   */
+  public record LoggedTrace(
+      String node,
+      String message,
+      String source,
+      long count,
+      long nanos,
+      String text,
+      boolean isNew) {
+    public String sentence() {
+      return "%s %s %s%s: %s"
+          .formatted(
+              node,
+              count == 1 ? "at" : ReportFormatter.counted(count, "time") + " from",
+              ReportFormatter.time(nanos, 3),
+              source.isEmpty() ? "" : ", in " + source,
+              message);
+    }
+  }
+
+  /** The new traces for a terminal, and how many others there are. */
+  public List<String> traceLines() {
+    Set<String> sources = new HashSet<>();
+    List<String> lines = new ArrayList<>();
+    for (LoggedTrace trace : traces) {
+      if (trace.isNew && lines.size() < 2 && sources.add(trace.source)) {
+        lines.add(trace.sentence());
+      }
+    }
+    if (traces.size() > lines.size()) {
+      lines.add(
+          "the report lists " + ReportFormatter.counted(traces.size(), "distinct stack trace"));
+    }
+    return lines;
+  }
+}

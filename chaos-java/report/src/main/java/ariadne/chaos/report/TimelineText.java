@@ -1,0 +1,98 @@
+package ariadne.chaos.report;
+
+import ariadne.chaos.report.IncidentTimeline.IncidentView;
+import java.util.List;
+import java.util.Locale;
+
+/** The incident timeline as plain text, for terminals and CI logs. */
+final class TimelineText {
+  private static final int MAX_FULL_ROWS = 2_000;
+  private final IncidentTimeline timeline;
+  private final StringBuilder out = new StringBuilder();
+
+  private TimelineText(IncidentTimeline timeline) {
+    this.timeline = timeline;
+  }
+
+  static String of(IncidentTimeline timeline) {
+    return new TimelineText(timeline).text();
+  }
+
+  private String text() {
+    paragraph(timeline.summary());
+    timeline.notes().forEach(this::paragraph);
+    List<IncidentView> incidents = timeline.incidents();
+    if (!incidents.isEmpty()) {
+      keyRows(0);
+    }
+    if (!timeline.traces().isEmpty()) {
+      out.append("\nStack traces and panics\n");
+      timeline.traces().forEach(trace -> out.append("  " + trace.sentence() + "\n"));
+    }
+    if (!incidents.isEmpty()) {
+      allRows(incidents.getFirst());
+    }
+    for (int i = 1; i < incidents.size(); i++) {
+      keyRows(i);
+    }
+    return out.toString();
+  }
+
+  private List<TimelineEvent> rows(IncidentView incident) {
+    return TimelineEvent.folded(
+        timeline.events().stream().filter(it -> it.overlaps(incident.window())).toList());
+  }
+
+  private void keyRows(int index) {
+    IncidentView incident = timeline.incidents().get(index);
+    List<TimelineEvent> rows = rows(incident);
+    int shown = incident.keySeries().size();
+    out.append('\n');
+    paragraph(
+        "Incident "
+            + (index + 1)
+            + ". "
+            + incident.sentence()
+            + (shown < rows.size()
+                ? " These are " + shown + " of its " + rows.size() + " rows."
+                : ""));
+    rows.stream().filter(it -> incident.keySeries().contains(it.series())).forEach(this::row);
+  }
+
+  private void allRows(IncidentView incident) {
+    List<TimelineEvent> rows = rows(incident);
+    if (rows.size() > incident.keySeries().size()) {
+      out.append("\nAll rows of incident 1\n");
+      rows.stream().limit(MAX_FULL_ROWS).forEach(this::row);
+      if (rows.size() > MAX_FULL_ROWS) {
+        paragraph("The page has " + (rows.size() - MAX_FULL_ROWS) + " more.");
+      }
+    }
+  }
+
+  private void row(TimelineEvent row) {
+    out.append(String.format(Locale.ROOT, "%8.3f ", row.nanos() / 1e9));
+    for (String node : timeline.nodes()) {
+      boolean isHere = row.nodes().isEmpty() || row.nodes().contains(node);
+      out.append(isHere ? node : "." + " ".repeat(node.length() - 1)).append(' ');
+    }
+    out.append(
+        switch (row.role()) {
+          case LOG -> "   ";
+          case TRACE -> "!! ";
+          case FAULT, STOP, DETAIL, PROCESS -> "** ";
+          case PROOF -> ">> ";
+        });
+    if (row.count() > 1) {
+      out.append(
+          "[%sx until %s] "
+              .formatted(
+                  ReportFormatter.count(row.count()), ReportFormatter.time(row.lastNanos(), 3)));
+    }
+    out.append(row.text()).append('\n');
+  }
+
+  private void paragraph(String text) {
+    out.append(text.replaceAll("(.{1,79}|\\S+)(?: |$)", "$1\n"));
+  }
+}

@@ -1,0 +1,139 @@
+// @ts-check
+// Draws the incident timeline, with a column for each node. Times are in microseconds.
+
+/**
+ * @typedef {{role: string, nodes: string[], time: number, last: number, text: string,
+ *   count: number, series: number}} TimelineRow
+ * @typedef {{sentence: string, at: number, from: number, to: number,
+ *   keySeries: number[]}} Incident
+ */
+const Incidents = (() => {
+  const MAX_ROWS = 1500;
+  const FLOOD_LINES = 100;
+
+  /** @param {string} name */
+  const element = name =>
+    /** @type {HTMLInputElement} */ (document.getElementById("incident-" + name));
+  if (!element("data")) return { times: [] };
+
+  /**
+   * @type {{nodes: string[], incidents: Incident[],
+   *   events: [string, string[], number, number, string, number, number][]}}
+   */
+  const data = JSON.parse(element("data").textContent || "");
+  const events = data.events.map(([role, nodes, time, last, text, count, series]) =>
+    ({ role, nodes: nodes.length ? nodes : data.nodes, time, last, text, count, series }));
+  /** @type {Set<number>} */
+  const unfolded = new Set();
+  let index = 0;
+  // 0 shows the key rows, and 1 all rows of the incident. Each further step doubles the margin.
+  let level = 0;
+
+  /** @param {number} micros */
+  const seconds = micros => (micros / 1e6).toFixed(3);
+
+  /** @param {TimelineRow[]} all */
+  function folded(all) {
+    /** @type {Map<number | TimelineRow, TimelineRow>} */
+    const rows = new Map();
+    for (const event of all) {
+      const key = unfolded.has(event.series) ? event : event.series;
+      const row = rows.get(key);
+      rows.set(key, row ? { ...row, last: event.last, count: row.count + event.count } : event);
+    }
+    return [...rows.values()];
+  }
+
+  /**
+   * @param {HTMLElement} parent
+   * @param {string} tag
+   */
+  function add(parent, tag, text = "") {
+    const child = parent.appendChild(document.createElement(tag));
+    child.textContent = text;
+    return child;
+  }
+
+  /** @param {TimelineRow} row */
+  function drawRow(row) {
+    const line = add(element("rows"), "div");
+    line.className = "event is-" + row.role;
+    add(line, "time", seconds(row.time));
+    const columns = data.nodes.filter(node => row.nodes.includes(node));
+    for (const node of columns) {
+      const cell = add(line, "div");
+      cell.style.setProperty("--column", String(data.nodes.indexOf(node) + 2));
+      cell.dataset.nodes = columns.join(" ");
+      if (row.count > 1) {
+        const count = add(cell, "button",
+          `${row.count.toLocaleString("en")}× until ${seconds(row.last)}`);
+        count.className = row.count >= FLOOD_LINES ? "flood" : "";
+        count.title = "Show or fold these similar lines";
+        count.onclick = () => {
+          if (!unfolded.delete(row.series)) unfolded.add(row.series);
+          draw();
+        };
+      }
+      cell.append(row.text);
+    }
+  }
+
+  /** @param {TimelineRow[]} rows */
+  function drawRows(rows) {
+    const box = element("rows");
+    const scrolled = box.scrollTop;
+    box.replaceChildren();
+    box.style.setProperty("--nodes", String(data.nodes.length));
+    const head = add(box, "div");
+    head.className = "event is-head";
+    add(head, "time", "seconds");
+    data.nodes.forEach(node => add(head, "div", node));
+    rows.forEach(drawRow);
+    box.scrollTop = scrolled;
+  }
+
+  function draw() {
+    const incident = data.incidents[index];
+    const query = element("search").value.trim().toLowerCase();
+    const margin = level < 2 ? 0 : 2 ** level * 1e6;
+    const [from, to] = [incident.from - margin, incident.to + margin];
+    const chosen = events.filter(event =>
+      query ? event.text.toLowerCase().includes(query) : event.last >= from && event.time <= to);
+    const all = folded(chosen);
+    let rows = query || level ? all : all.filter(row => incident.keySeries.includes(row.series));
+    if (!query && rows.length === all.length) level = Math.max(level, 1);
+    const before = rows.filter(row => row.time < incident.at).length;
+    const first = Math.max(0, Math.min(before - MAX_ROWS / 2, rows.length - MAX_ROWS));
+    rows = rows.slice(first, first + MAX_ROWS);
+
+    drawRows(rows);
+    element("title").textContent = `Incident ${index + 1} of ${data.incidents.length}`;
+    element("sentence").textContent = incident.sentence;
+    element("extent").textContent = `${rows.length} of ${all.length} rows `
+      + (query ? "that match" : `from ${seconds(from)} to ${seconds(to)} s`);
+    element("previous").disabled = index === 0;
+    element("next").disabled = index === data.incidents.length - 1;
+    element("widen").disabled = query !== "" || (level > 0 && chosen.length === events.length);
+  }
+
+  /** @param {number} number */
+  function open(number) {
+    index = number;
+    level = 0;
+    unfolded.clear();
+    element("search").value = "";
+    element("rows").scrollTop = 0;
+    draw();
+  }
+
+  element("previous").onclick = () => open(index - 1);
+  element("next").onclick = () => open(index + 1);
+  element("reset").onclick = () => open(index);
+  element("search").oninput = draw;
+  element("widen").onclick = () => {
+    level++;
+    draw();
+  };
+  open(0);
+  return { times: data.incidents.map(incident => incident.at / 1e6) };
+})();

@@ -1,0 +1,45 @@
+(ns jepsen.ariadne.timeline
+  "Builds the incident timeline of the report page. Needs no Jepsen."
+  (:require
+   [clojure.java.io :as io]
+   [clojure.string :as str])
+  (:import
+   (ariadne.chaos.incident HistoryIncidents Incident NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
+   (ariadne.chaos.report NodeFacts$MeasuredOffset)
+   (java.time OffsetDateTime)))
+
+(defn origin
+  "The wall time of the history's second 0. That is after the setup, and only jepsen.log has it."
+  [directory test]
+  (let [start (.toInstant (OffsetDateTime/parse (str (:start-time test))))
+        log (io/file directory "jepsen.log")]
+    (or (when (.isFile log)
+          (with-open [in (io/reader log)]
+            (some #(when (str/includes? % "Relative time begins now")
+                     (.orElse (OwnTimestamp/of % start) nil))
+                  (line-seq in))))
+        start)))
+
+(defn- clock-offsets [facts samples-by-node]
+  (into (vec (.clockReadings facts))
+        (for [{:keys [node time offset]} (mapcat val samples-by-node) :when offset]
+          (NodeFacts$MeasuredOffset. node time offset))))
+
+(defn- logged-incidents
+  "The first crash and the first alarm of each node."
+  [builder results]
+  (for [checker [:crash :alarm]
+        [node [{:keys [line]}]] (group-by :node (:matches (results checker)))]
+    (.logged builder node (str line))))
+
+(defn build
+  "The timeline of a test with this TestRecord and these NodeFacts."
+  [directory record facts samples-by-node results]
+  (let [builder (TimelineBuilder. (.toPath (io/file directory)) record facts
+                                  (clock-offsets facts samples-by-node))
+        {:keys [history model report]} (meta (:ariadne results))
+        failures (.plus (if report (HistoryIncidents/of history model report) TestIncidents/NONE)
+                        (vec (logged-incidents builder results)))
+        untimed (when (and (false? (:valid? results)) (empty? (.all failures)))
+                  [(Incident/untimed "A checker rejected the test." (.workedNanos record))])]
+    (.build builder (.plus failures (into (vec untimed) (NodeIncidents/outages record []))))))
