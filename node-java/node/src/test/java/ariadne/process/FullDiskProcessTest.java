@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +58,8 @@ class FullDiskProcessTest {
 
   /** Fills a disk. */
   static void fill(Path file) {
-    try (OutputStream out = Files.newOutputStream(file)) {
+    try (OutputStream out =
+        Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       while (true) {
         out.write(new byte[4096]);
       }
@@ -80,7 +82,7 @@ class FullDiskProcessTest {
         for (int i = 1; i < KEYS; i++) {
           assertThat(put(client, i)).isInstanceOf(Outcome.Ok.class);
         }
-        NODES.forEach(node -> fill(dir.resolve(node).resolve("of-others")));
+
         int deleted = whileFull(client);
         for (int i = 0; i < 3; i++) {
           assertThat(cluster.runs(i)).as("n" + (i + 1)).isTrue();
@@ -91,7 +93,7 @@ class FullDiskProcessTest {
         }
         assertThat(ProcessCluster.await(() -> put(client, 0), Outcome.Ok.class::isInstance))
             .isInstanceOf(Outcome.Ok.class);
-        assertThat(warning(client)).isEmpty();
+        assertThat(ProcessCluster.await(() -> warning(client), String::isEmpty)).isEmpty();
         for (int i = 1; i < KEYS; i++) {
           assertThat(get(client, i)).isEqualTo(i < deleted ? null : VALUE);
         }
@@ -101,7 +103,7 @@ class FullDiskProcessTest {
 
   /** Works on full disks. Returns the number of deleted keys. */
   private int whileFull(AriadneClient client) throws Exception {
-    assertThat(ProcessCluster.await(() -> put(client, 0), Outcome.Failed.class::isInstance))
+    assertThat(putUntilRefused(client))
         .isInstanceOfSatisfying(
             Outcome.Failed.class,
             refused -> {
@@ -118,10 +120,23 @@ class FullDiskProcessTest {
       deleted = Math.max(deleted, key + 1);
       assertThat(get(client, key)).isNull();
       assertThat(get(client, KEYS - 1 - key)).isEqualTo(VALUE);
-      assertThat(put(client, key)).isInstanceOf(Outcome.Failed.class);
+      assertThat(putUntilRefused(client)).isInstanceOf(Outcome.Failed.class);
     }
     System.out.println(operations + " deletes on full disks, and twice as many reads");
     return deleted;
+  }
+
+  /** A full node drops its log to make room, so the disks are filled again after each success. */
+  private Outcome<?> putUntilRefused(AriadneClient client) throws Exception {
+    return ProcessCluster.await(
+        () -> {
+          Outcome<?> outcome = put(client, 0);
+          if (outcome instanceof Outcome.Ok) {
+            NODES.forEach(node -> fill(dir.resolve(node).resolve("of-others")));
+          }
+          return outcome;
+        },
+        Outcome.Failed.class::isInstance);
   }
 
   private static Outcome<?> put(AriadneClient client, int key) throws Exception {
