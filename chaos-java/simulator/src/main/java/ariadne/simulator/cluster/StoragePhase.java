@@ -158,15 +158,14 @@ final class StoragePhase {
         () ->
             small.isServing() && small.chain().reserve().bytes() == cluster.plan().reserveBytes());
     small.fileSystem.setFull(true);
+    if (random.happens(0.5)) {
+      move(List.of(small));
+    }
     writeUntil(
         "a full disk goes unnoticed", () -> small.isServing() && small.chain().reserve().isFull());
     note(SimulatedFault.RETENTION_SET, small, "gets a retention");
     hasRetention = true;
-    if (random.happens(0.5)) {
-      small.kill(false);
-      small.fileSystem.moveFiles();
-      small.fileSystem.setFull(true);
-    }
+
     small.restartWith(Map.of(ArchiveSettings.RETENTION, "" + RETENTION_BYTES));
     await(
         "a retention does not free a full disk",
