@@ -408,7 +408,7 @@ enum Mutant {
   TRUSTED_FILE_NAME(
       "an archive file counts as verified because its name is in the index",
       LabResult.NEEDS_DAMAGE,
-      1,
+      3,
       MutantFactory.trustsFileNames()),
   ENDLESS_SYNC(
       "a follower that needed two syncs is synced again and again",
