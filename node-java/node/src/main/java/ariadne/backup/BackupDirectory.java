@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public final class BackupDirectory implements Closeable {
   static final String EXTENSION = ".chain";
   static final String KEPT = ".kept";
-  private static final String SUSPECT = ".suspect";
+  static final String SUSPECT = ".suspect";
+  private static final String UNCHECKED = ".unchecked";
   private static final int ID_CHARS = 8;
   private static final long DEFAULT_FREE_BYTES = 1L << 30;
   private static final DateTimeFormatter TIME =
@@ -83,7 +84,15 @@ public final class BackupDirectory implements Closeable {
 
   /** The result of the last run, even if the clock was set back. The file may have been deleted. */
   Optional<Path> lastBackup() throws IOException {
-    return Files.isSymbolicLink(unaccepted) ? target(unaccepted) : target(latest);
+    return hasUnaccepted() ? target(unaccepted) : latestBackup();
+  }
+
+  Optional<Path> latestBackup() throws IOException {
+    return target(latest);
+  }
+
+  boolean hasUnaccepted() {
+    return Files.isSymbolicLink(unaccepted);
   }
 
   /** A copy of the directory may have a regular file in place of a link, which is ignored. */
@@ -104,24 +113,37 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * Adds a backup, which becomes latest.chain unless there is an alarm.
+   * Adds an unchecked backup as unaccepted.chain, and returns its file.
    *
-   * @param hadAlarm whether there was one before this run
+   * @param suspect whether it is the first backup after an alarm
    */
-  void publish(BackupDraft draft, String cluster, Instant now, boolean hadAlarm)
-      throws IOException {
+  Path publish(BackupDraft draft, String cluster, Instant now, boolean suspect) throws IOException {
     Path backup = nextName(cluster, now);
+    Files.write(Path.of(backup + UNCHECKED), new byte[0]);
+    new LocalFileSystem().forceDirectory(path);
     draft.publish(backup);
-    if (hasAlarm() && !(hadAlarm && Files.isSymbolicLink(unaccepted))) {
+    if (suspect) {
       keep(backup, SUSPECT);
     }
     Path link =
         Files.createSymbolicLink(path.resolve(BackupDraft.PREFIX + "link"), backup.getFileName());
     new LocalFileSystem().publish(link, unaccepted);
-    if (!hasAlarm()) {
-      new LocalFileSystem().publish(unaccepted, latest);
-    }
     Files.deleteIfExists(acceptance(cluster));
+    return backup;
+  }
+
+  /** Whether no run has finished comparing this backup's keys with its chain. */
+  boolean isUnchecked(Path backup) {
+    return Files.exists(Path.of(backup + UNCHECKED));
+  }
+
+  void markChecked(Path backup) throws IOException {
+    Files.deleteIfExists(Path.of(backup + UNCHECKED));
+  }
+
+  /** Makes the newest backup latest.chain. */
+  void accept() throws IOException {
+    new LocalFileSystem().publish(unaccepted, latest);
   }
 
   /** Runs within one second get successive names, so that names stay in the order of the runs. */

@@ -1,6 +1,5 @@
 package ariadne.backup;
 
-import ariadne.audit.BlockId;
 import ariadne.audit.ChainAudit;
 import ariadne.audit.ChainCoverage;
 import ariadne.audit.ChainExport;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +26,10 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Adds one backup to a directory, and compares it with the last one and with the nodes' keys. An
- * alarm is durable before the backup that caused it appears, so a crash can't hide it.
+ * Adds one backup to a directory, and compares it with the last one and with the nodes' keys. A
+ * crash can't hide an alarm. One about the history is durable before the backup appears. The keys
+ * are compared afterwards, since that replay may exhaust the memory, and the backup is marked as
+ * unchecked until then.
  */
 public final class BackupRun {
   private final BackupDirectory directory;
@@ -35,7 +37,9 @@ public final class BackupRun {
   private final Instant now;
   private final Consumer<String> warnings;
   private final LongConsumer progress;
-  private final boolean hadAlarm;
+
+  /** Whether the first backup after the current alarm exists already. */
+  private final boolean hadSuspect;
 
   /** The earlier backups, in the order in which they are tried as the base of the new one. */
   private final SequencedSet<Path> earlier = new LinkedHashSet<>();
@@ -55,7 +59,7 @@ public final class BackupRun {
     this.now = now;
     this.warnings = warnings;
     this.progress = progress;
-    hadAlarm = directory.hasAlarm();
+    hadSuspect = directory.hasAlarm() && directory.hasUnaccepted();
     if (!Files.exists(directory.acceptance(source.cluster()))) {
       directory.lastBackup().ifPresent(earlier::add);
     }
@@ -63,7 +67,7 @@ public final class BackupRun {
   }
 
   /**
-   * Writes the backup, also if it raises an alarm.
+   * Writes the backup, also if it raises an alarm or the comparison of the keys fails.
    *
    * @param alarmOnGap whether the source must have all blocks since the last backup
    * @throws DiskFullException if there is no room for it
@@ -83,6 +87,7 @@ public final class BackupRun {
 
   /** The newest intact backup of this cluster; null if there is none that the source can extend. */
   private Path findBase() throws ChainException, IOException {
+    boolean foundDamage = false;
     for (Path backup : earlier) {
       ChainCoverage old;
       if (!Files.exists(backup)) {
@@ -92,10 +97,22 @@ public final class BackupRun {
       try {
         old = ChainAudit.verify(new ExportedChain(backup), null, progress);
       } catch (ChainException | IOException e) {
+        String consequence =
+            directory.latestBackup().equals(Optional.of(backup))
+                ? "so latest.chain is unusable"
+                : "and can't be compared";
+        raise(
+            backup, backup.getFileName() + " is damaged, " + consequence + ": " + Main.message(e));
+        directory.markChecked(backup);
+        foundDamage = true;
+        continue;
+      }
+      if (foundDamage) {
         raise(
             backup,
-            backup.getFileName() + " is damaged, and can't be compared: " + Main.message(e));
-        continue;
+            "the newest intact backup before the damage is "
+                + backup.getFileName()
+                + BackupDirectory.KEPT);
       }
       if (old.cluster().equals(source.cluster())) {
         return isRolledBack(backup, old.head().height()) ? null : backup;
@@ -127,9 +144,8 @@ public final class BackupRun {
         draft.requireRoom(Files.size(base));
         draft.copyPermissions(base);
       }
-      List<SnapshotCopy> copies =
-          ChainExport.newestSnapshots(
-              source, problem -> warnings.accept(StateFindingText.of(problem)));
+      List<StateFinding> unreadable = new ArrayList<>();
+      List<SnapshotCopy> copies = ChainExport.newestSnapshots(source, unreadable::add);
       ChainExport export =
           ChainExport.write(
               base == null ? null : new ExportedChain(base), source, copies, draft, progress);
@@ -141,21 +157,66 @@ public final class BackupRun {
           warnings.accept(unproved);
         }
       }
-      compareKeys(new ExportedChain(draft.path), export.coverage().head());
-      directory.publish(draft, source.cluster(), now, hadAlarm);
+      report(unreadable, "");
+      Path backup =
+          directory.publish(draft, source.cluster(), now, directory.hasAlarm() && !hadSuspect);
+      compareKeys(backup, export.coverage().head().height());
+      checkEarlierBackups();
+      if (!directory.hasAlarm()) {
+        directory.accept();
+      }
       return export.coverage();
     }
   }
 
-  private void compareKeys(ChainSource backup, BlockId head) throws ChainException, IOException {
-    ChainSource continued = new ContinuedBackup(backup, head.height(), source);
-    for (StateFinding finding : StateAudit.verify(continued, null, progress).findings()) {
-      switch (finding.verdict()) {
-        case DIFFERS, DAMAGED, ALARM -> raise(StateFindingText.of(finding));
-        case MATCHES, RESTORED -> {}
-        default -> warnings.accept(StateFindingText.of(finding));
+  private void compareKeys(Path backup, long height) throws ChainException, IOException {
+    try {
+      check(backup, new ContinuedBackup(new ExportedChain(backup), height, source), "");
+    } finally {
+      if (directory.isUnchecked(backup)) {
+        warnings.accept(
+            backup + " was written, but its keys were not checked, so latest.chain is unchanged");
       }
     }
+  }
+
+  /** Finishes the work of failed runs, whose snapshots the nodes may have replaced since. */
+  private void checkEarlierBackups() throws IOException {
+    for (Path backup : earlier.reversed()) {
+      if (Files.exists(backup) && directory.isUnchecked(backup)) {
+        try {
+          check(backup, new ExportedChain(backup), backup.getFileName() + ": ");
+        } catch (ChainException e) {
+          raise(backup, backup.getFileName() + " is damaged: " + Main.message(e));
+          directory.markChecked(backup);
+        }
+      }
+    }
+  }
+
+  private void check(Path backup, ChainSource chain, String prefix)
+      throws ChainException, IOException {
+    boolean alarm = report(StateAudit.verify(chain, null, progress).findings(), prefix);
+    if (alarm && !hadSuspect) {
+      directory.keep(backup, BackupDirectory.SUSPECT);
+    }
+    directory.markChecked(backup);
+  }
+
+  /** Returns whether a finding raised an alarm. */
+  private boolean report(List<StateFinding> findings, String prefix) throws IOException {
+    boolean alarm = false;
+    for (StateFinding finding : findings) {
+      switch (finding.verdict()) {
+        case DIFFERS, DAMAGED, ALARM -> {
+          raise(prefix + StateFindingText.of(finding));
+          alarm = true;
+        }
+        case MATCHES, RESTORED -> {}
+        default -> warnings.accept(prefix + StateFindingText.of(finding));
+      }
+    }
+    return alarm;
   }
 
   /** Raises an alarm about a backup whose blocks the new one may lack. */
@@ -166,9 +227,14 @@ public final class BackupRun {
 
   private void raise(String reason) throws IOException {
     warnings.accept(reason);
-    Optional<Path> last = earlier.stream().filter(Files::exists).findFirst();
-    if (!hadAlarm && last.isPresent()) {
-      directory.keep(last.get(), BackupDirectory.KEPT);
+    if (!directory.hasAlarm()) {
+      Optional<Path> last =
+          earlier.stream()
+              .filter(backup -> Files.exists(backup) && !directory.isUnchecked(backup))
+              .findFirst();
+      if (last.isPresent()) {
+        directory.keep(last.get(), BackupDirectory.KEPT);
+      }
     }
     directory.recordAlarm(now.truncatedTo(ChronoUnit.SECONDS) + " " + reason);
   }

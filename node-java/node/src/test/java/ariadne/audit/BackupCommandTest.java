@@ -3,13 +3,19 @@ package ariadne.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.backup.BackupDirectory;
+import ariadne.backup.BackupRun;
 import ariadne.chain.ChainException;
+import ariadne.chain.HeightRange;
 import ariadne.cli.CommandOutput;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +187,94 @@ class BackupCommandTest {
     assertThat(backUp(1, pruned(12, 0, 7))).contains("is damaged");
     assertThat(backups.resolve("unaccepted.chain"))
         .hasSameBinaryContentAs(chain(12, 0).export(dir.resolve("whole")));
+  }
+
+  /** Fails when the comparison of the keys begins. */
+  private record OutOfMemorySource(ChainSource chain) implements ChainSource {
+    @Override
+    public String cluster() {
+      return chain.cluster();
+    }
+
+    @Override
+    public BlockId head() throws ChainException, IOException {
+      return chain.head();
+    }
+
+    @Override
+    public void read(HeightRange wanted, ChainVisitor visitor) throws ChainException, IOException {
+      chain.read(wanted, visitor);
+    }
+
+    @Override
+    public List<SnapshotCopy> snapshots(Consumer<StateFinding> problems)
+        throws ChainException, IOException {
+      return chain.snapshots(problems);
+    }
+
+    @Override
+    public List<ServedKeys> members(Consumer<StateFinding> problems) {
+      throw new OutOfMemoryError("injected");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private void failComparison(GeneratedChain chain) throws Exception {
+    ChainSource source =
+        new OutOfMemorySource(new ExportedChain(chain.export(dir.resolve("source"))));
+    try (BackupDirectory directory = new BackupDirectory(backups, 0L)) {
+      BackupRun run = new BackupRun(directory, source, Instant.now(), warning -> {}, height -> {});
+      assertThatThrownBy(() -> run.run(false)).hasMessage("injected");
+    }
+  }
+
+  @Test
+  void aFailedComparisonLeavesABackupThatTheNextRunExtends() throws Exception {
+    backUp(0, chain(5, 0));
+    failComparison(chain(9, 0));
+    assertThat(heights("chain")).containsExactly(5L, 9L);
+    assertThat(new ExportedChain(latest).head().height()).isEqualTo(5);
+    backUp(0, pruned(12, 0, 9), "--keep=1");
+    assertThat(latest).hasSameBinaryContentAs(chain(12, 0).export(dir.resolve("whole")));
+    assertThat(files("unchecked")).isEmpty();
+  }
+
+  @Test
+  void aLaterRunFindsForgedKeysInAnUncheckedBackup() throws Exception {
+    backUp(0, chain(5, 0));
+    GeneratedChain forged = chain(9, 0);
+    forged.copies.add(forged.copy("n2", 7, ForgedState.with(forged.images.get(7), "k0", "999")));
+    failComparison(forged);
+    failComparison(chain(10, 0));
+    assertThat(backUp(1, chain(12, 0), "--keep=1")).contains("key k0 is 999");
+    assertThat(new ExportedChain(latest).head().height()).isEqualTo(5);
+    Files.delete(backups.resolve("ALARM"));
+    backUp(0, chain(13, 0), "--keep=1");
+    assertThat(heights("kept")).containsExactly(5L);
+    assertThat(heights("suspect")).containsExactly(9L);
+  }
+
+  @Test
+  void aDamagedSnapshotRaisesTheAlarmButIsNoObstacleToTheBackup() throws Exception {
+    GeneratedChain damaged = chain(9, 0);
+    damaged.copies.add(
+        new SnapshotCopy(
+            "n2", damaged.ids.getLast(), () -> new ByteArrayInputStream(new byte[] {1, 2, 3})));
+    assertThat(backUp(1, damaged)).contains("n2, snapshot at height 9: invalid");
+    assertThat(heights("suspect")).containsExactly(9L);
+  }
+
+  @Test
+  void theNewestIntactBackupIsKeptIfTheLastIsDamaged() throws Exception {
+    backUp(0, chain(6, 0));
+    backUp(0, chain(9, 0));
+    String kept = files("chain").getFirst().getFileName() + ".kept";
+    flip(latest);
+    backUp(1, chain(12, 0), "--keep=1");
+    assertThat(heights(kept)).containsExactly(6L);
+    assertThat(backups.resolve("ALARM")).content().contains("latest.chain is unusable", kept);
   }
 
   @Test
