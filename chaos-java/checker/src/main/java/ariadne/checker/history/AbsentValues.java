@@ -34,6 +34,11 @@ final class AbsentValues {
 
   private AbsentValues() {}
 
+  /** Whether some clients print this text for an absent key. */
+  static boolean isSpelling(String text) {
+    return NOTHING.contains(text);
+  }
+
   /** Returns the same entries, but reads of nothing return nil. */
   static List<Op> understood(List<Op> ops, List<String> remarks) {
     Set<Object> found = new HashSet<>();

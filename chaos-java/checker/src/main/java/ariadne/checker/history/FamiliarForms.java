@@ -182,10 +182,18 @@ public final class FamiliarForms {
                   + String.join(", ", found)
                   + " count as those of a register: read, write, cas, and a write of nil for a"
                   + " delete.");
+          if (ops.stream().anyMatch(FamiliarForms::isDeleteWithResult)) {
+            remarks.add(
+                "What a delete returned was not checked. Log it as a cas to nil to check that.");
+          }
           List<Op> named = new ArrayList<>(ops);
           named.replaceAll(op -> op.byClient() ? named(op) : op);
           return Collections.unmodifiableList(named);
         });
+  }
+
+  private static boolean isDeleteWithResult(Op op) {
+    return op.type() == OpType.OK && op.value() != null && isDelete(op.f());
   }
 
   private static Op named(Op op) {
@@ -195,6 +203,10 @@ public final class FamiliarForms {
 
   private static String letters(String f) {
     return f.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+  }
+
+  static boolean isDelete(String f) {
+    return DELETE.equals(REGISTER.get(letters(f)));
   }
 
   /** Whether an operation writes or deletes a register, by whichever name. */

@@ -124,7 +124,8 @@ final class Requests {
         && result instanceof String text
         && !text.equals(record.get(OpForm.VALUE))) {
       completion.putIfAbsent(EntryNames.STATUS, text);
-    } else if (result != null && (!(result instanceof Number) || f.startsWith("c"))) {
+    } else if (result != null
+        && (!(result instanceof Number) || f.startsWith("c") || FamiliarForms.isDelete(f))) {
       completion.put(OpForm.VALUE, result);
     }
   }

@@ -111,7 +111,8 @@ final class TableReader {
     if (names == null) {
       throw withoutHeader(entries.source);
     }
-    List<Boolean> isTime = names.stream().map(forms.names::of).map(EntryNames::isTime).toList();
+    List<Keyword> roles = names.stream().map(forms.names::of).toList();
+    CellSpellings spellings = new CellSpellings(entries.remarks);
     for (List<String> cells = table.row(); cells != null; cells = table.row()) {
       if (cells.stream().allMatch(String::isBlank)) {
         continue;
@@ -130,8 +131,12 @@ final class TableReader {
       for (int i = 0; i < cells.size(); i++) {
         if (!names.get(i).isBlank()) {
           String cell = cells.get(i).strip();
+          Keyword role = roles.get(i);
           form.put(
-              Keyword.of(names.get(i).strip()), value(isTime.get(i) ? table.time(cell) : cell));
+              Keyword.of(names.get(i).strip()),
+              EntryNames.isTime(role)
+                  ? value(table.time(cell))
+                  : spellings.read(role, withPlainDigits(cell), value(cell)));
         }
       }
       try {
@@ -159,7 +164,7 @@ final class TableReader {
     if (DECIMAL.matcher(cell).matches()) {
       return new BigDecimal(cell).stripTrailingZeros().doubleValue();
     }
-    if (!cell.isEmpty() && "[{(#:".indexOf(cell.charAt(0)) >= 0) {
+    if (!cell.isEmpty() && "[{(#:".indexOf(cell.charAt(0)) >= 0 && !AbsentValues.isSpelling(cell)) {
       return collection(cell);
     }
     return switch (cell) {

@@ -188,4 +188,38 @@ class FamiliarFormsTest {
     assertThatThrownBy(() -> judge("0,write,x,1\n"))
         .hasMessageContaining("this looks like a table (CSV), but no line names its columns");
   }
+
+  /** A table of requests, one after the other; each is "operation,key,value". */
+  private static String table(String... requests) {
+    StringBuilder text = new StringBuilder("client,op,key,value,start,end\n");
+    for (int i = 0; i < requests.length; i++) {
+      text.append("1," + requests[i] + "," + 2 * i + "," + (2 * i + 1) + "\n");
+    }
+    return text.toString();
+  }
+
+  @Test
+  void aCellThatSpellsAnAbsentKeyIsNoList() {
+    assertThat(isValid(table("get,x,(nil)", "put,x,1", "get,x,1"))).isTrue();
+    assertThat(isValid(table("put,x,1", "get,x,(nil)"))).isFalse();
+  }
+
+  @Test
+  void keysStayAsTypedAndValuesThatMergeAreNamed() {
+    assertThat(isValid(table("put,1.1,5", "put,1.10,6", "get,1.1,5"))).isTrue();
+    assertThat(isValid(table("put,1.10,5", "put,1.10,6", "get,1.10,5"))).isFalse();
+    assertThat(isValid(table("put,x,2.50", "get,x,2.5"))).isTrue();
+    assertThat(judge(table("put,x,3.1", "put,x,3.10", "get,x,3.1")).remarks())
+        .anyMatch(it -> it.contains("3.1 and 3.10"));
+  }
+
+  @Test
+  void theResultOfADeleteIsNamedAsUnchecked() {
+    String results = "op,key,value,result,start,end\nput,x,7,,1,2\ndelete,x,,7,3,4\n";
+    assertThat(judge(results).remarks()).anyMatch(it -> it.contains("not checked"));
+    assertThat(judge(table("put,x,7", "delete,x,7")).remarks())
+        .anyMatch(it -> it.contains("not checked"));
+    assertThat(judge(table("put,x,7", "delete,x,")).remarks())
+        .noneMatch(it -> it.contains("not checked"));
+  }
 }
