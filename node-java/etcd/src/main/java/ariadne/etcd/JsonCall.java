@@ -11,6 +11,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One call whose requests come in JSON. Its responses go out in JSON, as fast as the client reads
@@ -20,6 +22,13 @@ final class JsonCall extends ClientCall.Listener<Message> {
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().omittingInsignificantWhitespace().preservingProtoFieldNames();
+
+  /** The fields of requests that have the type bytes, with a value in Base64. */
+  private static final Pattern BYTES =
+      Pattern.compile(
+          "\"(?:key|value|range_end|rangeEnd)\"\\s*:\\s*\"(?:[^\"\\\\]++|\\\\[nru/])*+\"");
+
+  private static final Pattern LINE_BREAK = Pattern.compile("\\\\(?:[nr]|u000[aAdD])");
 
   /** Writes the text of one response. */
   interface ResponseWriter {
@@ -95,9 +104,20 @@ final class JsonCall extends ClientCall.Listener<Message> {
         ((PrototypeMarshaller<Message>) method.getRequestMarshaller())
             .getMessagePrototype()
             .newBuilderForType();
-    PARSER.merge(json, message);
+    PARSER.merge(withoutLineBreaks(json), message);
     JsonWords.check(json, message.getDescriptorForType());
     return message.build();
+  }
+
+  /** MIME encoders wrap Base64. etcd ignores those line breaks, and protobuf's parser does not. */
+  private static String withoutLineBreaks(String json) {
+    return json.indexOf('\\') < 0
+        ? json
+        : BYTES
+            .matcher(json)
+            .replaceAll(
+                field ->
+                    Matcher.quoteReplacement(LINE_BREAK.matcher(field.group()).replaceAll("")));
   }
 
   /** Ends the call because its next request is none. */

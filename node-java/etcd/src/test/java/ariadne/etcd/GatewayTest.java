@@ -86,6 +86,15 @@ class GatewayTest {
   }
 
   @Test
+  void lineBreaksInBase64AreIgnored() throws Exception {
+    String put = "{\"key\":\"bWltZQ==\\n\",\"value\":\"" + "eHh4\\r\\n".repeat(20_000) + "\"}";
+    node.ask("/v3/kv/txn", "{\"success\":[{\"request_put\":" + put + "}]}");
+
+    assertThat(node.ask("/v3/kv/range", "{\"key\":\"bWlt\\nZQ==\"}"))
+        .contains("\"" + "eHh4".repeat(20_000) + "\"");
+  }
+
+  @Test
   void itCanBeClosed(@TempDir Path other) throws Exception {
     try (ServedNode closed = new ServedNode(other, "--enable-grpc-gateway=false")) {
       assertThat(closed.send("POST", "/v3/kv/range").statusCode()).isEqualTo(404);
