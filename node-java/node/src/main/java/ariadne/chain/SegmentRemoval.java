@@ -2,6 +2,7 @@ package ariadne.chain;
 
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -77,7 +78,12 @@ public final class SegmentRemoval {
 
   private boolean moveToArchive(Path file) throws IOException {
     Path target = directory.resolve(LogLayout.ARCHIVE).resolve(file.getFileName().toString());
-    fileSystem.createDirectories(target.getParent());
+    try {
+      fileSystem.createDirectories(target.getParent());
+    } catch (FileAlreadyExistsException e) {
+      obstacle = "archive/ is not a directory; if it is a link, mount its disk";
+      return false;
+    }
     try {
       fileSystem.publish(file, target);
     } catch (AtomicMoveNotSupportedException otherDisk) {

@@ -57,6 +57,16 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
         .orElse(of(node).stored());
   }
 
+  /** The nodes that responded, but can't verify their blocks. */
+  List<String> unverifiedNodes() {
+    return states.keySet().stream()
+        .filter(
+            node ->
+                states.get(node).has(StatusField.LOG_START)
+                    && StorageStatus.of(states.get(node)).isEmpty())
+        .toList();
+  }
+
   boolean hasDamagedLog() {
     return states.values().stream()
         .flatMap(state -> StorageStatus.of(state).stream())

@@ -1,7 +1,6 @@
 package ariadne.cli;
 
 import ariadne.wire.ClientResponse.StatusReport;
-import ariadne.wire.StatusField;
 import ariadne.wire.StorageStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +45,7 @@ final class HistoryWait {
 
   /** The nodes that responded, but can't verify their blocks. */
   List<String> unverifiedNodes() {
-    return states.keySet().stream()
-        .filter(node -> states.get(node).has(StatusField.LOG_START) && storage(node).isEmpty())
-        .toList();
+    return new HistoryReplication(states).unverifiedNodes();
   }
 
   /** Repeats the request each time, because a node forgets it in a restart. */

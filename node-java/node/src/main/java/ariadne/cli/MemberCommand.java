@@ -281,7 +281,14 @@ public final class MemberCommand implements Subcommand {
     }
 
     private void warnOfOnlyCopy(ClusterSession session, ResultPrinter output) {
-      HeightSet blocks = new HistoryReplication(session.nodeStates()).lostWithout(name);
+      HistoryReplication history = new HistoryReplication(session.nodeStates());
+      List<String> unverified = history.unverifiedNodes();
+      if (!unverified.isEmpty() && !unverified.contains(name)) {
+        output.printWarning(
+            "the blocks on %s are not verified; keep the disk of %s"
+                .formatted(String.join(", ", unverified), name));
+      }
+      HeightSet blocks = history.lostWithout(name);
       if (!blocks.isEmpty()) {
         output.printWarning(
             "ONLY COPY: no other node has verified blocks %s; keep the disk of %s"
