@@ -79,6 +79,16 @@ class PagesTest {
     assertThat(offenders).isEmpty();
   }
 
+  /** A fence within a line closes nothing, so the rest of the page would become code. */
+  @Test
+  void eachFenceIsClosedOnItsOwnLine() {
+    PAGES.forEach(
+        (page, text) -> {
+          assertThat(text).as(page.toString()).doesNotContainPattern("[^`\\s] *```");
+          assertThat(FENCE.matcher(text).replaceAll("")).as(page.toString()).doesNotContain("```");
+        });
+  }
+
   @Test
   void eachLinkLeadsSomewhere() {
     List<String> offenders = new ArrayList<>();
