@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record TraceText(String message, String source) {
   private static final String CAUSE = "Caused by: ";
   private static final Pattern FRAME =
-      Pattern.compile("\\s++at (?:[^\\s(]++\\(|.*(?:[a-z>]:\\d+:\\d+|<anonymous>))");
+      Pattern.compile("\\s++at (?:[^\\s(]++\\(|.*(?:[a-z>\\]]:\\d+:\\d+|<anonymous>))");
   private static final Pattern PYTHON_FRAME = Pattern.compile("File \"([^\"]+)\", line (\\d+)");
   private static final Pattern PLACE =
       Pattern.compile("(?<![^\\s(])([^\\s(]+?):(\\d+)(?::\\d+)?(?:[)\\s]|:?$)");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TimelineEvent;
@@ -139,6 +140,22 @@ final class TimelineBuilderTest {
     Files.writeString(logs.file("n2"), "one\ntwo\n");
 
     assertThat(logs.build().notes()).singleElement().asString().contains("n2 are rough estimates");
+  }
+
+  @Test
+  void aLoopInTheMiddleOfAnOutageIsAKeyRowOfAValidTest() throws IOException {
+    for (int i = 0; i < 1000; i++) {
+      logs.log(i / 10.0, "n1", "routine " + "x".repeat(1 + i % 40) + " " + i);
+      logs.log(20 + i / 50.0, "n2", "installs snapshot 7");
+    }
+    JudgedTest valid = TestFixture.valid().thatWasSilent(0.5).result(directory);
+    IncidentTimeline timeline = logs.builder().build(valid.incidents());
+
+    assertThat(valid.validity()).isEqualTo(Validity.VALID);
+    assertThat(rows(timeline))
+        .filteredOn(it -> it.count() == 1000)
+        .singleElement()
+        .matches(it -> timeline.incidents().getFirst().keySeries().contains(it.series()));
   }
 
   @Test
