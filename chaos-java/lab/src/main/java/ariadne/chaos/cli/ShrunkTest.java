@@ -17,6 +17,7 @@ import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.ScheduledFault;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,6 +55,10 @@ final class ShrunkTest {
   private final TestListener listener;
   private final ShrinkGoal goal;
   private long deadlineNanos;
+
+  /** The faults of the first incident, once they have passed all their tries. */
+  private volatile List<ScheduledFault> passed = List.of();
+
   private final AtomicInteger count = new AtomicInteger();
   private volatile String sentence = "";
 
@@ -161,6 +166,7 @@ final class ShrunkTest {
     FaultReducer reducer = new FaultReducer(this::fails, effort.tries(), effort.parallel());
     FaultSchedule incident = goal.incidentFaults(test.schedule());
     boolean incidentFails = reducer.failsOnce(incident);
+    passed = incidentFails ? List.of() : incident.faults();
     // A suspected failure may have come from the machine.
     if (goal.isSuspected() && !incidentFails && !repeats(effort.tries())) {
       return write(test.schedule(), test.seconds(), 0, 0, effort.tries(), Optional.empty());
@@ -178,12 +184,26 @@ final class ShrunkTest {
             : spec.pace() == FaultPace.FAILOVER
                 ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
                 : reducer.reduce(test.schedule());
+    return confirm(fewest, effort);
+  }
+
+  /** Runs a schedule several times, and the same test without faults, and writes the result. */
+  private MinimalFaults confirm(FaultSchedule fewest, Effort effort)
+      throws IOException, InterruptedException {
+    FaultSchedule none = new FaultSchedule(List.of());
     int confirmations = confirmations(effort, seconds(fewest));
     int with;
     int without;
     Optional<Integer> withKills = Optional.empty();
     try (ParallelTests tests = new ParallelTests(effort.parallel())) {
       with = tests.count(confirmations, i -> runTest(fewest, seconds(fewest)));
+      if (with == 0
+          && spec.pace() == FaultPace.FAILOVER
+          && fewest.faults().size() < test.schedule().faults().size()) {
+        // Other nodes lead in each replay, so a few cuts may have failed only by luck.
+        listener.found("These faults fail too rarely, so the whole schedule is confirmed instead.");
+        return confirm(test.schedule(), effort);
+      }
       without = tests.count(confirmations, i -> runTest(none, seconds(fewest)));
       Optional<FaultSchedule> kills = fewest.withKillsForPowerCuts(test.nodes());
       // Only if it fails most of the time does it mean something that it does not with kills.
@@ -212,7 +232,9 @@ final class ShrunkTest {
 
   /** One test of the search. After the budget no further one is run. */
   private boolean fails(FaultSchedule schedule) throws InterruptedException {
-    return System.nanoTime() - deadlineNanos < 0 && runTest(schedule, seconds(schedule));
+    return System.nanoTime() - deadlineNanos < 0
+        && !text(schedule).equals(text(new FaultSchedule(passed)))
+        && runTest(schedule, seconds(schedule));
   }
 
   /** Runs a test, and prints a line about it when it has ended. */

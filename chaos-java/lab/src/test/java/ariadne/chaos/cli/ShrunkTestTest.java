@@ -164,4 +164,37 @@ final class ShrunkTestTest {
       }
     };
   }
+
+  @Test
+  void failoversThatFailedOnlyByLuckGiveWayToTheWholeSchedule(@TempDir Path directory)
+      throws Exception {
+    FaultSchedule faults =
+        FaultSchedule.parse("ariadne schedule 1\n1 kill n1 for 1\n20 kill n2 for 1\n", 30_000);
+    StoredTest test =
+        new StoredTest(
+            RunResult.read(results(directory, true, "wanted")),
+            "",
+            " --pace failover",
+            false,
+            1,
+            30,
+            List.of("n1", "n2", "n3"),
+            faults,
+            false);
+    AtomicInteger luck = new AtomicInteger(1);
+    TestProcess.TestStarter starter =
+        spec -> {
+          int kills = Files.readAllLines(Path.of(spec.schedule())).size() - 1;
+          boolean fails = kills == 2 || (kills == 1 && luck.getAndDecrement() > 0);
+          return new TestProcess.TestResult(
+              1, "", 0, results(directory, true, fails ? "wanted" : "another bug"));
+        };
+    List<String> lines = new ArrayList<>();
+
+    new ShrunkTest(test, directory, starter, listener(lines), 0)
+        .shrink(new ShrunkTest.Effort(1, 2, 3, 1));
+
+    assertThat(lines.getFirst()).contains("too rarely");
+    assertThat(lines.getLast()).startsWith("3 of 3 tests failed with these 2 faults");
+  }
 }
