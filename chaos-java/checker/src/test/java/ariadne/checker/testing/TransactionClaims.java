@@ -6,6 +6,7 @@ import ariadne.checker.model.Step;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Dependency;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
@@ -135,10 +136,28 @@ public final class TransactionClaims {
         call, key, (step, value) -> !step.isRead() && CallFormatter.value(value).equals(text));
   }
 
-  /** Whether a transaction read a value, or a list before it appended to that itself. */
+  /** Whether a transaction read a value, or a list followed by exactly its own earlier appends. */
   private static boolean read(Call call, String key, String text) {
+    List<Object> own = new ArrayList<>();
     return any(
-        call, key, (step, value) -> step.isRead() && CallFormatter.value(value).equals(text));
+        call,
+        key,
+        (step, value) -> {
+          if (step.kind() == Step.StepKind.APPEND) {
+            own.add(value);
+          }
+          return step.isRead()
+              && (CallFormatter.value(value).equals(text)
+                  || CallFormatter.value(withoutSuffix(value, own)).equals(text));
+        });
+  }
+
+  private static Object withoutSuffix(Object value, List<Object> suffix) {
+    if (value instanceof List<?> list && list.size() >= suffix.size()) {
+      int rest = list.size() - suffix.size();
+      return list.subList(rest, list.size()).equals(suffix) ? list.subList(0, rest) : value;
+    }
+    return value;
   }
 
   private static boolean saw(Call call, String key, String text) {

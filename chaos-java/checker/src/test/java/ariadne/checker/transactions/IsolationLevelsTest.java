@@ -39,7 +39,10 @@ class IsolationLevelsTest {
   }
 
   private void compare(SequentialModel model, int most, int count) {
-    long seed = TestSeeds.next("levels of " + model.label());
+    compare(model, most, count, TestSeeds.next("levels of " + model.label()));
+  }
+
+  private void compare(SequentialModel model, int most, int count, long seed) {
     IsolationLevel[] levels = exact();
     for (long i = seed; i < seed + count; i++) {
       History history = RandomTransactions.of(model == SequentialModel.LIST_APPEND, most, i);
@@ -106,6 +109,13 @@ class IsolationLevelsTest {
             AnomalyKind.G_SINGLE,
             AnomalyKind.G2,
             AnomalyKind.G_SINGLE_REALTIME);
+  }
+
+  @Test
+  void aLostUpdateMayRestOnAReadAfterOwnAppends() {
+    long seed = -7043984752629377030L;
+    compare(SequentialModel.LIST_APPEND, MOST, 1, seed);
+    assertThat(kinds).contains(AnomalyKind.LOST_UPDATE);
   }
 
   @Test
