@@ -120,6 +120,20 @@ final class RecoveryRulesTest {
   }
 
   @Test
+  void aDiskThatWasOnlySlowIsNotNamedBeforeACut() {
+    Scenario stuck =
+        new Scenario()
+            .running("n1", 20)
+            .fault(FaultKind.PARTITION, "n1", 20.5, 23)
+            .fault(FaultKind.DISK, "n1", 26, 27)
+            .probed("++ ++ ++", "-+ ++ ++")
+            .restarted("n1", "-+ ++ ++");
+    assertThat(stuck.sentence()).startsWith("n1 did not recover after a partition");
+    assertThat(stuck.fault(FaultKind.KILL, "n1", 28, 29).sentence()).contains("after a kill");
+    assertThat(stuck.diskError(30, 30.5, 31).sentence()).contains("after its disk failed");
+  }
+
+  @Test
   void oneFindingStandsForAllFailedStarts() {
     assertThat(failsToStartAfterAPowerCut(1).verdict())
         .isEqualTo("invalid; proved fails-to-start n1");
