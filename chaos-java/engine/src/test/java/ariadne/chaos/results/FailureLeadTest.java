@@ -181,4 +181,11 @@ final class FailureLeadTest {
         .contains("final read returned 1")
         .doesNotContain("1530000002");
   }
+
+  @Test
+  void lagExplainsAStaleReadOnlyIfTheFinalReadsAreRight() {
+    TestFixture run = stale().ok(21, "n1", "read", 1, "2");
+    assertThat(judged(run).passesWithLag()).isTrue();
+    assertThat(judged(run.ok(22, "n3", "read", 1, "1")).passesWithLag()).isFalse();
+  }
 }

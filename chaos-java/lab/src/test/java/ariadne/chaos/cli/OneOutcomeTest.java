@@ -103,7 +103,9 @@ final class OneOutcomeTest {
     start("test --nodes=2 --schedule=late");
     signalWhen("INT", () -> Files.exists(place.resolve("busy")));
     assertOutcome(1, "store/latest", "Not linearizable", "n2 never showed a write", "ended early");
-    assertThat(read("store/latest/index.html")).contains("add --may-lag");
+    assertThat(read("store/latest/index.html"))
+        .as("separate nodes also differ in their final reads")
+        .doesNotContain("add --may-lag");
   }
 
   @ParameterizedTest
