@@ -41,7 +41,7 @@ public final class CallFormatter {
         : "Key " + value(history.key()) + ": " + text;
   }
 
-  /** Who sent a request: {@code "process 9"}, or {@code "the final reader"}. */
+  /** The sender of a request: {@code "process 9"}, or {@code "the final reader"}. */
   public static String client(Call call) {
     return client(call.isLastRead() ? call.completion() : call.invocation());
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A log with the lab's times of its lines. Without a record of those, they are estimated. */
 record TimedLog(String node, Path file, LogTimes times, LogTimeSource source) {
-  /** Of a large log, only so many timestamps are parsed. */
+  /** The maximum number of timestamps that are parsed in one log. */
   private static final int MAX_SAMPLES = 10_000;
 
   /** Threads print their timestamps slightly out of order. */

@@ -207,7 +207,7 @@ public final class TimelineBuilder {
           new LoggedTrace(
               it.node, it.trace.message(), it.trace.source(), it.count, it.nanos, it.text, isNew));
     }
-    // Of the new ones, the one nearest to a crash or a wrong response comes first.
+    // New traces come first, ordered by their distance from the crash or wrong response.
     all.sort(
         Comparator.comparingLong(
             it ->

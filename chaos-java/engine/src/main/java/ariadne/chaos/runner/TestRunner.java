@@ -323,7 +323,7 @@ final class TestRunner {
         lab.environment(node));
   }
 
-  /** Those of the power cuts of this round, except logs: the lab itself reads them. */
+  /** The files that were unsynced at the power cuts of this round, except followed logs. */
   private List<UnsyncedFile> unsyncedFiles() {
     List<UnsyncedFile> all = new ArrayList<>();
     if (lab instanceof FaultyDisks disks) {
