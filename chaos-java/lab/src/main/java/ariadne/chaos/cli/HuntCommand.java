@@ -66,6 +66,8 @@ public final class HuntCommand implements Subcommand {
   private static final List<FaultKind> KINDS =
       Stream.of(FaultKind.values()).filter(FaultKind::isHuntedByDefault).toList();
 
+  private static final String FAILOVER_ENV = "--failover-env";
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -84,6 +86,14 @@ public final class HuntCommand implements Subcommand {
       description =
           "Number of clusters to run in parallel (default: as many as this machine can handle).")
   private int clusters;
+
+  @Option(
+      names = FAILOVER_ENV,
+      paramLabel = "NAME=VALUE",
+      description =
+          "Like --env, but only for two in three clusters of the failover pace. Use it to shorten"
+              + " election timeouts. Repeatable.")
+  private List<String> failoverEnv = new ArrayList<>();
 
   @Option(
       names = "--part",
@@ -154,7 +164,7 @@ public final class HuntCommand implements Subcommand {
     require(tries == null || tries >= 1, "--tries " + tries + ": at least 1");
     if (merged != null) {
       require(
-          others.isEmpty() && !recheck,
+          others.isEmpty() && failoverEnv.isEmpty() && !recheck,
           "--merge accepts no other option than --store DIR and --junit-xml FILE");
       Path folder = store.resolve("hunts");
       return reported(
@@ -174,7 +184,8 @@ public final class HuntCommand implements Subcommand {
     Path folder = store.resolve("hunt-" + database);
     if (recheck) {
       RoundReplayer lab =
-          new RoundReplayer(() -> options(asked.target().folder()), TestProcess::run);
+          new RoundReplayer(
+              stored -> replayOptions(asked.target().folder(), stored), TestProcess::run);
       return reported(
           report,
           "recheck-" + database,
@@ -215,7 +226,11 @@ public final class HuntCommand implements Subcommand {
     require(
         !plan.hosts().isRemote() || clusters <= 1,
         "--clusters " + clusters + ": the machines of --lab ssh run one cluster at a time");
-    Optional<TestSpec> failover = failover(plan);
+    Optional<TestSpec> failover = failover(plan, List.of());
+    require(
+        failoverEnv.isEmpty() || failover.isPresent() && !plan.isOwnDatabase(),
+        FAILOVER_ENV
+            + " needs --start, --target or --image, three nodes, and faults for failovers");
     long first =
         seed != null
             ? seed
@@ -234,7 +249,7 @@ public final class HuntCommand implements Subcommand {
                 share.number(),
                 share.count(),
                 variety(plan, failover)),
-            new TestLab(plan, failover),
+            new TestLab(plan, failover, failover(plan, failoverEnv(plan.target().folder()))),
             new HuntOutput(output));
     Runnable stop =
         () -> {
@@ -261,6 +276,11 @@ public final class HuntCommand implements Subcommand {
    * The options of each round: the user's, and the target's for hunts unless the user gives them.
    */
   private TestOptions options(TargetFolder folder) {
+    return options(folder, List.of());
+  }
+
+  /** The same with further variables, which override the target's but not the user's. */
+  private TestOptions options(TargetFolder folder, List<String> variables) {
     List<String> words = new ArrayList<>(others);
     List<String> given = spec.commandLine().getParseResult().originalArgs();
     int end = given.indexOf("--"); // Behind it are the arguments of an image.
@@ -274,7 +294,11 @@ public final class HuntCommand implements Subcommand {
       words.add(optionCount, "--");
     }
     TestOptions own = TestOptions.parse(words);
-    for (String option : folder.property("hunt-options", "").split("\\s+", -1)) {
+    words.addAll(0, variables.stream().map(it -> "--env=" + it).toList());
+    for (String option : huntOptions(folder)) {
+      if (option.startsWith(FAILOVER_ENV + "=")) {
+        continue;
+      }
       require(
           option.matches("(--[a-z-]+=.+)?"),
           "target.properties: hunt-options " + option + ": expected --NAME=VALUE");
@@ -284,6 +308,27 @@ public final class HuntCommand implements Subcommand {
       }
     }
     return TestOptions.parse(words).seconds(ROUND_SECONDS).store(store);
+  }
+
+  private static List<String> huntOptions(TargetFolder folder) {
+    return List.of(folder.property("hunt-options", "").split("\\s+", -1));
+  }
+
+  /** The target's variables for failover clusters, followed by the user's. */
+  private List<String> failoverEnv(TargetFolder folder) {
+    List<String> variables = new ArrayList<>();
+    huntOptions(folder).stream()
+        .filter(it -> it.startsWith(FAILOVER_ENV + "="))
+        .forEach(it -> variables.add(it.substring(FAILOVER_ENV.length() + 1)));
+    variables.addAll(failoverEnv);
+    variables.forEach(
+        it -> require(it.indexOf('=') > 0, FAILOVER_ENV + " " + it + ": expected NAME=VALUE"));
+    return variables;
+  }
+
+  /** The options of a replay, with those failover variables that the stored round had. */
+  TestOptions replayOptions(TargetFolder folder, List<String> stored) {
+    return options(folder, failoverEnv(folder).stream().filter(stored::contains).toList());
   }
 
   /** The test with any workload and all supported faults, unless the user has chosen them. */
@@ -319,7 +364,7 @@ public final class HuntCommand implements Subcommand {
   }
 
   /** The test of the failover pace; empty if there is no minority, or no fault to isolate it. */
-  private Optional<TestSpec> failover(TestSpec plan) {
+  private Optional<TestSpec> failover(TestSpec plan, List<String> variables) {
     List<String> faults =
         FailoverDefaults.faults(plan.contract(), plan.nemeses()).stream()
             .filter(fault -> !fault.contains(PowerLoss.YOUNG.label()))
@@ -330,7 +375,7 @@ public final class HuntCommand implements Subcommand {
       return Optional.empty();
     }
     return Optional.of(
-        options(plan.target().folder())
+        options(plan.target().folder(), variables)
             .workload(plan.workload())
             .pace(FaultPace.FAILOVER)
             .replaceNemeses(faults)
@@ -398,12 +443,16 @@ public final class HuntCommand implements Subcommand {
   }
 
   /** Runs each test in a process of its own. */
-  private record TestLab(TestSpec plan, Optional<TestSpec> failover) implements HuntLab {
+  private record TestLab(
+      TestSpec plan, Optional<TestSpec> failover, Optional<TestSpec> failoverWithEnv)
+      implements HuntLab {
     private static final ShrunkTest.Effort EFFORT = new ShrunkTest.Effort(10, 2, 5, 3);
 
     @Override
     public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
-      TestSpec base = cluster.pace() == FaultPace.FAILOVER ? failover.orElseThrow() : plan;
+      Optional<TestSpec> paced =
+          cluster.role() == ClusterRole.FAILOVER_ENV ? failoverWithEnv : failover;
+      TestSpec base = cluster.pace() == FaultPace.FAILOVER ? paced.orElseThrow() : plan;
       TestSpec test =
           base.with(
               it -> {

@@ -21,15 +21,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Repeats the load and the faults of a stored round. The database comes from today's options, as a
  * fix may be a new flag or version, and the hunt may come from another machine.
+ *
+ * @param today returns the current options, given the stored ones
  */
-record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starter)
+record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.TestStarter starter)
     implements HuntRecheck.ReplayLab {
 
   @Override
@@ -37,10 +39,11 @@ record RoundReplayer(Supplier<TestOptions> today, TestProcess.TestStarter starte
       Path round, Optional<String> minimal, boolean withEarlierRounds, Path store)
       throws IOException, InterruptedException {
     StoredTest stored = StoredTest.read(round);
+    List<String> words = ShellQuotes.split(stored.options());
     TestSpec base =
         today
-            .get()
-            .loadOf(TestOptions.parse(ShellQuotes.split(stored.options())))
+            .apply(words)
+            .loadOf(TestOptions.parse(words))
             .replaceNemeses(List.of("none"))
             .seed(stored.seed())
             .resolve()

@@ -47,9 +47,13 @@ final class ClusterCount {
    * How many may run now.
    *
    * @param running how many do
+   * @param overdue how many of those are long past the end of their round. They usually wait for a
+   *     recovery, which needs memory but little processor time
    */
-  int now(int running) {
-    return now(running, System.nanoTime());
+  int limit(int running, int overdue) {
+    int working = now(running - overdue, System.nanoTime());
+    boolean hasRoom = !isFixed && overdue > 0 && memory.get().share() > LEAST_MEMORY;
+    return hasRoom ? working + Math.min(overdue, working) : working;
   }
 
   int now(int running, long nanos) {

@@ -1,6 +1,7 @@
 package ariadne.chaos.hunt;
 
 import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.shrink.ShrinkGoal;
@@ -44,6 +45,9 @@ public final class Hunt {
   /** For each reason, so many clusters without a verdict keep their files. */
   private static final int MAX_KEPT = 20;
 
+  /** A round is overdue if its start, recovery and check take longer than this. */
+  private static final long OVERDUE_SECONDS = 45;
+
   private static final long POLL_MILLIS = 500;
   private static final long END_SECONDS = 60;
 
@@ -81,9 +85,15 @@ public final class Hunt {
    */
   private record ClusterProgress(HuntLab.HuntedCluster cluster, int noted, long notedNanos) {
     Stream<String> plannedWorkloads() {
-      return cluster.pace() == FaultPace.FAILOVER || cluster.isFullSpeed()
+      return cluster.pace() == FaultPace.FAILOVER || cluster.role() != ClusterRole.REGULAR
           ? Stream.empty()
           : Workloads.several(cluster.workload()).stream().limit(cluster.rounds()).skip(noted);
+    }
+
+    boolean isOverdue(long nowNanos, long roundSeconds) {
+      // An aimed round also waits for its lagging node.
+      long expected = roundSeconds * (cluster.pace() == FaultPace.AIMED ? 3 : 1);
+      return nowNanos - notedNanos > TimeUnit.SECONDS.toNanos(expected + OVERDUE_SECONDS);
     }
   }
 
@@ -171,6 +181,10 @@ public final class Hunt {
    * @throws BadInput if no cluster can be tested at all
    */
   public HuntRecord run(long seconds) throws Exception {
+    return run(seconds, new ClusterCount(plan.clusters()));
+  }
+
+  HuntRecord run(long seconds, ClusterCount count) throws Exception {
     long startNanos = clockNanos.getAsLong();
     long endNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds);
     Files.deleteIfExists(plan.folder().resolve(JsonResult.FILE)); // This run may write none.
@@ -179,7 +193,6 @@ public final class Hunt {
             .with("database", plan.database())
             .with("faults", plan.faults())
             .with("workload", plan.workload()));
-    ClusterCount count = new ClusterCount(plan.clusters());
     ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
     try {
       for (boolean isFirst = true; !stopped && problem == null; isFirst = false) {
@@ -214,11 +227,15 @@ public final class Hunt {
       ExecutorService tasks, ClusterCount count, long seconds, long endNanos) {
     long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(endNanos - clockNanos.getAsLong());
     boolean isLastQuarter = 4 * leftSeconds < seconds;
-    int most = count.now(places.taken());
+    long overdue =
+        running.values().stream()
+            .filter(it -> it.isOverdue(clockNanos.getAsLong(), plan.seconds()))
+            .count();
+    int most = count.limit(places.taken(), (int) overdue);
     int mostShrinking = Math.min(MOST_SHRINKING, Math.max(1, most / 2));
     for (HuntCause cause : journal.record().causes()) {
       String group = cause.first().group();
-      if ((scheduler.hasSurveyed() || isLastQuarter)
+      if ((scheduler.mayMinimize() || isLastQuarter)
           && isDue(cause, isLastQuarter)
           && shrinking.size() < mostShrinking
           && !shrinking.containsKey(group)
@@ -273,6 +290,7 @@ public final class Hunt {
           rounds
               .get(i)
               .with("full-speed?", before.cluster().isFullSpeed())
+              .with("coverage?", before.cluster().role() == ClusterRole.COVERAGE)
               .with("elapsed-nanos", now - running.get(number).notedNanos()));
       running.put(number, new ClusterProgress(before.cluster(), i + 1, now));
     }
@@ -343,6 +361,10 @@ public final class Hunt {
   /** Notes what a cluster showed. Returns whether its files are needed. */
   private synchronized boolean note(long number, List<EdnMap> outcome) throws IOException {
     noteRounds(number);
+    outcome.stream()
+        .filter(line -> line.has("kinds") && !line.isTrue("allowed?"))
+        .findFirst()
+        .ifPresent(line -> scheduler.failed(running.get(number).cluster(), line.texts("kinds")));
     boolean needsFiles = false;
     for (EdnMap line : outcome) {
       needsFiles |= note(line);

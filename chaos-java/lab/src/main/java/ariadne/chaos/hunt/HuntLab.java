@@ -13,7 +13,6 @@ public interface HuntLab {
    *
    * @param workload a name, several with commas, or {@code any}
    * @param faults as {@code --nemesis} takes them
-   * @param isFullSpeed whether its rounds are short and have no rate limit
    * @param seed of its first round
    * @param rounds how many at most
    * @param store where its results go
@@ -23,11 +22,26 @@ public interface HuntLab {
       String workload,
       List<String> faults,
       FaultPace pace,
-      boolean isFullSpeed,
+      ClusterRole role,
       long seed,
       int rounds,
       Path store,
-      int startFactor) {}
+      int startFactor) {
+    public boolean isFullSpeed() {
+      return role == ClusterRole.FULL_SPEED;
+    }
+  }
+
+  /** Distinguishes clusters of the same pace. */
+  enum ClusterRole {
+    REGULAR,
+    /** Short rounds without faults or a rate limit. */
+    FULL_SPEED,
+    /** One round of faults that have had no effect yet, or half of those of a failed such round. */
+    COVERAGE,
+    /** Failovers with the variables of {@code --failover-env}. */
+    FAILOVER_ENV
+  }
 
   /** Runs rounds until one is not valid. Returns the folder of the results. */
   Path run(HuntedCluster cluster) throws IOException, InterruptedException;

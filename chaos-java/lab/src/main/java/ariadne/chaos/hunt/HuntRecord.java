@@ -38,7 +38,7 @@ public final class HuntRecord {
 
   private final Map<String, Long> regularFaults = new TreeMap<>();
 
-  /** The number of regular rounds of each: those without failovers or full speed. */
+  /** The number of regular rounds of each, without failover, coverage and full-speed rounds. */
   private final Map<String, Long> workloads = new LinkedHashMap<>();
 
   /** The requested workloads for which the database has the operations. */
@@ -180,7 +180,9 @@ public final class HuntRecord {
     nodes = Math.max(nodes, line.number("nodes"));
     boolean isFailover = line.text("pace").equals(FaultPace.FAILOVER.label());
     boolean isRegular = !isFailover && !line.isTrue("full-speed?");
-    workloads.merge(line.text("workload"), isRegular ? 1L : 0L, Long::sum);
+    // Coverage rounds must not use up the strongest workloads before the aimed sequences.
+    boolean usesTurn = isRegular && !line.isTrue("coverage?");
+    workloads.merge(line.text("workload"), usesTurn ? 1L : 0L, Long::sum);
     if (line.has("elapsed-nanos")) { // Releases before 0.5 did not measure it.
       long elapsed = line.number("elapsed-nanos");
       time =

@@ -1,21 +1,27 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Decides the pace, faults and load of each cluster. Failovers come first, and get at least a third
- * of the clusters' time. In the rest, aimed sequences alternate with a survey of all faults, and
- * later with subsets of them. Not thread-safe.
+ * Decides the pace, faults and load of each cluster. One round of failovers comes first, and then
+ * the {@link CoverageRounds}. Failovers get at least a third of the clusters' time. In the rest,
+ * aimed sequences alternate with the bisection of failed coverage rounds, then with a survey of all
+ * shapes of faults, and later with subsets of the faults. Not thread-safe.
  */
 final class HuntScheduler {
   /** Clusters live for some minutes, so that their start costs little. */
@@ -38,12 +44,17 @@ final class HuntScheduler {
 
   private static final int FULL_SPEED_PERIOD = 8;
 
+  /** Every third failover cluster runs without the variables of {@code --failover-env}. */
+  private static final int PLAIN_FAILOVER_PERIOD = 3;
+
   private final Hunt.HuntPlan plan;
   private final HuntRecord record;
   private final LongSupplier clockNanos;
   private final HuntDraw draw;
   private final RoundLoads loads;
   private final Map<HuntedCluster, Long> runningSince = new HashMap<>();
+  private final CoverageRounds coverage;
+  private int coverageClusters;
   private int failoverClusters;
   private int otherClusters;
   private boolean isAimedTurn = true;
@@ -53,9 +64,17 @@ final class HuntScheduler {
 
   private final int surveyRounds;
   private int surveyedRounds;
+  private int coverageRounds;
 
+  /**
+   * @param loads gives the order of the workloads for a number of rounds
+   */
   private record ClusterRecipe(
-      FaultPace pace, List<String> faults, int maxRounds, boolean isFullSpeed) {}
+      FaultPace pace,
+      List<String> faults,
+      int maxRounds,
+      ClusterRole role,
+      IntFunction<List<String>> loads) {}
 
   HuntScheduler(Hunt.HuntPlan plan, HuntRecord record, LongSupplier clockNanos) {
     this.plan = plan;
@@ -63,14 +82,16 @@ final class HuntScheduler {
     this.clockNanos = clockNanos;
     this.draw = new HuntDraw(plan.faults());
     this.loads = new RoundLoads(plan);
+    int faultsPerRound = Math.max(1, plan.seconds() / SURVEY_FAULT_SECONDS);
+    this.coverage = new CoverageRounds(plan.faults(), faultsPerRound);
     this.surveyRounds =
-        Math.ceilDiv(
-            SURVEY_FAULTS_PER_KIND * Math.min(5, plan.faults().size()),
-            Math.max(1, plan.seconds() / SURVEY_FAULT_SECONDS));
+        Math.ceilDiv(SURVEY_FAULTS_PER_KIND * Math.min(5, plan.faults().size()), faultsPerRound);
   }
 
-  boolean hasSurveyed() {
-    return surveyedRounds >= surveyRounds;
+  /** Whether enough has been tried that minimization may take time from the search. */
+  boolean mayMinimize() {
+    return surveyedRounds + coverageRounds >= surveyRounds
+        && coverage.pending(record.coverage(), List.of()).isEmpty();
   }
 
   /**
@@ -81,19 +102,12 @@ final class HuntScheduler {
   HuntedCluster next(
       long number, long leftSeconds, List<String> planned, Path store, int startFactor) {
     long seed = plan.seed() + (number * plan.parts() + plan.part() - 1) * SEEDS;
-    ClusterRecipe recipe =
-        isFailoverDue(leftSeconds)
-            ? new ClusterRecipe(FaultPace.FAILOVER, plan.variety().failoverFaults(), ROUNDS, false)
-            : other(new Random(seed));
+    ClusterRecipe recipe = recipe(new Random(seed), leftSeconds, planned);
     // Corruption stays on the disk, so such a cluster has one round and loses no second disk.
     boolean corrupts = !without(FaultKind.CORRUPTION, recipe.faults()).equals(recipe.faults());
     int rounds = corrupts ? 1 : Math.clamp(leftSeconds / plan.seconds(), 1, recipe.maxRounds());
-    List<String> order =
-        recipe.pace() == FaultPace.FAILOVER
-            ? loads.failover(failoverClusters++)
-            : recipe.isFullSpeed()
-                ? loads.fullSpeed(otherClusters / FULL_SPEED_PERIOD)
-                : loads.regular(record, planned, rounds);
+    List<String> order = recipe.loads().apply(rounds);
+    int serialRound = recipe.role() == ClusterRole.COVERAGE ? 0 : surveyedRounds;
     HuntedCluster cluster =
         new HuntedCluster(
             order.stream().allMatch(order.getFirst()::equals)
@@ -101,9 +115,9 @@ final class HuntScheduler {
                 : Workloads.EACH + String.join(",", order),
             corrupts ? without(FaultKind.MEMBERSHIP, recipe.faults()) : recipe.faults(),
             recipe.pace(),
-            recipe.isFullSpeed(),
+            recipe.role(),
             recipe.pace() == FaultPace.SERIAL
-                ? seed - seed % FaultPace.SERIAL_SEEDS + surveyedRounds
+                ? seed - seed % FaultPace.SERIAL_SEEDS + serialRound
                 : seed,
             rounds,
             store,
@@ -121,7 +135,54 @@ final class HuntScheduler {
     } else { // A database that can't run at this pace must still get the others.
       creditNanos = Math.max(0, creditNanos) + 2 * Math.max(nanos, roundNanos(ROUNDS));
     }
-    surveyedRounds += cluster.pace() == FaultPace.SERIAL ? Math.max(1, finishedRounds) : 0;
+    coverageRounds += cluster.role() == ClusterRole.COVERAGE ? 1 : 0;
+    surveyedRounds += isSurvey(cluster) ? Math.max(1, finishedRounds) : 0;
+  }
+
+  /** Notes that a cluster failed, after these kinds of faults had an effect in its last round. */
+  void failed(HuntedCluster cluster, List<String> kinds) {
+    if (cluster.role() == ClusterRole.COVERAGE) {
+      coverage.failed(cluster.faults(), cluster.workload(), kinds);
+    }
+  }
+
+  private static boolean isSurvey(HuntedCluster cluster) {
+    return cluster.pace() == FaultPace.SERIAL && cluster.role() == ClusterRole.REGULAR;
+  }
+
+  private ClusterRecipe recipe(Random random, long leftSeconds, List<String> planned) {
+    List<String> failoverFaults = plan.variety().failoverFaults();
+    if (failoverClusters == 0 && !failoverFaults.isEmpty()) {
+      return failover(coverage.pending(record.coverage(), failoverFaults).isEmpty() ? ROUNDS : 1);
+    }
+    List<String> reserved =
+        runningSince.keySet().stream()
+            .filter(it -> it.rounds() == 1)
+            .flatMap(it -> it.faults().stream())
+            .toList();
+    List<String> pending = coverage.pending(record.coverage(), reserved);
+    if (!pending.isEmpty()) {
+      List<String> order = new ArrayList<>(loads.regular(record, List.of(), 1));
+      Collections.rotate(order, -coverageClusters++);
+      return coverageRound(coverage.take(pending), order);
+    }
+    return isFailoverDue(leftSeconds) ? failover(ROUNDS) : other(random, planned);
+  }
+
+  private static ClusterRecipe coverageRound(List<String> faults, List<String> order) {
+    return new ClusterRecipe(FaultPace.SERIAL, faults, 1, ClusterRole.COVERAGE, rounds -> order);
+  }
+
+  private ClusterRecipe failover(int maxRounds) {
+    int turn = failoverClusters++;
+    return new ClusterRecipe(
+        FaultPace.FAILOVER,
+        plan.variety().failoverFaults(),
+        maxRounds,
+        failoverClusters % PLAIN_FAILOVER_PERIOD == 0
+            ? ClusterRole.REGULAR
+            : ClusterRole.FAILOVER_ENV,
+        rounds -> loads.failover(turn));
   }
 
   /** Whether one more cluster of another pace could leave failovers with less than a third. */
@@ -142,29 +203,44 @@ final class HuntScheduler {
     return TimeUnit.SECONDS.toNanos(rounds * plan.seconds());
   }
 
-  private ClusterRecipe other(Random random) {
+  private ClusterRecipe other(Random random, List<String> planned) {
     if (otherClusters++ % FULL_SPEED_PERIOD == FULL_SPEED_OFFSET && plan.variety().fullSpeed()) {
-      return new ClusterRecipe(FaultPace.DENSE, List.of(), ROUNDS, true);
+      return new ClusterRecipe(
+          FaultPace.DENSE,
+          List.of(),
+          ROUNDS,
+          ClusterRole.FULL_SPEED,
+          rounds -> loads.fullSpeed(otherClusters / FULL_SPEED_PERIOD));
     }
+    IntFunction<List<String>> regular = rounds -> loads.regular(record, planned, rounds);
     boolean isAimed = isAimedTurn && draw.canAim();
     isAimedTurn = !isAimed;
     if (isAimed) {
-      return new ClusterRecipe(FaultPace.AIMED, draw.aimed(random), AIMED_ROUNDS, false);
+      return new ClusterRecipe(
+          FaultPace.AIMED, draw.aimed(random), AIMED_ROUNDS, ClusterRole.REGULAR, regular);
     }
-    boolean isSurveying =
-        runningSince.keySet().stream().anyMatch(it -> it.pace() == FaultPace.SERIAL);
-    if (!hasSurveyed() && !isSurveying) {
+    Optional<CoverageRounds.FaultHalf> half = coverage.takeHalf();
+    if (half.isPresent()) {
+      return coverageRound(half.get().faults(), List.of(half.get().workload()));
+    }
+    boolean isSurveying = runningSince.keySet().stream().anyMatch(HuntScheduler::isSurvey);
+    if (surveyedRounds < surveyRounds && !isSurveying) {
       List<String> faults = without(FaultKind.CORRUPTION, plan.faults());
       return new ClusterRecipe(
           FaultPace.SERIAL,
           faults.isEmpty() ? plan.faults() : faults,
           Math.min(ROUNDS, surveyRounds - surveyedRounds),
-          false);
+          ClusterRole.REGULAR,
+          regular);
     }
     List<String> missing = isSurveying ? List.of() : record.coverage().missing();
     HuntDraw.Choice choice = draw.draw(random, record.causes(), missing, record.regularFaults());
     return new ClusterRecipe(
-        FaultPace.DENSE, choice.faults(), Math.min(ROUNDS, choice.maxRounds()), false);
+        FaultPace.DENSE,
+        choice.faults(),
+        Math.min(ROUNDS, choice.maxRounds()),
+        ClusterRole.REGULAR,
+        regular);
   }
 
   private static List<String> without(FaultKind kind, List<String> faults) {

@@ -95,7 +95,7 @@ final class HuntRecheckTest {
         };
     return new HuntRecheck(
             hunt,
-            new RoundReplayer(() -> TestOptions.parse(options), starter),
+            new RoundReplayer(stored -> TestOptions.parse(options), starter),
             TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8)))
         .run(Optional.ofNullable(tries));
   }

@@ -41,6 +41,12 @@ final class ClusterCountTest {
   void aSmallContainerOnALargeMachineBeginsWithWhatFitsItsMemory() {
     ClusterCount count =
         new ClusterCount(0, 32, () -> load, () -> new FreeMemory(5L << 30, 6L << 30));
-    assertThat(count.now(0)).isEqualTo(2);
+    assertThat(count.limit(0, 0)).isEqualTo(2);
+  }
+
+  @Test
+  void overdueClustersAtMostDoubleTheLimit() {
+    ClusterCount count = new ClusterCount(0, 1, () -> 1, () -> new FreeMemory(8L << 30, 8L << 30));
+    assertThat(count.limit(2, 2)).isEqualTo(2);
   }
 }

@@ -3,14 +3,18 @@ package ariadne.chaos.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.hunt.Hunt.HuntVariety;
+import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.edn.Keyword;
 import ariadne.faults.FaultPace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,10 +25,24 @@ final class HuntSchedulerTest {
       List.of("partition", "kill", "restart", "lag", "corruption", "membership");
   private static final HuntVariety ALL = new HuntVariety(List.of("partition", "kill"), true, true);
 
-  private final HuntRecord record = new HuntRecord();
+  private HuntRecord record = new HuntRecord();
   private long second;
 
   private record SimulatedRun(HuntedCluster cluster, int rounds, long start, long end) {}
+
+  /** Most tests begin after the coverage rounds. */
+  @BeforeEach
+  void coverAllFaults() {
+    FAULTS.forEach(this::tookEffect);
+  }
+
+  private void tookEffect(String kind) {
+    record.add(HuntLine.of(HuntLine.ROUND).with("faults", Map.of(Keyword.of(kind), 1L)), "");
+  }
+
+  private static HuntedCluster next(HuntScheduler scheduler, int number) {
+    return scheduler.next(number, 600, List.of(), Path.of(""), 1);
+  }
 
   private HuntScheduler scheduler(String workload, HuntVariety variety, long seed) {
     List<String> workloads =
@@ -108,6 +126,47 @@ final class HuntSchedulerTest {
         .filteredOn(it -> it.faults().contains("corruption"))
         .isNotEmpty()
         .allMatch(it -> it.rounds() == 1 && !it.faults().contains("membership"));
+  }
+
+  @Test
+  void faultsThatHadNoEffectComeBeforeFurtherFailovers() {
+    record = new HuntRecord();
+    HuntScheduler scheduler = scheduler("any", ALL, 1);
+    List<String> rounds = new ArrayList<>();
+    for (String effective : List.of("partition", "kill restart corruption", "lag membership")) {
+      HuntedCluster cluster = next(scheduler, rounds.size());
+      assertThat(cluster.rounds()).isEqualTo(1);
+      rounds.add(String.join(" ", cluster.faults()));
+      List.of(effective.split(" ", -1)).forEach(this::tookEffect);
+      scheduler.ended(cluster, 1);
+    }
+    assertThat(rounds)
+        .containsExactly("partition kill", "kill restart lag corruption", "membership lag");
+    assertThat(next(scheduler, 3).pace()).isEqualTo(FaultPace.FAILOVER);
+  }
+
+  @Test
+  void parallelClustersCoverDifferentFaults() {
+    record = new HuntRecord();
+    HuntScheduler scheduler = scheduler("any", ALL, 1);
+    assertThat(List.of(next(scheduler, 1), next(scheduler, 2), next(scheduler, 3)))
+        .flatMap(HuntedCluster::faults)
+        .containsExactlyInAnyOrderElementsOf(FAULTS);
+  }
+
+  @Test
+  void coverageRoundsLeaveTheStrongestWorkloadToTheAimedSequences() {
+    record.add(HuntLine.of(HuntLine.ROUND).with("workload", "feed").with("coverage?", true), "");
+    assertThat(loads(clusters("any", new HuntVariety(List.of(), true, true)).getFirst()))
+        .startsWith("feed");
+  }
+
+  @Test
+  void twoInThreeFailoverClustersGetTheirVariables() {
+    assertThat(clusters("any", ALL))
+        .filteredOn(it -> it.pace() == FaultPace.FAILOVER)
+        .extracting(it -> it.role() == ClusterRole.FAILOVER_ENV)
+        .startsWith(true, true, false, true);
   }
 
   @Test

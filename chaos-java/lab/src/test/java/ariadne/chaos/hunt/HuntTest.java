@@ -3,6 +3,7 @@ package ariadne.chaos.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
+import ariadne.chaos.process.FreeMemory;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
@@ -46,6 +47,9 @@ final class HuntTest {
   private int shownCauses;
   private final AtomicLong clockNanos = new AtomicLong();
   private Hunt.HuntVariety variety = new Hunt.HuntVariety(List.of(), true, false);
+  private ClusterCount count = new ClusterCount(1);
+  private int shownClusters;
+  private long seconds = 59;
   private Runnable afterPoll = () -> {};
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
@@ -200,6 +204,7 @@ final class HuntTest {
           @Override
           public void status(int running, HuntNumbers numbers, int causes) {
             shownCauses = causes;
+            shownClusters = running;
             afterPoll.run();
             if (numbers.rounds() > 0) {
               firstRound.complete(null);
@@ -210,7 +215,7 @@ final class HuntTest {
         new Hunt.HuntPlan(
             "mykv", store, FAULTS, "any", List.of("set", "queue"), 30, 1, 1, 1, 1, variety);
     hunt.set(new Hunt(plan, counting, listener, 20, clockNanos::get));
-    return hunt.get().run(59);
+    return hunt.get().run(seconds, count);
   }
 
   private static TestOutput output(ByteArrayOutputStream text) {
@@ -262,7 +267,7 @@ final class HuntTest {
         new HuntLab() {
           @Override
           public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
-            if (begun.incrementAndGet() > 4) {
+            if (begun.incrementAndGet() > 3) {
               clockNanos.set(Duration.ofSeconds(50).toNanos());
               never.await();
             }
@@ -286,7 +291,7 @@ final class HuntTest {
             clockNanos.set(Duration.ofSeconds(60).toNanos());
           }
         };
-    assertThat(hunt(5, slow).causes())
+    assertThat(hunt(4, slow).causes())
         .isNotEmpty()
         .allMatch(cause -> (cause.shrunk() != null) == isMinimized);
   }
@@ -551,11 +556,40 @@ final class HuntTest {
     assertThat(record.causes()).singleElement().satisfies(it -> assertThat(it.shrunk()).isNull());
   }
 
+  @ParameterizedTest
+  @Timeout(120)
+  @CsvSource({"0, 8, 76, 2", "0, 8, 74, 1", "1, 8, 76, 1", "0, 1, 76, 1"})
+  void anotherClusterStartsBesideAnOverdueOne(
+      int wanted, long freeGigabytes, int ageSeconds, int expected) throws Exception {
+    seconds = 600;
+    count =
+        new ClusterCount(wanted, 1, () -> 1, () -> new FreeMemory(freeGigabytes << 30, 8L << 30));
+    CompletableFuture<Integer> running = new CompletableFuture<>();
+    AtomicInteger polls = new AtomicInteger();
+    afterPoll =
+        () -> {
+          clockNanos.set(Duration.ofSeconds(ageSeconds).toNanos());
+          if (polls.incrementAndGet() == 4) {
+            running.complete(shownClusters);
+          }
+        };
+    hunt(
+        3,
+        new FaultyLab() {
+          @Override
+          public Path run(HuntedCluster cluster) throws IOException {
+            running.join();
+            return super.run(cluster);
+          }
+        });
+    assertThat(running).isCompletedWithValue(expected);
+  }
+
   @Test
-  void theSurveyComesFirstAndGoesOnBehindAFailure() throws Exception {
+  void theSurveyFollowsTheCoverageRoundsAndGoesOnBehindAFailure() throws Exception {
     List<HuntLab.HuntedCluster> clusters = new ArrayList<>();
     hunt(
-        6,
+        20,
         new FaultyLab() {
           @Override
           public Path run(HuntedCluster cluster) throws IOException {
@@ -565,13 +599,19 @@ final class HuntTest {
                     cluster.workload(),
                     cluster.faults(),
                     cluster.pace(),
-                    false,
+                    cluster.role(),
                     cluster.seed(),
                     1,
                     cluster.store(),
                     1));
           }
         });
+    assertThat(clusters)
+        .filteredOn(it -> it.role() == HuntLab.ClusterRole.COVERAGE)
+        .extracting(HuntedCluster::faults)
+        .startsWith(FAULTS, List.of("power", "pause", "clock"))
+        .containsSubsequence(List.of("kill", "power"), List.of("power"));
+    clusters.removeIf(it -> it.role() == HuntLab.ClusterRole.COVERAGE);
     assertThat(clusters.subList(0, 4))
         .allMatch(it -> it.pace() == FaultPace.SERIAL && it.faults().equals(FAULTS))
         .extracting(it -> it.seed() % FaultPace.SERIAL_SEEDS)
@@ -731,7 +771,7 @@ final class HuntTest {
             });
     assertThat(record.workloads()).containsExactly("set");
     assertThat(record.missingWorkloads()).isEmpty();
-    assertThat(record.rounds("set")).as("rounds without failovers").isEqualTo(1);
+    assertThat(record.rounds("set")).as("regular rounds").isZero();
     assertThat(summary(record)).contains("50 % at the failover pace; 25 % between rounds");
   }
 
