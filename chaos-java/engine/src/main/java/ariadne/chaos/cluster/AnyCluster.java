@@ -117,7 +117,9 @@ public final class AnyCluster implements ClusterUnderTest {
         for (String peer : (own + "," + variables.getOrDefault("LAB_PEERS", own)).split(",", -1)) {
           String[] parts = peer.split("=", 2);
           names.put(parts[1], parts[0]);
-          names.put(parts[1].replaceFirst("^127\\.0\\.0\\.1:", "localhost:"), parts[0]);
+          for (String alias : List.of("localhost:", "[::1]:", "::1:", "0.0.0.0:", "[::]:")) {
+            names.put(parts[1].replaceFirst("^127\\.0\\.0\\.1:", alias), parts[0]);
+          }
           names.put(parts[0] + parts[1].substring(parts[1].lastIndexOf(':')), parts[0]);
         }
       }
@@ -183,7 +185,7 @@ public final class AnyCluster implements ClusterUnderTest {
     }
   }
 
-  private static String quote(String author, Path log) {
+  static String quote(String author, Path log) {
     try {
       String reason = LogReason.of(new NodeLog(log).since(0), pid -> false);
       return reason.isEmpty() ? "" : "; " + author + " logged: " + FindingText.plain(reason);

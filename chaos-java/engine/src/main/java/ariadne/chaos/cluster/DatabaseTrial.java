@@ -4,6 +4,8 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.NodeIo;
+import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Database;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -44,6 +47,7 @@ public final class DatabaseTrial {
   private final Set<String> startErrors = new HashSet<>();
 
   private long mayLagSeconds;
+  private Integer startSeconds;
   private int problems;
   private String lastLine = "";
 
@@ -60,6 +64,12 @@ public final class DatabaseTrial {
   /** Gives the nodes so much longer to show a write. */
   public DatabaseTrial allowingLag(long seconds) {
     mayLagSeconds = seconds;
+    return this;
+  }
+
+  /** Sets the time limit for a node to listen. With null, a wrong address fails early. */
+  public DatabaseTrial startingWithin(Integer seconds) {
+    startSeconds = seconds;
     return this;
   }
 
@@ -98,7 +108,7 @@ public final class DatabaseTrial {
             labs.opener()
                 .open(LabSettings.nodeNames(nodes), "try", directory.resolve("of-" + nodes), 0);
         AnyCluster cluster = new AnyCluster(lab, program, 0, output.out()::println)) {
-      lab.startAll(patience.listenSeconds() * 1000L, program.startOrder());
+      start(lab, patience);
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
       ReplicationCheck replication =
@@ -111,7 +121,10 @@ public final class DatabaseTrial {
             continue;
           }
           while (!ask(operation, client) && usable.isEmpty()) { // It may need some time.
-            if (System.nanoTime() - deadline > 0) {
+            Optional<String> exit = exit(lab);
+            if (exit.isPresent()) {
+              return exit.get();
+            } else if (System.nanoTime() - deadline > 0) {
               return "no operation succeeds; see " + directory;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -126,10 +139,53 @@ public final class DatabaseTrial {
       } finally {
         client.close();
       }
+      exit(lab).ifPresent(text -> output.print("warning", text));
       return "";
     } catch (LabException e) {
       return e.getMessage();
     }
+  }
+
+  private void start(Lab lab, Patience patience) {
+    if (startSeconds == null && lab instanceof SetupAdvisor advisor) {
+      advisor.failFast();
+    }
+    int seconds = startSeconds == null ? patience.listenSeconds() : startSeconds;
+    try {
+      lab.startAll(seconds * 1000L, program.startOrder());
+    } catch (LabException e) {
+      throw lab.nodes().stream().anyMatch(node -> hasExited(lab, node))
+          ? new LabException(e.getMessage() + stdinHint(), e)
+          : e;
+    }
+    if (lab instanceof SetupAdvisor advisor) {
+      advisor.setupWarnings().forEach(text -> output.print("warning", text));
+    }
+  }
+
+  private static boolean hasExited(Lab lab, String node) {
+    return !lab.isRunning(node) && !lab.runs(node).isEmpty();
+  }
+
+  /** Describes the first node that has exited. */
+  private Optional<String> exit(Lab lab) {
+    return lab.nodes().stream()
+        .filter(node -> hasExited(lab, node))
+        .findFirst()
+        .map(
+            node ->
+                node
+                    + " exited after it began to listen"
+                    + AnyCluster.quote("it", lab.logFile(node))
+                    + "; see "
+                    + lab.logFile(node)
+                    + stdinHint());
+  }
+
+  private String stdinHint() {
+    return program.io().keepsStdin() || program.start().isEmpty()
+        ? ""
+        : "; its " + NodeIo.STDIN_ADVICE;
   }
 
   /**

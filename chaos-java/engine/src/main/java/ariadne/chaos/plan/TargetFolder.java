@@ -42,7 +42,8 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final List<String> PROPERTIES =
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
-                  + " failure version-at tls-ca tls-cert tls-key start-order log-file"
+                  + " failure version-at tls-ca tls-cert tls-key start-order log-file ports"
+                  + " keep-stdin"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"

@@ -1,6 +1,7 @@
 package ariadne.chaos.plan;
 
 import ariadne.chaos.clients.ClientFactory;
+import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.faults.FaultTiming;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
  * @param folder of its programs; empty if there is none
  * @param start becomes one node
  * @param port at which each node listens; if empty, the one in {@code start} or a free one
+ * @param io its fixed ports on localhost, its protocols and its standard input
  * @param environment of all programs, besides what the lab adds
  * @param clients creates its clients; null if its cluster does that itself
  * @param answerMillis how long a client may take for an answer
@@ -30,6 +32,7 @@ public record TestedProgram(
     String folder,
     String start,
     OptionalInt port,
+    NodeIo io,
     Map<String, String> environment,
     ClientFactory clients,
     long answerMillis,
@@ -54,6 +57,7 @@ public record TestedProgram(
         "",
         "",
         OptionalInt.empty(),
+        NodeIo.DEFAULT,
         Map.of(),
         clients,
         answerMillis,
@@ -71,6 +75,7 @@ public record TestedProgram(
         folder,
         start,
         port,
+        io,
         environment,
         clients,
         millis,
@@ -88,6 +93,7 @@ public record TestedProgram(
         folder,
         start,
         port,
+        io,
         variables,
         clients,
         answerMillis,

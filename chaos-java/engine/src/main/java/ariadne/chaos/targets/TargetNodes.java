@@ -95,7 +95,8 @@ public record TargetNodes(Target target) {
         program.port(),
         program.environment(),
         shell.folder().readsLabClock(),
-        Optional.ofNullable(shell.folder().path()));
+        Optional.ofNullable(shell.folder().path()),
+        program.io());
   }
 
   /** The lab of the test's inventory. It copies a shell target there; Ariadne is deployed. */

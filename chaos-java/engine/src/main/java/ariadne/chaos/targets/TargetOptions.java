@@ -8,6 +8,8 @@ import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpOptions;
 import ariadne.chaos.image.ImageStore;
 import ariadne.chaos.jdbc.JdbcOptions;
+import ariadne.chaos.lab.LocalhostPorts;
+import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.PlainPath;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.Target;
@@ -88,6 +90,20 @@ public final class TargetOptions {
           "With --start: the port on which each node listens (default: the port after $LAB_IP in"
               + " the command, or else a free port in $LAB_LISTEN).")
   private Integer port;
+
+  @Option(
+      names = "--ports",
+      paramLabel = "PORTS",
+      description =
+          "For nodes with fixed ports on localhost, such as 8001,8002,8003: node N listens at the"
+              + " Nth port, and reaches its peers at theirs, by TCP or UDP. 8001+9001 gives a node"
+              + " a client port and a peer port. Sets the number of nodes.")
+  private String ports;
+
+  @Option(
+      names = "--keep-stdin",
+      description = "Keep each node's standard input open, for a program that reads a console.")
+  private boolean keepStdin;
 
   @Option(
       names = "--client",
@@ -253,7 +269,7 @@ public final class TargetOptions {
     DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
     Path cache =
         isRemote ? caches.forMachines(place) : caches.of(place, start == null ? "" : start);
-    TestedProgram program = program(level, environment(cache));
+    TestedProgram program = program(level, environment(cache), isRemote);
     Contract contract = overrides.apply(folder.contract(environment));
     if (image.isGiven()) {
       return image.target(program, contract, folder, variables());
@@ -298,18 +314,20 @@ public final class TargetOptions {
         image.arguments());
   }
 
-  private TestedProgram program(String level, Map<String, String> variables) {
+  private TestedProgram program(String level, Map<String, String> variables, boolean isRemote) {
     String portText = port == null ? folder.property("port", "0") : port.toString();
     require(
         portText.matches("\\d{1,5}") && Integer.parseInt(portText) <= 65_535,
         "port " + portText + ": 1 to 65535");
     int portNumber = Integer.parseInt(portText.equals("0") ? folder.portInStart() : portText);
     ClientFactory clients = clients(level, variables);
+    NodeIo io = io(isRemote);
     return new TestedProgram(
         name(),
         target == null ? "" : target.toString(),
         start(),
-        portNumber == 0 ? OptionalInt.empty() : OptionalInt.of(portNumber),
+        portNumber == 0 || !io.ports().isEmpty() ? OptionalInt.empty() : OptionalInt.of(portNumber),
+        io,
         variables,
         clients,
         answerMillis(clients.answerMillis()),
@@ -318,6 +336,28 @@ public final class TargetOptions {
         ready != null ? ready : folder.program("ready"),
         startOrder(),
         timing());
+  }
+
+  private NodeIo io(boolean isRemote) {
+    String list = ports != null ? ports : folder.property("ports", null);
+    String stdin = keepStdin ? "yes" : folder.property("keep-stdin", "no");
+    require(stdin.matches("yes|no"), "target.properties: keep-stdin can be yes or no");
+    require(
+        list == null || port == null,
+        "--ports replaces --port; give a node a client port and a peer port as 8001+9001");
+    if (list != null || stdin.equals("yes")) {
+      String option = list != null ? "--ports" : "--keep-stdin";
+      require(!isRemote, option + " is for nodes on this machine, not for --lab ssh");
+      require(!image.isGiven(), option + " can't be combined with --image");
+      require(!isRunningAlready(), option + " belongs to --start COMMAND or --target DIR");
+    }
+    boolean hasOwnClient =
+        javaStore != null
+            || !(http.isNamedBy(client()) || jdbc.isNamedBy(client()) || client().equals("redis"));
+    return new NodeIo(
+        list == null ? LocalhostPorts.NONE : LocalhostPorts.parse(list),
+        stdin.equals("yes"),
+        hasOwnClient);
   }
 
   private List<String> startOrder() {
@@ -343,6 +383,8 @@ public final class TargetOptions {
         new ArrayList<>(
             List.of(
                 "--port",
+                "--ports",
+                "--keep-stdin",
                 "--client",
                 "--answer-seconds",
                 "--fault-seconds",

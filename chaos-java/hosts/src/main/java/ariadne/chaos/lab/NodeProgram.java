@@ -57,6 +57,10 @@ public interface NodeProgram {
     return OptionalInt.empty();
   }
 
+  default NodeIo io() {
+    return NodeIo.DEFAULT;
+  }
+
   /**
    * What to say when a node does not listen at its address; begins with a semicolon.
    *

@@ -14,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Any program that a shell can start. It learns its place in the cluster from variables: {@code
@@ -31,7 +32,8 @@ public record ShellProgram(
     OptionalInt port,
     Map<String, String> variables,
     boolean readsLabClock,
-    Optional<Path> folder)
+    Optional<Path> folder,
+    NodeIo io)
     implements NodeProgram {
   private static final String SHARED = "shared";
   private static final Pattern OWN_PORT = Pattern.compile("\\$\\{?LAB_IP\\b}?:(\\d{1,5})\\b");
@@ -39,9 +41,19 @@ public record ShellProgram(
   public ShellProgram {
     variables = Map.copyOf(variables);
     Matcher matcher = OWN_PORT.matcher(start);
-    if (port.isEmpty() && matcher.find()) {
+    if (port.isEmpty() && io.ports().isEmpty() && matcher.find()) {
       port = OptionalInt.of(Integer.parseInt(matcher.group(1)));
     }
+  }
+
+  /** A TCP server that listens where the lab tells it to. */
+  public ShellProgram(
+      String start,
+      OptionalInt port,
+      Map<String, String> variables,
+      boolean readsLabClock,
+      Optional<Path> folder) {
+    this(start, port, variables, readsLabClock, folder, NodeIo.DEFAULT);
   }
 
   /** A command without a folder. */
@@ -98,6 +110,12 @@ public record ShellProgram(
     return environment;
   }
 
+  /** Whether the command, or the folder's {@code start}, uses an address that the lab assigns. */
+  public boolean mentionsAddress() {
+    String text = start + folder.map(it -> KernelFiles.read(it.resolve("start"))).orElse("");
+    return Stream.of("LAB_IP", "LAB_LISTEN", "LAB_PEERS").anyMatch(text::contains);
+  }
+
   private static String ip(String address) {
     return address.substring(0, address.lastIndexOf(':'));
   }
@@ -106,7 +124,7 @@ public record ShellProgram(
   public String addressHint(int expected, Collection<Integer> ports) {
     if (ports.isEmpty()) {
       return (commandHint().isEmpty()
-              ? "; does its command use $LAB_LISTEN or $LAB_IP?"
+              ? io.ports().isEmpty() ? "; does its command use $LAB_LISTEN or $LAB_IP?" : "."
               : commandHint() + ".")
           + " If it only needs more time, --start-seconds gives it";
     } else if (ports.contains(expected)) {

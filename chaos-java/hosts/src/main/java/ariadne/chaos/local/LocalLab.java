@@ -12,6 +12,7 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.PeerTraffic;
+import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
@@ -44,7 +45,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Runs the nodes as processes of this machine, on one of two networks. */
-final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, TrafficSource {
+final class LocalLab
+    implements Lab, FaultWitness, FaultyDisks, ClientBreaker, TrafficSource, SetupAdvisor {
 
   /** How long to watch for brief connections between nodes while the proxies are idle. */
   private static final long BYPASS_WATCH_MILLIS = 300;
@@ -59,6 +61,8 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
   private final LocalMechanisms mechanisms;
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
   private final BypassWatch bypasses = new BypassWatch(processes);
+  private final SetupAdvice advice;
+  private volatile boolean failsFast;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
@@ -70,6 +74,7 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
 
     this.settings = settings;
     this.network = network;
+    advice = new SetupAdvice(settings.program(), processes);
     clientLinks = new ClientLinks(network);
     clocks = new LocalClocks(settings.program().readsLabClock());
     scope = new ProcessScope(usesGroup, settings.program().cleanUpCommand(settings));
@@ -114,8 +119,9 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
 
   @Override
   public String clientAddress(String node) {
-    process(node);
-    return clientLinks.address(node);
+    String found = process(node).clientAddress();
+    // On a shared localhost, a proxy for clients has the same addresses as the node.
+    return settings.program().io().ports().isEmpty() ? clientLinks.address(node) : found;
   }
 
   @Override
@@ -234,7 +240,17 @@ final class LocalLab implements Lab, FaultWitness, FaultyDisks, ClientBreaker, T
 
   @Override
   public void awaitReady(String node, long timeoutMillis) {
-    process(node).awaitReady(timeoutMillis);
+    process(node).awaitReady(timeoutMillis, advice, failsFast);
+  }
+
+  @Override
+  public void failFast() {
+    failsFast = true;
+  }
+
+  @Override
+  public List<String> setupWarnings() {
+    return advice.warnings();
   }
 
   @Override

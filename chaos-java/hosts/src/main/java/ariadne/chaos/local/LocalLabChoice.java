@@ -93,7 +93,8 @@ public record LocalLabChoice(String lab, String reason) {
     return new LocalLab(
         settings,
         lab.equals("namespaces")
-            ? new NamespaceNetwork(settings.nodes(), settings.program().port())
+            ? new NamespaceNetwork(
+                settings.nodes(), settings.program().port(), settings.program().io().ports())
             : new ProxyNetwork(settings.nodes()),
         usesGroup);
   }

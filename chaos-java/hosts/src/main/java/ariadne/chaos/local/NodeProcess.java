@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
@@ -14,6 +15,7 @@ import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.LocalNetwork;
+import ariadne.chaos.process.BoundSocket;
 import ariadne.chaos.process.FamilyNumbers;
 import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.RunLog;
@@ -23,7 +25,6 @@ import ariadne.faults.ClockSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,6 +51,11 @@ final class NodeProcess {
 
   private static final long PORT_POLL_MILLIS = 100;
 
+  /** The time for which a node's sockets must be wrong and unchanged before it fails early. */
+  private static final long SETTLE_NANOS = 3_000_000_000L;
+
+  private static final long SOCKET_POLL_NANOS = 500_000_000;
+
   private final String name;
   private final LabSettings settings;
   private final LocalNetwork.NodeNetwork nodeNetwork;
@@ -57,6 +63,7 @@ final class NodeProcess {
   private final Path directory;
   private final Path data;
   private final RunLog runs;
+  private final ClientPort clientPort;
 
   /** After the lab has prepared its data; null before. */
   private volatile Instant firstStart;
@@ -88,6 +95,9 @@ final class NodeProcess {
     this.program = settings.program();
     this.nodeNetwork = nodeNetwork;
     this.family = family;
+    clientPort =
+        new ClientPort(
+            nodeNetwork, () -> program.io().allowsUdp() ? namespaceSockets(true) : List.of());
     directory = settings.directory().resolve(name);
     runs = new RunLog(name, log(), pid -> family.pids().contains(pid));
     try {
@@ -139,7 +149,11 @@ final class NodeProcess {
     }
     command.addAll(program.startCommand(context()));
     firstStart = firstStart == null ? Instant.now() : firstStart;
-    Process started = runs.start(() -> family.start(builder(command)));
+    ProcessBuilder builder = builder(command);
+    if (program.io().keepsStdin()) {
+      builder.redirectInput(ProcessBuilder.Redirect.PIPE); // Java closes it when the node exits.
+    }
+    Process started = runs.start(() -> family.start(builder));
     process = started;
     killedNanos = OptionalLong.empty();
     Thread.ofPlatform().daemon().name(name + " starts").start(() -> watchPort(started));
@@ -195,10 +209,11 @@ final class NodeProcess {
   }
 
   InetSocketAddress address() {
-    int colon = nodeNetwork.listen().lastIndexOf(':');
-    return new InetSocketAddress(
-        nodeNetwork.listen().substring(0, colon),
-        Integer.parseInt(nodeNetwork.listen().substring(colon + 1)));
+    return LocalNetwork.NodeNetwork.parse(clientAddress());
+  }
+
+  String clientAddress() {
+    return clientPort.address();
   }
 
   boolean answers() {
@@ -207,7 +222,7 @@ final class NodeProcess {
     }
     Process now = running();
     return TcpTable.accepts(
-        nodeNetwork::socket,
+        () -> nodeNetwork.socket(address()),
         address(),
         Optional.ofNullable(now).map(paused -> () -> TcpTable.of(paused.pid())));
   }
@@ -217,22 +232,34 @@ final class NodeProcess {
     return isRunning() ? process : null;
   }
 
-  private Set<Integer> listeningPorts() {
+  private List<BoundSocket> namespaceSockets(boolean isUdp) {
     Process now = running();
-    return now == null ? Set.of() : TcpTable.of(now.pid()).listeningPorts(family.sockets());
+    return now == null ? List.of() : BoundSocket.of(now.pid(), isUdp);
+  }
+
+  /** The node's server sockets. UDP sockets on ephemeral ports count only if it has no others. */
+  List<BoundSocket> sockets() {
+    Set<Long> own = family.sockets();
+    List<BoundSocket> all =
+        Stream.concat(namespaceSockets(false).stream(), namespaceSockets(true).stream())
+            .filter(socket -> own.contains(socket.inode()))
+            .toList();
+    List<BoundSocket> fixed =
+        all.stream()
+            .filter(it -> !it.isUdp() || it.port() < LocalhostPorts.FIRST_EPHEMERAL)
+            .toList();
+    return fixed.isEmpty() ? all : fixed;
   }
 
   boolean listens() {
-    try (Socket socket = nodeNetwork.socket()) {
-      socket.connect(address(), 500);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+    return clientPort.isOpen();
   }
 
-  void awaitReady(long timeoutMillis) {
-    long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
+  void awaitReady(long timeoutMillis, SetupAdvice advice, boolean failsFast) {
+    long began = System.nanoTime();
+    long polled = began;
+    long changed = began;
+    List<BoundSocket> seen = List.of();
     while (!isRunning() || !listens()) {
       if (!isRunning()) {
         throw new LabException(
@@ -244,20 +271,29 @@ final class NodeProcess {
                 + logExcerpt());
       }
 
-      if (System.nanoTime() - deadline >= 0) {
-        throw new LabException(
-            name
-                + " does not listen on "
-                + nodeNetwork.listen()
-                + " after "
-                + timeoutMillis
-                + " ms"
-                + program.addressHint(address().getPort(), listeningPorts())
-                + logExcerpt());
+      long now = System.nanoTime();
+      if (now - began >= timeoutMillis * 1_000_000) {
+        throw notListening(timeoutMillis + " ms", advice);
+      } else if (failsFast && now - polled >= SOCKET_POLL_NANOS) {
+        List<BoundSocket> sockets = sockets();
+        changed = sockets.equals(seen) ? changed : now;
+        seen = sockets;
+        polled = now;
+        if (now - changed >= SETTLE_NANOS && advice.isMisplaced(seen, address().getPort())) {
+          long seconds = TimeUnit.NANOSECONDS.toSeconds(now - began);
+          throw notListening(seconds + " s (--start-seconds waits longer)", advice);
+        }
       }
       LabException.sleepOrThrow(20, name);
     }
     Optional.ofNullable(running()).ifPresent(runs::listens);
+  }
+
+  private LabException notListening(String waited, SetupAdvice advice) {
+    return new LabException(
+        "%s does not listen on %s after %s".formatted(name, nodeNetwork.listen(), waited)
+            + advice.addressHint(sockets(), address().getPort())
+            + logExcerpt().replaceFirst("^: ", "; it logged "));
   }
 
   /** Zero if it runs, or ended by itself. */

@@ -6,6 +6,7 @@ import ariadne.command.BadInput;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Collection;
@@ -26,19 +27,42 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
    * @param launcher what to put before the command that starts the node
    * @param labHost from where the lab itself connects, past the faults of clients; empty for
    *     anywhere
+   * @param candidates each HOST:PORT at which the node may listen, beginning with {@code listen}
    */
   record NodeNetwork(
       String listen,
       String admin,
       Map<String, String> members,
       List<String> launcher,
-      String labHost) {
+      String labHost,
+      List<String> candidates) {
 
-    /** A socket for connections of the lab itself. */
-    public Socket socket() throws IOException {
+    NodeNetwork(
+        String listen,
+        String admin,
+        Map<String, String> members,
+        List<String> launcher,
+        String labHost) {
+      this(listen, admin, members, launcher, labHost, List.of(listen));
+    }
+
+    /** Parses HOST:PORT. */
+    public static InetSocketAddress parse(String address) {
+      int colon = address.lastIndexOf(':');
+      return new InetSocketAddress(
+          address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    }
+
+    InetSocketAddress source(InetSocketAddress target) {
+      boolean isIpv6 = target.getAddress() instanceof Inet6Address;
+      return new InetSocketAddress(isIpv6 ? SharedLocalhost.LAB_HOST_6 : labHost, 0);
+    }
+
+    /** An unconnected socket for a connection of the lab itself to the target. */
+    public Socket socket(InetSocketAddress target) throws IOException {
       Socket socket = new Socket();
       if (!labHost.isEmpty()) {
-        socket.bind(new InetSocketAddress(labHost, 0));
+        socket.bind(source(target));
       }
       return socket;
     }

@@ -2,6 +2,7 @@ package ariadne.chaos.network;
 
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.lab.ParallelTasks;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
@@ -29,10 +30,15 @@ import java.util.stream.Stream;
  * are to fail, what they send to the port of a node goes to a proxy.
  *
  * <p>Once a test holds, delays or watches packets, the senders get the link-layer addresses of a
- * {@link PacketRelay}.
+ * {@link PacketRelay}. With fixed ports, {@link SharedLocalhost} routes loopback traffic over the
+ * same links.
  */
 public final class NamespaceNetwork implements LocalNetwork {
-  private static final String SUBNET = "10.77.0.";
+  static final String SUBNET = "10.77.0.";
+
+  /** Each address here is routed to the node with the same last byte, which discards the packet. */
+  private static final String PROBE_SUBNET = "10.77.1.";
+
   private static final int DEFAULT_PORT = 7000;
   private static final int ADMIN_PORT = 7001;
 
@@ -55,16 +61,21 @@ public final class NamespaceNetwork implements LocalNetwork {
       List.of("/bin/sh", "-c", IN_PID_NAMESPACE, "sh");
 
   /**
-   * Sends datagrams from some nodes to one of them, to a port where nobody listens. Its kernel
-   * counts them. So this needs no answer, which another cut might stop, and no node that runs.
-   * Fewer than five may come from the database.
+   * Sends datagrams from some nodes to one of them, for an address that it does not have. Its
+   * kernel counts them. So this needs no answer, which another cut might stop, and no node that
+   * runs. A closed port would not do: the datagrams of a database reach one whenever a node is
+   * down.
    */
   private static final String SEND_AND_COUNT =
       """
       count() {
-        while read -r name _ refused _; do
-          [ "$name" != Udp: ] || count=$refused
+        while read -r name _ _ _ _ value _; do
+          [ "$name" != Ip: ] || misaddressed=$value
         done </proc/net/snmp
+        while read -r name value _; do
+          [ "$name" != IpExt: ] || unroutable=$value
+        done </proc/net/netstat
+        count=$((misaddressed + unroutable))
       }
       for from in %1$s; do
         count
@@ -113,6 +124,11 @@ public final class NamespaceNetwork implements LocalNetwork {
   private static final String LAB_HOST = SUBNET + "2";
 
   private final int port;
+  private final LocalhostPorts ports;
+
+  /** Null unless the nodes have fixed ports. */
+  private final SharedLocalhost localhost;
+
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Map<String, NeighbourTable> neighbourTables = new LinkedHashMap<>();
   private final Map<String, PacketFilter> filters = new LinkedHashMap<>();
@@ -126,13 +142,20 @@ public final class NamespaceNetwork implements LocalNetwork {
    * @param port at which every node listens
    */
   public NamespaceNetwork(List<String> nodes, OptionalInt port) {
+    this(nodes, port, LocalhostPorts.NONE);
+  }
+
+  /** The ports on localhost, if there are any, replace the common port. */
+  public NamespaceNetwork(List<String> nodes, OptionalInt port, LocalhostPorts ports) {
+    this.ports = ports;
+    localhost = ports.isEmpty() ? null : new SharedLocalhost(nodes, ports);
     this.port = port.orElse(DEFAULT_PORT);
     if (!NetworkNamespaces.isInside()) {
       throw new LabException("the lab \"namespaces\" must run in its own namespaces");
     }
     requireOwnNetwork();
     for (String node : nodes) {
-      addresses.put(node, SUBNET + (10 + Integer.parseInt(node.substring(1))));
+      addresses.put(node, SUBNET + hostNumber(node));
       neighbourTables.put(node, new NeighbourTable(node));
       filters.put(node, new PacketFilter(node));
     }
@@ -142,12 +165,39 @@ public final class NamespaceNetwork implements LocalNetwork {
       SystemTool.run("ip", "addr", "add", LAB_HOST + "/24", "dev", "ariadne0");
       SystemTool.run("ip", "link", "set", "ariadne0", "up");
       addresses.forEach(NamespaceNetwork::connect);
-      neighbourTables.values().forEach(NeighbourTable::prepare);
+      for (DirectedLink link : Grudge.between(nodes, nodes).cuts()) {
+        neighbourTables
+            .get(link.from())
+            .addRoute(PROBE_SUBNET + hostNumber(link.to()), addresses.get(link.to()));
+      }
+      if (localhost != null) {
+        localhost.connect();
+        intercept(); // IPv6 needs fixed neighbours: discovery fails across a one-way cut.
+      }
       withoutPids = tryFirstProcess(nodes.getFirst());
     } catch (RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  /** The last part of a node's addresses. */
+  static int hostNumber(String node) {
+    return 10 + Integer.parseInt(node.substring(1));
+  }
+
+  /** The addresses under which the neighbour tables of the other nodes know a node. */
+  private List<String> nextHops(String node) {
+    return localhost != null && localhost.hasIpv6()
+        ? List.of(addresses.get(node), SharedLocalhost.ipv6NextHop(hostNumber(node)))
+        : List.of(addresses.get(node));
+  }
+
+  /** Each HOST:PORT at which a node may listen; the lab tells it the first. */
+  private List<String> candidates(String node) {
+    return localhost == null
+        ? List.of(addresses.get(node) + ":" + port)
+        : localhost.hosts().stream().map(host -> host + ":" + ports.of(node).getFirst()).toList();
   }
 
   // Somebody may have set the environment variable by hand. The host's network must stay as it is.
@@ -213,11 +263,13 @@ public final class NamespaceNetwork implements LocalNetwork {
 
   @Override
   public String description() {
-    return withoutPids.isEmpty()
-        ? "one network namespace and one PID namespace per node, a bridge with no route out"
-        : "one network namespace per node, a bridge with no route out; no PID namespaces here ("
-            + withoutPids
-            + ")";
+    String namespaces =
+        withoutPids.isEmpty()
+            ? "one network namespace and one PID namespace per node, a bridge with no route out"
+            : "one network namespace per node, a bridge with no route out; no PID namespaces here ("
+                + withoutPids
+                + ")";
+    return namespaces + (localhost == null ? "" : localhost.description());
   }
 
   @Override
@@ -228,17 +280,38 @@ public final class NamespaceNetwork implements LocalNetwork {
   @Override
   public NodeNetwork nodeNetwork(String node) {
     Map<String, String> members = new LinkedHashMap<>();
-    addresses.forEach((member, address) -> members.put(member, address + ":" + port));
+    addresses.keySet().forEach(member -> members.put(member, candidates(member).getFirst()));
     return new NodeNetwork(
-        addresses.get(node) + ":" + port,
+        members.get(node),
         addresses.get(node) + ":" + ADMIN_PORT,
         members,
         launcher(node, withoutPids.isEmpty() ? FIRST_PROCESS : List.of()),
-        LAB_HOST);
+        localhost == null ? LAB_HOST : SharedLocalhost.LAB_HOST,
+        candidates(node));
   }
 
   @Override
   public Map<String, String> leadClients(LinkProxy proxy) {
+    if (localhost == null) {
+      takeOverNodeAddresses();
+    } else {
+      localhost.leadClients();
+    }
+    Map<String, String> clientAddresses = new LinkedHashMap<>();
+    for (String node : addresses.keySet()) {
+      NodeNetwork network = nodeNetwork(node);
+      for (String candidate : network.candidates()) {
+        InetSocketAddress address = NodeNetwork.parse(candidate);
+        InetAddress source = network.source(address).getAddress();
+        DirectedLink link = new DirectedLink(CLIENTS, node);
+        proxy.open(new LinkProxy.LinkListener(link, address, source), address);
+      }
+      clientAddresses.put(node, network.listen());
+    }
+    return clientAddresses;
+  }
+
+  private void takeOverNodeAddresses() {
     String nodes = String.join(" ", addresses.values());
     SystemTool.ToolResult result =
         SystemTool.attempt(
@@ -249,26 +322,16 @@ public final class NamespaceNetwork implements LocalNetwork {
               + result.output().strip()
               + "); --lab proxy can");
     }
-    Map<String, String> clientAddresses = new LinkedHashMap<>();
-    addresses.forEach(
-        (node, host) -> {
-          InetSocketAddress address = new InetSocketAddress(host, port);
-          InetAddress source = new InetSocketAddress(LAB_HOST, 0).getAddress();
-          DirectedLink link = new DirectedLink(CLIENTS, node);
-          proxy.open(new LinkProxy.LinkListener(link, address, source), address);
-          clientAddresses.put(node, host + ":" + port);
-        });
-    return clientAddresses;
   }
 
   @Override
   public void cut(String from, String to) {
-    neighbourTables.get(from).block(addresses.get(to));
+    nextHops(to).forEach(neighbourTables.get(from)::block);
   }
 
   @Override
   public void heal(String from, String to) {
-    neighbourTables.get(from).unblock(addresses.get(to));
+    nextHops(to).forEach(neighbourTables.get(from)::unblock);
     relay.setHeld(new DirectedLink(from, to), false);
   }
 
@@ -276,7 +339,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   public void hold(String from, String to) {
     intercept();
     relay.setHeld(new DirectedLink(from, to), true);
-    neighbourTables.get(from).unblock(addresses.get(to));
+    nextHops(to).forEach(neighbourTables.get(from)::unblock);
   }
 
   @Override
@@ -291,13 +354,15 @@ public final class NamespaceNetwork implements LocalNetwork {
     } catch (IOException e) {
       SystemTool.run("ip", "link", "del", "relay");
       throw new BadInput(
-          "the lab can't hold or delay packets here (" + e.getMessage() + "); --lab proxy can");
+          "the lab can't hold or delay packets here ("
+              + e.getMessage()
+              + (localhost == null ? "); --lab proxy can" : "), which --ports needs"));
     }
     List<String> nodes = List.copyOf(addresses.keySet());
     for (DirectedLink link : Grudge.between(nodes, nodes).cuts()) {
-      neighbourTables
-          .get(link.from())
-          .redirect(addresses.get(link.to()), RelayedFrame.relayAddress(link.to()));
+      for (String hop : nextHops(link.to())) {
+        neighbourTables.get(link.from()).redirect(hop, RelayedFrame.relayAddress(link.to()));
+      }
     }
     intercepted = true;
   }
@@ -336,7 +401,8 @@ public final class NamespaceNetwork implements LocalNetwork {
         List.copyOf(senders.keySet()),
         to -> {
           String script =
-              SEND_AND_COUNT.formatted(String.join(" ", senders.get(to)), addresses.get(to), to);
+              SEND_AND_COUNT.formatted(
+                  String.join(" ", senders.get(to)), PROBE_SUBNET + hostNumber(to), to);
           output.addAll(
               SystemTool.run("ip", "netns", "exec", to, "bash", "-c", script).lines().toList());
         });
@@ -355,7 +421,11 @@ public final class NamespaceNetwork implements LocalNetwork {
 
   @Override
   public void setLoss(String from, String to, double probability) {
-    filters.get(to).setLoss(addresses.get(from), probability);
+    if (localhost == null) {
+      filters.get(to).setLoss(addresses.get(from), probability);
+    } else {
+      filters.get(to).setLossByMark(hostNumber(from), localhost.hasIpv6(), probability);
+    }
   }
 
   @Override
@@ -378,6 +448,9 @@ public final class NamespaceNetwork implements LocalNetwork {
   @Override
   public void close() {
     relay.close();
+    if (localhost != null) {
+      localhost.close();
+    }
     if (intercepted) {
       SystemTool.attempt(List.of("ip", "link", "del", "relay"));
     }

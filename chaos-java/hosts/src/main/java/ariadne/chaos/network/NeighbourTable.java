@@ -32,9 +32,9 @@ final class NeighbourTable implements AutoCloseable {
     this.namespace = namespace;
   }
 
-  /** Starts the process now, so that the first cut is not late. */
-  synchronized void prepare() {
-    execute("");
+  /** Adds a route. This also starts the process, so that the first cut is not late. */
+  synchronized void addRoute(String destination, String nextHop) {
+    execute("route add " + destination + " via " + nextHop);
   }
 
   /** From now on everything sent to the IP address gets lost. */

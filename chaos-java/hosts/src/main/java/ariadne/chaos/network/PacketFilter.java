@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Rules of iptables by which one network namespace drops incoming packets at random. */
 public final class PacketFilter {
-  private static final String UNUSED_ADDRESS = "192.0.2.1";
+  private static final String UNUSED_SOURCE = "iptables -s 192.0.2.1";
 
   private final String namespace;
   private final Map<String, Double> probabilities = new HashMap<>();
@@ -22,9 +22,9 @@ public final class PacketFilter {
   /** Whether iptables can do this here. The first call tries it, for an address that nobody has. */
   synchronized FaultCapability capability() {
     if (capability == null) {
-      SystemTool.ToolResult result = SystemTool.attempt(command("-A", UNUSED_ADDRESS, 0.5));
+      SystemTool.ToolResult result = SystemTool.attempt(command("-A", UNUSED_SOURCE, 0.5));
       if (result.exitCode() == 0) {
-        SystemTool.run(command("-D", UNUSED_ADDRESS, 0.5));
+        SystemTool.run(command("-D", UNUSED_SOURCE, 0.5));
         capability =
             new FaultCapability.Available(
                 "iptables' statistic match in the receiver's"
@@ -41,23 +41,36 @@ public final class PacketFilter {
   }
 
   /** Drops packets from the address with this probability; 0 ends it. */
-  synchronized void setLoss(String address, double probability) {
-    double current = probabilities.getOrDefault(address, 0.0);
+  void setLoss(String address, double probability) {
+    drop("iptables -s " + address, probability);
+  }
+
+  /** Drops packets that {@link SharedLocalhost} has marked with their sender. */
+  void setLossByMark(int mark, boolean includesIpv6, double probability) {
+    drop("iptables -m mark --mark " + mark, probability);
+    if (includesIpv6) {
+      drop("ip6tables -m mark --mark " + mark, probability);
+    }
+  }
+
+  /** The selector is a program with the options that match the sender. */
+  private synchronized void drop(String selector, double probability) {
+    double current = probabilities.getOrDefault(selector, 0.0);
     if (current == probability) {
       return;
     }
     if (probability > 0) {
-      SystemTool.run(command("-A", address, probability));
+      SystemTool.run(command("-A", selector, probability));
     }
     if (current > 0) { // After the new rule, so that there is always one.
-      SystemTool.run(command("-D", address, current));
+      SystemTool.run(command("-D", selector, current));
     }
-    probabilities.put(address, probability);
+    probabilities.put(selector, probability);
   }
 
-  private List<String> command(String action, String address, double probability) {
-    String rule = action + " INPUT -s " + address + " " + randomMatch(probability) + " -j DROP";
-    return List.of(("ip netns exec " + namespace + " iptables -w " + rule).split(" "));
+  private List<String> command(String action, String selector, double probability) {
+    String rule = action + " INPUT " + randomMatch(probability) + " -j DROP";
+    return List.of(("ip netns exec " + namespace + " " + selector + " -w " + rule).split(" "));
   }
 
   /** Matches each packet with this probability. */

@@ -10,8 +10,8 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * A packet(7) socket for the IPv4 frames of one interface, on 64-bit Linux. One thread may receive
- * while another sends. It calls the C library by reflection, because {@code java.lang.foreign} is a
+ * A packet(7) socket for the frames of one interface, on 64-bit Linux. One thread may receive while
+ * another sends. It calls the C library by reflection, because {@code java.lang.foreign} is a
  * preview in Java 21.
  */
 final class PacketSocket implements AutoCloseable {
@@ -35,7 +35,7 @@ final class PacketSocket implements AutoCloseable {
   private static final int SOL_PACKET = 263;
   private static final int PACKET_STATISTICS = 6;
   private static final int PACKET_VNET_HDR = 15;
-  private static final byte[] ETH_P_IP = {8, 0};
+  private static final byte[] ETH_P_ALL = {0, 3};
   private static final int SOCKADDR_LL_BYTES = 20;
 
   private static final int MAX_ARGUMENTS = 5;
@@ -73,7 +73,7 @@ final class PacketSocket implements AutoCloseable {
     // Only root may exceed the limit, so a failure is normal.
     call(setsockopt, descriptor, SOL_SOCKET, SO_RCVBUFFORCE, outAddress, Integer.BYTES);
     setOption(SOL_SOCKET, SO_RCVTIMEO, out.clear().putLong(0).putLong(RECEIVE_TIMEOUT_MICROS));
-    out.clear().putShort((short) AF_PACKET).put(ETH_P_IP).putInt(interfaceIndex).putLong(0);
+    out.clear().putShort((short) AF_PACKET).put(ETH_P_ALL).putInt(interfaceIndex).putLong(0);
     require(call(bind, descriptor, outAddress, SOCKADDR_LL_BYTES, 0, 0), "bind");
   }
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** An Ethernet frame with an IPv4 packet from one node to another, from a {@link PacketSocket}. */
+/** An Ethernet frame with an IP packet from one node to another, from a {@link PacketSocket}. */
 final class RelayedFrame {
   // A MAC address is this prefix, a byte that says who receives the frame, and a node's number.
   private static final String PREFIX = "02:00:00:00";
@@ -19,6 +19,8 @@ final class RelayedFrame {
   private static final int SOURCE = DESTINATION + 6;
   private static final int IP = DESTINATION + 14;
   private static final int IP_PROTOCOL = IP + 9;
+  private static final int IPV6_NEXT_HEADER = IP + 6;
+  private static final int IPV6_HEADER_BYTES = 40;
   private static final int TCP_DATA_OFFSET = 12;
   private static final int UDP_HEADER_BYTES = 8;
   private static final int TCP = 6;
@@ -76,11 +78,13 @@ final class RelayedFrame {
 
   /** The size of the TCP or UDP payload, approximate for a fragment; 0 for other protocols. */
   int dataBytes() {
-    int transport = IP + 4 * (bytes[IP] & 15);
+    boolean isIpv6 = bytes[IP] >> 4 == 6;
+    int protocol = bytes[isIpv6 ? IPV6_NEXT_HEADER : IP_PROTOCOL];
+    int transport = IP + (isIpv6 ? IPV6_HEADER_BYTES : 4 * (bytes[IP] & 15));
     int length = bytes.length - transport;
-    if (bytes[IP_PROTOCOL] == TCP && length > TCP_DATA_OFFSET) {
+    if (protocol == TCP && length > TCP_DATA_OFFSET) {
       return Math.max(0, length - 4 * ((bytes[transport + TCP_DATA_OFFSET] >> 4) & 15));
     }
-    return bytes[IP_PROTOCOL] == UDP ? Math.max(0, length - UDP_HEADER_BYTES) : 0;
+    return protocol == UDP ? Math.max(0, length - UDP_HEADER_BYTES) : 0;
   }
 }

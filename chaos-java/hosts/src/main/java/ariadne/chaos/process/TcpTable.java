@@ -44,7 +44,7 @@ public record TcpTable(List<TcpConnection> connections) {
     return parse(lines(pid, protocol), state -> !state.equals("st"));
   }
 
-  private static Stream<String> lines(long pid, String protocol) {
+  static Stream<String> lines(long pid, String protocol) {
     return Stream.of(protocol, protocol + "6")
         .map(file -> Path.of("/proc", Long.toString(pid), "net", file))
         .flatMap(file -> KernelFiles.read(file).lines());
@@ -67,7 +67,7 @@ public record TcpTable(List<TcpConnection> connections) {
   }
 
   /** Of an address such as {@code 0100007F:1F90}. */
-  private static int port(String address) {
+  static int port(String address) {
     return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1), 16);
   }
 

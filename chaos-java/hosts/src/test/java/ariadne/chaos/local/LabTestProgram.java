@@ -66,6 +66,8 @@ public final class LabTestProgram {
       step("kill", program::kill);
     } else if (args[0].equals("overlap")) {
       NamespaceOverlapProgram.run();
+    } else if (args[0].equals("localhost")) {
+      SharedLocalhostProgram.run(choice, Path.of(args[2]));
     } else if (args[0].equals("disks")) {
       for (DataDisks disks : List.of(DataDisks.FAILING, DataDisks.FAILING_IN_A_WRITE)) {
         DisksTestProgram.run(choice, Path.of(args[2], disks.name()), disks);

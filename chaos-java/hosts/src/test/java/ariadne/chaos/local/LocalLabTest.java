@@ -99,10 +99,19 @@ class LocalLabTest {
 
   @Test
   void overlappingFaultsLeaveEachOtherAlone() throws IOException, InterruptedException {
+    assertPassesInNamespaces("overlap");
+  }
+
+  @Test
+  void trafficOnASharedLocalhostMeetsEachFault() throws IOException, InterruptedException {
+    assertPassesInNamespaces("localhost");
+  }
+
+  private void assertPassesInNamespaces(String task) throws IOException, InterruptedException {
     assumeTrue(
         NetworkNamespaces.isAvailable(),
         () -> "refused here: " + NetworkNamespaces.unavailableReason());
-    List<String> output = assertPasses("overlap", "namespaces");
+    List<String> output = assertPasses(task, "namespaces");
     output.stream()
         .filter(line -> line.startsWith(LEFT_OUT))
         .forEach(line -> abort("the rest passed; " + line));

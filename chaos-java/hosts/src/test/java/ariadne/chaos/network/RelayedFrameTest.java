@@ -41,6 +41,14 @@ class RelayedFrameTest {
   }
 
   @Test
+  void findsTheDataOfIpv6() {
+    byte[] bytes = tcp(N1, TO_N9, 10, 8, 7);
+    int ip = PacketSocket.HEADER_BYTES + 14;
+    ByteBuffer.wrap(bytes).put(ip, (byte) 0x60).put(ip + 6, (byte) 6).put(ip + 9, (byte) 0);
+    assertThat(RelayedFrame.forward(bytes).orElseThrow().dataBytes()).isEqualTo(7);
+  }
+
+  @Test
   void ignoresFramesThatTheBridgeFloods() {
     for (String to :
         new String[] {"02:00:00:00:de:ad", "ff:ff:ff:ff:ff:ff", RelayedFrame.nodeAddress("n9")}) {

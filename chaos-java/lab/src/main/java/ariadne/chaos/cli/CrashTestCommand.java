@@ -12,6 +12,7 @@ import ariadne.chaos.crash.CrashWorker;
 import ariadne.chaos.crash.KeptState;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
@@ -328,6 +329,12 @@ public final class CrashTestCommand implements Subcommand {
         !(target instanceof ExternalTarget),
         "crash-test can only crash a database that it starts itself; add --start, --target or"
             + " --image");
+    if (target != null) {
+      LocalhostPorts ports = target.program().io().ports();
+      nodes = isGiven("--nodes") ? nodes : ports.nodesOr(nodes);
+      ports.requireNodes(nodes);
+      require(nodes != 2, "--ports " + ports + ": a crash test has 1 node, or 3 to 9");
+    }
     require(
         repair == null || (targetOptions.isGiven() && nodes == 1),
         "--repair belongs to --start, --target or --image, with one node");

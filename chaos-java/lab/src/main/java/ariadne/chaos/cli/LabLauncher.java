@@ -85,14 +85,17 @@ final class LabLauncher {
     }
     Set<FaultKind> kinds = test.faultKinds();
     fetchUpgrade(test);
-    // An image needs namespaces, whatever the faults would prefer.
-    Set<FaultKind> deciding = test.target() instanceof ImageTarget ? Set.of() : kinds;
+    Set<FaultKind> deciding = needsNamespaces(test.target()) ? Set.of() : kinds;
     return runLocally(
         test.target(),
         () -> LocalLabChoice.of(test.hosts().lab(), deciding),
         DataDisks.of(kinds, !test.schedule().isEmpty() && test.readSchedule().waitsForAWrite()),
         arguments(test),
         work);
+  }
+
+  private static boolean needsNamespaces(Target target) {
+    return target instanceof ImageTarget || !target.program().io().ports().isEmpty();
   }
 
   private static int runIn(LabFactory labs, TestSpec test, IOConsumer<Path> listener)
@@ -128,9 +131,12 @@ final class LabLauncher {
     LocalLabChoice choice = lab.get();
     boolean hasNamespaces = choice.lab().equals("namespaces");
     require(
-        hasNamespaces || !(target instanceof ImageTarget),
-        "--image needs --lab namespaces, but this test uses --lab %s: %s"
-            .formatted(choice.lab(), choice.reason()));
+        hasNamespaces || !needsNamespaces(target),
+        "%s needs --lab namespaces, but this test uses --lab %s: %s"
+            .formatted(
+                target instanceof ImageTarget ? "--image" : "--ports",
+                choice.lab(),
+                choice.reason()));
     fetch(target, false);
     LabFactory labs = choice.factory(new TargetNodes(target).program(), disks);
     return hasNamespaces

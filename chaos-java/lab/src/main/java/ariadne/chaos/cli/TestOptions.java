@@ -2,6 +2,7 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
@@ -374,6 +375,9 @@ public final class TestOptions {
       case ExternalTarget external -> useNoFaults();
       default -> useProperties(tested.folder(), hosts.isRemote());
     }
+    LocalhostPorts ports = tested.program().io().ports();
+    nodes = isGiven("--nodes") ? nodes : ports.nodesOr(nodes);
+    ports.requireNodes(nodes);
     if (hosts.isRemote()) {
       useInventory(tested);
     } else {

@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.cluster.DatabaseTrial;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
@@ -43,8 +44,25 @@ public final class TryCommand implements Subcommand {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Number of nodes, 1 to 9 (default: 1, or 3 if one alone is not available).")
+      description =
+          "Number of nodes, 1 to 9 (default: 1, or 3 if one alone is not available; with --ports,"
+              + " all).")
   private Integer nodes;
+
+  @Option(
+      names = "--start-seconds",
+      paramLabel = "SECONDS",
+      description =
+          "Time limit for a node to start listening (default: up to 60, or a few seconds once it"
+              + " listens at a wrong address).")
+  private Integer startSeconds;
+
+  @Option(
+      names = "--lab",
+      paramLabel = "KIND",
+      defaultValue = "auto",
+      description = "Where the nodes run: namespaces, proxy or auto (default: ${DEFAULT-VALUE}).")
+  private String lab;
 
   @Mixin private TargetOptions target = new TargetOptions();
 
@@ -59,11 +77,23 @@ public final class TryCommand implements Subcommand {
     require(
         nodes == null || nodes == 1 || !(tried instanceof Target.ExternalTarget),
         "--nodes " + nodes + SpecRules.ONLY_CONNECTS);
+    require(!lab.equals("ssh"), "--lab ssh: try runs nodes only on this machine");
+    LocalhostPorts ports = tried.program().io().ports();
+    if (!ports.isEmpty()) {
+      nodes = nodes == null ? Integer.valueOf(ports.byNode().size()) : nodes;
+      ports.requireNodes(nodes);
+    }
+    if (startSeconds == null && tried.folder().properties().containsKey("start-seconds")) {
+      startSeconds = tried.folder().startSeconds();
+    }
+    if (startSeconds != null) {
+      SpecRules.requireStartSeconds(startSeconds);
+    }
     target.warnAboutFaultSeconds();
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();
     return LabLauncher.runLocally(
         tried,
-        () -> LocalLabChoice.of("auto"),
+        () -> LocalLabChoice.of(lab),
         DataDisks.ORDINARY,
         arguments,
         labs -> tryIn(labs, tried));
@@ -78,6 +108,7 @@ public final class TryCommand implements Subcommand {
       boolean works =
           new DatabaseTrial(tried.program(), labs, directory, output)
               .allowingLag(tried.contract().mayLagSeconds())
+              .startingWithin(startSeconds)
               .run(nodes);
       if (works) {
         FileTrees.delete(directory);

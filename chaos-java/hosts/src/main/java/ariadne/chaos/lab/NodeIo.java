@@ -1,0 +1,15 @@
+package ariadne.chaos.lab;
+
+/**
+ * The expectations of a node's program about its sockets and its standard input.
+ *
+ * @param keepsStdin whether standard input stays open, instead of being at its end
+ * @param allowsUdp whether clients may use UDP, so that the node need not accept TCP connections
+ */
+public record NodeIo(LocalhostPorts ports, boolean keepsStdin, boolean allowsUdp) {
+  public static final NodeIo DEFAULT = new NodeIo(LocalhostPorts.NONE, false, false);
+
+  /** The advice for a node that may have reached the end of its standard input. */
+  public static final String STDIN_ADVICE =
+      "standard input is closed; if the node reads a console there, add --keep-stdin";
+}

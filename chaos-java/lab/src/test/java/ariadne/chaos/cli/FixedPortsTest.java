@@ -1,0 +1,63 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ariadne.chaos.network.NetworkNamespaces;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code try} on a program that was written for three terminals. */
+@Tag("slow")
+final class FixedPortsTest {
+  private static final String PORTS = "8001+9001,8002+9002,8003+9003";
+  private static final String START =
+      "--start=python3 src/test/resources/ariadne/chaos/cli/terminal_store.py ${LAB_NODE#n} ";
+
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void needsNamespaces() {
+    assumeTrue(NetworkNamespaces.isAvailable(), "needs network namespaces");
+  }
+
+  private String tried(int exitCode, String mode, String... options) throws Exception {
+    List<String> words = new ArrayList<>(List.of("try", START + mode));
+    words.addAll(List.of(options));
+    ProcessBuilder builder = LabLauncher.child(words).redirectErrorStream(true);
+    builder.command().add(1, "-Djava.io.tmpdir=" + directory);
+    Process process = builder.command(NetworkNamespaces.command(builder.command(), false)).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+    return output.replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void theAdvisedOptionsConnectTheCluster() throws Exception {
+    assertThat(tried(254, "", "--nodes=3")).contains("waits longer", "--ports " + PORTS);
+    assertThat(tried(254, "console", "--ports=" + PORTS)).contains("exited", "--keep-stdin");
+    assertThat(tried(0, "console redirect", "--ports=" + PORTS, "--keep-stdin"))
+        .doesNotContain("warning");
+  }
+
+  @Test
+  void unlistedPortsAndASpinningConsoleAreWarnings() throws Exception {
+    assertThat(tried(0, "spin redirect", "--ports=8001,8002,8003"))
+        .contains("--ports " + PORTS, "--keep-stdin");
+  }
+
+  @Test
+  void aUdpServerListensOnlyForAClientProgram() throws Exception {
+    assertThat(tried(254, "udp", "--ports=8001", "--start-seconds=2"))
+        .contains("only UDP", "--client COMMAND");
+    String client =
+        "echo '{\"ready\":true}'; while read -r _; do echo '{\"unsupported\":true}'; done";
+    assertThat(tried(1, "udp", "--port=8001", "--client=" + client)).contains("workloads none");
+  }
+}
