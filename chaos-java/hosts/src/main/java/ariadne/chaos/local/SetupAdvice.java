@@ -60,13 +60,18 @@ final class SetupAdvice {
     } else if (hasList) {
       return udp + "; it has the ports " + ports + ". Check --ports, and that it binds localhost";
     }
-    String hint = udp + program.addressHint(clientPort, ports);
     if (sockets.stream().noneMatch(BoundSocket::isOnLocalhost)) {
-      return hint;
+      return udp + program.addressHint(clientPort, ports);
     }
     LocalhostPorts seen = observedPorts();
-    return hint
-        + ". If each node has a fixed port on localhost, list them instead: --ports "
+    boolean mayShareAPort =
+        (seen.isEmpty() || nodes.size() == 1)
+            && sockets.stream().anyMatch(it -> !it.host().isLoopbackAddress());
+    return udp
+        + (mayShareAPort
+            ? program.addressHint(clientPort, ports)
+            : "; it listens on localhost at " + ports + ", not on $LAB_LISTEN")
+        + ". If each node has a fixed port on localhost, list them: --ports "
         + (seen.isEmpty() ? "PORT,PORT,PORT" : seen + (nodes.size() == 1 ? ",..." : ""))
         + (ports.size() > 1 ? " (each node's client port first)" : "");
   }

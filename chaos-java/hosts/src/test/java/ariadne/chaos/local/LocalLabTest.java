@@ -219,9 +219,8 @@ class LocalLabTest {
                     + port
                     + ")); time.sleep(60)'"))
         .contains(
-            " after 3000 ms; it listens on port "
-                + port
-                + ". Say which one clients use: --port, or port= in target.properties");
+            " after 3000 ms; it listens on localhost at [" + port + "], not on $LAB_LISTEN",
+            "--ports " + port);
     assertThat(failure("sleep 60")).contains("; its command names no $LAB_ variable");
     assertThat(failure("echo $LAB_DATA; sleep 60"))
         .contains("; does its command use $LAB_LISTEN or $LAB_IP?");
