@@ -63,7 +63,7 @@ final class NodeProcess {
   private final Path directory;
   private final Path data;
   private final RunLog runs;
-  private final ClientPort clientPort;
+  private final ListenerProbe clientPort;
 
   /** After the lab has prepared its data; null before. */
   private volatile Instant firstStart;
@@ -96,7 +96,7 @@ final class NodeProcess {
     this.nodeNetwork = nodeNetwork;
     this.family = family;
     clientPort =
-        new ClientPort(
+        new ListenerProbe(
             nodeNetwork, () -> program.io().allowsUdp() ? namespaceSockets(true) : List.of());
     directory = settings.directory().resolve(name);
     runs = new RunLog(name, log(), pid -> family.pids().contains(pid));

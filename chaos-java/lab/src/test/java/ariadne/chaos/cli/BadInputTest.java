@@ -41,18 +41,6 @@ final class BadInputTest {
           test --concurrency 0               | --concurrency 0: 1 to 1000
           test --seed heads                  | --seed': 'heads' is not an integer
           test --port 7                      | --port belongs to --start COMMAND or --target DIR
-          test --ports 7                     | --ports belongs to --start COMMAND or --target DIR
-          test --start x --ports 1,,3        | --ports 1,,3: expected each node's ports
-          test --start x --ports 1,2+1       | 1 is listed twice
-          test --start x --ports 0,1         | a port is 1 to 65534
-          test --start x --ports 1,2,3,4,5,6,7,8,9,10 | at most 9 nodes
-          test --start x --ports 1,2 --port 3    | --ports replaces --port
-          test --start x --ports 1,2 --nodes 3   | --nodes 3: --ports 1,2 describes 2 nodes
-          test --start x --ports 1,2 --lab proxy | --ports needs --lab namespaces
-          test --start x --ports 1,2 --lab ssh   | --ports is for nodes on this machine
-          try --start x --ports 1,2 --nodes 3    | --nodes 3: --ports 1,2 describes 2 nodes
-          try --start x --start-seconds 0        | --start-seconds 0: 1 to 3600
-          crash-test --start x --ports 1,2       | a crash test has 1 node, or 3 to 9
           test --target nowhere              | --target nowhere is not a folder; the bundled targets
           test --start x --target y          | --target DIR replaces --start COMMAND
           test --start x --port 70000        | port 70000: 1 to 65535
@@ -119,6 +107,28 @@ final class BadInputTest {
           crash-test --start x --writes 0    | --writes 0: 1 to 10000
           """)
   void badInputOfOtherCommandsIsReportedInOneLine(String command, String line) {
+    assertRejected(CommandOutput.of(command.split(" ")), line);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          test --ports 7                     | --ports belongs to --start COMMAND or --target DIR
+          test --start x --ports 1,,3        | --ports 1,,3: expected each node's ports
+          test --start x --ports 1,2+1       | 1 is listed twice
+          test --start x --ports 0,1         | a port is 1 to 65534
+          test --start x --ports 1,2,3,4,5,6,7,8,9,10 | at most 9 nodes
+          test --start x --ports 1,2 --port 3    | --ports replaces --port
+          test --start x --ports 1,2 --nodes 3   | --nodes 3: --ports 1,2 describes 2 nodes
+          test --start x --ports 1,2 --lab proxy | --ports needs --lab namespaces
+          test --start x --ports 1,2 --lab ssh   | --ports is for nodes on this machine
+          try --start x --ports 1,2 --nodes 3    | --nodes 3: --ports 1,2 describes 2 nodes
+          try --start x --start-seconds 0        | --start-seconds 0: 1 to 3600
+          crash-test --start x --ports 1,2       | a crash test has 1 node, or 3 to 9
+          """)
+  void badPortsAreReportedInOneLine(String command, String line) {
     assertRejected(CommandOutput.of(command.split(" ")), line);
   }
 

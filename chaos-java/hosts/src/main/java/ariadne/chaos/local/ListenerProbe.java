@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Finds out whether a node listens for clients, and learns its address and protocol. */
-final class ClientPort {
+final class ListenerProbe {
   /** A server with both protocols may bind UDP first, and is not ready until it accepts TCP. */
   private static final long TCP_GRACE_NANOS = 1_000_000_000;
 
@@ -20,7 +20,7 @@ final class ClientPort {
   private volatile Long firstUdpNanos;
 
   /** The supplier returns no sockets if the clients can't use UDP. */
-  ClientPort(NodeNetwork network, Supplier<List<BoundSocket>> udpSockets) {
+  ListenerProbe(NodeNetwork network, Supplier<List<BoundSocket>> udpSockets) {
     this.network = network;
     this.udpSockets = udpSockets;
     address = network.listen();
