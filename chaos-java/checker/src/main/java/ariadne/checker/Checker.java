@@ -377,7 +377,8 @@ public final class Checker {
     List<ChainIntegrity.Finding> findings = new ArrayList<>();
     List<Counterexample> lostWrites = new ArrayList<>();
     checkChains(calls, findings, lostWrites);
-    boolean witnessPassed = checkWitness(calls);
+    // The witness replays all keys under one model.
+    boolean witnessPassed = model != SequentialModel.REGISTERS_AND_SETS && checkWitness(calls);
     String exactCheck =
         model.isTransactional() ? TRANSACTIONS : model == SequentialModel.SET ? SET_ORDER : ZONES;
     if (!witnessPassed) {
@@ -537,8 +538,8 @@ public final class Checker {
     return switch (model) {
       case LIST_APPEND -> transactionVerdicts(ListAppendCheck.check(key, level));
       case RW_REGISTER -> transactionVerdicts(RwRegisterCheck.check(key, level));
-      case SET -> List.of(SetOrder.check(key));
-      default -> List.of(Zones.check(key));
+      default ->
+          List.of(key.model() == SequentialModel.SET ? SetOrder.check(key) : Zones.check(key));
     };
   }
 

@@ -25,6 +25,7 @@ final class MixedUpAnswer {
     UPDATES.put(SequentialModel.REGISTER, Set.of("write"));
     UPDATES.put(SequentialModel.CAS_REGISTER, Set.of("write", "cas"));
     UPDATES.put(SequentialModel.SET, Set.of("add"));
+    UPDATES.put(SequentialModel.REGISTERS_AND_SETS, Set.of("write", "cas", "add"));
     UPDATES.put(SequentialModel.QUEUE, Set.of("enqueue"));
     UPDATES.put(SequentialModel.QUEUE_TWICE, Set.of("enqueue"));
     UPDATES.put(SequentialModel.BROADCAST, Set.of("broadcast", "add"));

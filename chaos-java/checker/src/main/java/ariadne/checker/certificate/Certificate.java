@@ -33,7 +33,7 @@ public final class Certificate {
    * @param report of this history by this model
    */
   public static Optional<String> of(History history, SequentialModel model, CheckerReport report) {
-    if (!model.isOrdered()) {
+    if (!model.isOrdered() || model == SequentialModel.REGISTERS_AND_SETS) {
       return Optional.empty();
     }
     Map<Keyword, Object> certificate = new LinkedHashMap<>();

@@ -60,10 +60,17 @@ final class SetExplanation {
     Object twice =
         ((Collection<?>) read.completion().value())
             .stream().filter(element -> !elements.add(element)).findFirst().orElseThrow();
+    List<Call> adds =
+        history.calls().stream().filter(it -> it.action().equals(new Action.Add(twice))).toList();
+    boolean isAddedOnce = adds.size() == 1;
     return of(
         AnomalyKind.DUPLICATE_ELEMENT,
         read,
-        hasElement(read, twice) + " twice; but a set holds it once.",
+        hasElement(read, twice)
+            + (isAddedOnce
+                ? " twice, but it was added only once."
+                : " twice; but a set holds it once."),
+        isAddedOnce ? adds.getFirst() : null,
         read);
   }
 

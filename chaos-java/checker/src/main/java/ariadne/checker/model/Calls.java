@@ -8,13 +8,16 @@ import ariadne.checker.history.OpType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Pairs the invocations of a history with their completions. */
 public final class Calls {
@@ -26,6 +29,9 @@ public final class Calls {
 
   /** The calls at the places of their invocations. */
   private Call[] byStart;
+
+  /** The keys that are sets, if the model also has registers. */
+  private Set<Object> setKeys = Set.of();
 
   private record PendingCall(Op invocation, int start) {}
 
@@ -105,6 +111,9 @@ public final class Calls {
 
   private List<KeyHistory> pair(History history) {
     List<Op> ops = history.ops();
+    if (model == SequentialModel.REGISTERS_AND_SETS) {
+      setKeys = setKeys(ops);
+    }
     byStart = new Call[ops.size()];
     for (int place = 0; place < ops.size(); place++) {
       if (ops.get(place).byClient()) {
@@ -168,7 +177,7 @@ public final class Calls {
   }
 
   private void add(PendingCall pendingCall, Op completion, int end) {
-    if (!(model instanceof SequentialModel known)) {
+    if (!(modelOf(pendingCall.invocation().key()) instanceof SequentialModel known)) {
       addStep(pendingCall, completion, end);
       return;
     }
@@ -188,9 +197,31 @@ public final class Calls {
     key(invocation.key());
   }
 
+  /** A key that nobody updates is a set if a read of it returns a collection. */
+  private static Set<Object> setKeys(List<Op> ops) {
+    Set<Object> sets = new HashSet<>();
+    Set<Object> registers = new HashSet<>();
+    for (Op op : ops) {
+      if (op.byClient() && !SequentialModel.SET.has(op.f())) {
+        registers.add(op.key());
+      } else if (op.byClient() && (op.f().equals("add") || op.value() instanceof Collection<?>)) {
+        sets.add(op.key());
+      }
+    }
+    sets.removeAll(registers);
+    return sets;
+  }
+
+  private Model modelOf(Object key) {
+    if (model != SequentialModel.REGISTERS_AND_SETS) {
+      return model;
+    }
+    return setKeys.contains(key) ? SequentialModel.SET : SequentialModel.CAS_REGISTER;
+  }
+
   private KeyHistory key(Object name) {
     return byKey.computeIfAbsent(
-        name, key -> new KeyHistory(key, model, new ArrayList<>(), new ArrayList<>()));
+        name, key -> new KeyHistory(key, modelOf(key), new ArrayList<>(), new ArrayList<>()));
   }
 
   /** Adds an operation of another model, which may say itself what its key is. */

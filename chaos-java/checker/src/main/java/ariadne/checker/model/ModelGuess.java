@@ -7,13 +7,16 @@ import ariadne.checker.history.OpType;
 import ariadne.checker.model.Step.StepKind;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Guesses the model of a history. The names of operations alone don't tell it: {@code :read} may be
@@ -38,12 +41,18 @@ final class ModelGuess {
 
   private boolean acquiresValues;
 
+  private final Set<Object> writtenKeys = new HashSet<>();
+  private final Set<Object> addedKeys = new HashSet<>();
+
   ModelGuess(History history) {
     for (Op op : history.ops()) {
       if (!op.byClient()) {
         continue;
       }
       functions.add(op.f());
+      if (op.type() == OpType.INVOKE && (op.f().equals("write") || op.f().equals("add"))) {
+        (op.f().equals("add") ? addedKeys : writtenKeys).add(op.key());
+      }
       boolean isKnown = steps.contains(StepKind.APPEND) || steps.contains(StepKind.WRITE);
       if (!isKnown && op.isTransaction()) {
         addSteps((List<?>) op.value());
@@ -85,6 +94,12 @@ final class ModelGuess {
     if (read instanceof Collection<?> && functions.equals(Set.of("read"))) {
       return SequentialModel.BROADCAST; // Nobody has sent anything.
     }
+    if (!addedKeys.isEmpty()
+        && !writtenKeys.isEmpty()
+        && Collections.disjoint(addedKeys, writtenKeys)
+        && SequentialModel.REGISTERS_AND_SETS.functions().containsAll(functions)) {
+      return SequentialModel.REGISTERS_AND_SETS;
+    }
     if (read instanceof Number && functions.contains("add")) {
       return SequentialModel.COUNTER;
     }
@@ -96,12 +111,12 @@ final class ModelGuess {
           "each :write has one value, but a :read returned a set of them: if the writes add to it,"
               + " call them :add");
     }
-    return Arrays.stream(SequentialModel.values())
+    return uniformModels()
         .filter(model -> model.functions().containsAll(functions))
         .findFirst()
         .or(
             () ->
-                Arrays.stream(SequentialModel.values())
+                uniformModels()
                     .filter(model -> !model.isTransactional())
                     .filter(model -> functions.stream().allMatch(model::has))
                     .findFirst())
@@ -118,7 +133,7 @@ final class ModelGuess {
   /** Most files need one other name, or have operations that say nothing. */
   private String nearest() {
     SequentialModel nearest =
-        Arrays.stream(SequentialModel.values())
+        uniformModels()
             .filter(model -> !model.isTransactional())
             .max(Comparator.comparingLong(this::known))
             .orElseThrow();
@@ -139,5 +154,11 @@ final class ModelGuess {
   private long known(SequentialModel model) {
     long count = functions.stream().filter(model::has).count();
     return count == 0 ? 0 : 100 * count - model.ordinal();
+  }
+
+  /** The models in which all keys are alike. */
+  private static Stream<SequentialModel> uniformModels() {
+    return Arrays.stream(SequentialModel.values())
+        .filter(model -> model != SequentialModel.REGISTERS_AND_SETS);
   }
 }

@@ -79,7 +79,9 @@ public enum SequentialModel implements Model {
   ECHO(List.of("echo")),
 
   /** A change feed with deletes, progress and compaction; {@code FeedCheck} has its operations. */
-  FEED(List.of("change", "revision", "receive", "final-receive", "final-get"));
+  FEED(List.of("change", "revision", "receive", "final-receive", "final-get")),
+  /** Independent keys, each of which is either a {@link #CAS_REGISTER} or a {@link #SET}. */
+  REGISTERS_AND_SETS(List.of("read", "write", "cas", "add"));
 
   /** What {@link #step} returns if no client can get this answer. */
   public static final Object IMPOSSIBLE = Model.IMPOSSIBLE;
@@ -109,7 +111,12 @@ public enum SequentialModel implements Model {
 
   /** Whether the order of operations is checked; else only what they return. */
   public boolean isOrdered() {
-    return this == REGISTER || this == CAS_REGISTER || this == SET || isTransactional();
+    return hasRegistersOrSets() || isTransactional();
+  }
+
+  /** Whether each key is a register or a set, so that one read shows its whole state. */
+  public boolean hasRegistersOrSets() {
+    return this == REGISTER || this == CAS_REGISTER || this == SET || this == REGISTERS_AND_SETS;
   }
 
   /** Whether an operation is a transaction over several keys. */
@@ -163,7 +170,8 @@ public enum SequentialModel implements Model {
   /**
    * The same as {@link Model#step}.
    *
-   * @throws UnsupportedOperationException if the model judges all operations together
+   * @throws UnsupportedOperationException if the model judges all operations together, or differs
+   *     by key
    */
   @Override
   public Object step(Object state, Operation operation) {
@@ -179,7 +187,7 @@ public enum SequentialModel implements Model {
       boolean locks = operation.f().equals("lock") || operation.f().equals("acquire");
       return state.equals(locks) ? IMPOSSIBLE : (Object) locks;
     }
-    if (!isOrdered()) {
+    if (!isOrdered() || this == REGISTERS_AND_SETS) {
       throw new UnsupportedOperationException("the model " + label() + " has no steps");
     }
     Op invocation = Op.invoke(0, operation.f(), operation.key(), operation.argument(), -1);

@@ -64,8 +64,8 @@ public final class CheckCommand implements Subcommand {
       paramLabel = "MODEL",
       description =
           "register, cas-register, set, queue, queue-twice, log, lock, counter, list-append,"
-              + " rw-register, bank, lease, watch, broadcast, unique-ids, echo or feed"
-              + " (default: inferred"
+              + " rw-register, bank, lease, watch, broadcast, unique-ids, echo, feed or"
+              + " registers-and-sets (default: inferred"
               + " from the operations); or a file with your own model, such as MyModel.java.")
   private String model;
 

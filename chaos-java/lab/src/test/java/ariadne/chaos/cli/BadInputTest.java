@@ -151,7 +151,7 @@ final class BadInputTest {
         CommandOutput.of("check", sample("old-register.edn"), "--model", "tree"),
         "no model is called tree; there are [register, cas-register, set, queue, queue-twice, lock,"
             + " counter, list-append, rw-register, bank, lease, watch, log, broadcast, unique-ids,"
-            + " echo, feed]");
+            + " echo, feed, registers-and-sets]");
   }
 
   @Test
