@@ -87,7 +87,9 @@ final class FaultWindows {
 
   /** Whether the process is the node's restart after that fault, and so never met it. */
   private static boolean startedIt(InjectedFault fault, NodeRun run) {
-    if (fault.kind() == FaultKind.DISK) {
+    if (isOnlySlow(fault)) {
+      return fault.hits(run.node()) && fault.endNanos() <= run.startNanos();
+    } else if (fault.kind() == FaultKind.DISK) {
       return errors(fault, run.node())
           .filter(errors -> errors.lastNanos() < run.startNanos())
           .isPresent();
@@ -120,15 +122,14 @@ final class FaultWindows {
     return hits.stream()
         .filter(fault -> fault.endNanos() >= workedNanos)
         .min(
-            Comparator.comparing(
-                    (InjectedFault fault) -> isOnlySlow(fault) ? 0 : -hardness(fault.kind()))
+            Comparator.comparing((InjectedFault fault) -> -hardness(fault))
                 .thenComparing(InjectedFault::startNanos))
         .or(() -> hits.stream().min(mostLikelyFirst(node)));
   }
 
   private static Comparator<InjectedFault> mostLikelyFirst(String node) {
     return Comparator.comparing((InjectedFault fault) -> fault.hits(node))
-        .thenComparing(fault -> hardness(fault.kind()))
+        .thenComparing(FaultWindows::hardness)
         .thenComparing(InjectedFault::startNanos)
         .reversed();
   }
@@ -137,7 +138,11 @@ final class FaultWindows {
     return fault.kind() == FaultKind.DISK && fault.diskErrors().isEmpty();
   }
 
-  private static int hardness(FaultKind kind) {
+  private static int hardness(InjectedFault fault) {
+    if (isOnlySlow(fault)) {
+      return 0;
+    }
+    FaultKind kind = fault.kind();
     FaultTraits traits = kind.traits();
     return traits.isOfDisks()
         ? 3

@@ -41,6 +41,25 @@ final class ExitRulesTest {
         .isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "n1, 12, invalid; proved unexplained-exit n1",
+    "n1, 11.9, unknown; suspected exit-under-fault n1 may-exit=disk",
+    "n2, 12, unknown; suspected exit-under-fault n1 may-exit=disk"
+  })
+  void aSlowDiskDoesNotExcuseTheNextProcessOfItsNode(String node, double start, String verdict) {
+    assertThat(
+            new Scenario().fault(FaultKind.DISK, node, 10, 12).exit(1, start, 13, 13.1).verdict())
+        .isEqualTo(verdict);
+  }
+
+  @Test
+  void aCutExplainsAnExitBetterThanASlowDisk() {
+    Scenario both =
+        new Scenario().fault(FaultKind.PARTITION, "n1", 9, 12).fault(FaultKind.DISK, "n1", 10, 12);
+    assertThat(both.exit(1, 11).verdict()).endsWith("may-exit=partition");
+  }
+
   @Test
   void aDiskErrorDoesNotExcuseTheNextProcess() {
     assertThat(new Scenario().diskError(10, 10.5, 12).exit(1, 12, 13, 13.1).verdict())
