@@ -178,11 +178,17 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
     @Override
     Fault draw(
         NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
+      List<String> hit = FaultTargets.draw(shape, nodes, leaders, random);
+      if (kind() == FaultKind.LEAD && leaders.containsAll(hit)) { // That would change nothing.
+        hit =
+            nodes.stream()
+                .filter(it -> !leaders.contains(it))
+                .findFirst()
+                .map(List::of)
+                .orElse(hit);
+      }
       return new LifecycleFault(
-          kind(),
-          shape.name(),
-          FaultTargets.draw(shape, nodes, leaders, random),
-          kind() == FaultKind.MAINTAIN ? shape.name() : "");
+          kind(), shape.name(), hit, kind() == FaultKind.MAINTAIN ? shape.name() : "");
     }
 
     @Override

@@ -3,6 +3,9 @@ package ariadne.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,5 +31,16 @@ final class AimedDrawTest {
           .containsSequence(weakening, "snapshot", "restart", "lead");
       assertThat(FaultSchedule.parse(text, 30_000).text(NODES, List.of())).isEqualTo(text);
     }
+  }
+
+  @Test
+  void aDrawnLeadNeverPicksTheLeader() {
+    var shape = NemesisChoice.parse("lead").getFirst().shapes().getFirst();
+    Random random = new Random(1);
+    assertThat(
+            Stream.generate(() -> FaultKind.LEAD.traits().draw(shape, NODES, List.of("n1"), random))
+                .limit(30))
+        .flatMap(Fault::nodes)
+        .containsOnly("n2", "n3");
   }
 }
