@@ -12,6 +12,11 @@ import java.util.Random;
 public record DelayFault(
     String shape, List<String> nodes, Grudge links, String description, long millis)
     implements Fault {
+  /** The shape of a delay that is too short to cause an election. It has to be named. */
+  static final String SLIGHT = "slight";
+
+  static final long SLIGHT_MILLIS = 30;
+
   public DelayFault {
     nodes = List.copyOf(nodes);
   }
@@ -71,7 +76,7 @@ public record DelayFault(
           "S",
           FaultColour.EARTH,
           "delayed",
-          "each link of the node is slower by 50 to 499 ms",
+          "each link of the node is slower by 50 to 499 ms, or by 30 ms if `slight` is named",
           FaultQuality.NEEDS_OTHERS);
     }
 
@@ -82,14 +87,27 @@ public record DelayFault(
 
     @Override
     public List<String> shapes() {
-      return List.of(FaultTargets.ONE.label(), FaultTargets.ALL.label());
+      return List.of(FaultTargets.ONE.label(), FaultTargets.ALL.label(), SLIGHT);
+    }
+
+    @Override
+    List<NemesisChoice.FaultShape> choose(String label, List<String> names) {
+      return super.choose(label, names).stream()
+          .filter(shape -> !names.isEmpty() || !shape.name().equals(SLIGHT))
+          .toList();
+    }
+
+    @Override
+    boolean sparesMajority(String shape) {
+      return super.sparesMajority(shape) || shape.equals(SLIGHT);
     }
 
     @Override
     Fault draw(
         NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
       List<String> slow = FaultTargets.draw(shape, nodes, leaders, random);
-      return DelayFault.of(shape.name(), slow, nodes, 50 + random.nextInt(450));
+      long millis = shape.name().equals(SLIGHT) ? SLIGHT_MILLIS : 50 + random.nextInt(450);
+      return DelayFault.of(shape.name(), slow, nodes, millis);
     }
 
     @Override

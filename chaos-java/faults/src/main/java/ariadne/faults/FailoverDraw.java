@@ -1,14 +1,17 @@
 package ariadne.faults;
 
+import ariadne.faults.FailoverOdds.PaceChance;
 import ariadne.faults.FailoverStep.StepFault;
 import ariadne.faults.NemesisChoice.FaultShape;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,23 +26,31 @@ public final class FailoverDraw {
   public static final List<FaultKind> ISOLATING =
       List.of(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.KILL, FaultKind.POWER);
 
-  private static final double AIM_CHANCE = 0.85;
-  private static final double ONE_WAY_CHANCE = 0.15;
-  private static final double VOTER_CRASH_CHANCE = 0.7;
-  private static final double ELECTION_CRASH_CHANCE = 0.1;
-  private static final double WHOLE_QUORUM_CHANCE = 0.85;
-  private static final double MINORITY_CRASH_CHANCE = 0.08;
-  private static final double PAUSE_CHANCE = 0.2;
-  private static final double CLOCK_CHANCE = 0.6;
-  private static final double CLOCK_BACK_CHANCE = 0.85;
+  /** The faults that keep work in flight at a step, as {@code --nemesis} names them. */
+  public static final Map<FaultKind, String> SLOWDOWNS =
+      Collections.unmodifiableMap(
+          new EnumMap<>(
+              Map.of(FaultKind.DISK, "disk:slow", FaultKind.DELAY, "delay:" + DelayFault.SLIGHT)));
+
+  /** Longer than the time until the crash, which ends it. */
+  private static final long SLOW_FSYNC_MILLIS = 3_000;
+
+  /** Links are delayed by this fraction of the failover time, so that elections still succeed. */
+  private static final int DELAYS_PER_FAILOVER = 40;
+
   private static final long MIN_CLOCK_STEP_MILLIS = 10_000;
 
   /** Every so many recoveries, the nodes that have just acknowledged writes crash. */
   private static final int RECOVERIES_PER_CRASH = 8;
 
+  /** With slow failovers, they crash after this time instead. */
+  private static final long CRASH_PERIOD_MILLIS = 12_000;
+
   private final Map<FaultKind, List<FaultShape>> shapes = new EnumMap<>(FaultKind.class);
+  private final Set<FaultKind> slowdowns = EnumSet.noneOf(FaultKind.class);
   private final FaultLimits limits;
   private final Random random;
+  private final FailoverOdds odds;
   private final FaultKind isolating;
 
   /** All nodes: the presumed leader, then the others by how long they have been connected. */
@@ -47,22 +58,93 @@ public final class FailoverDraw {
 
   private List<String> minority = List.of();
   private int recoveriesUntilCrash;
+  private long crashDueMillis = CRASH_PERIOD_MILLIS;
+  private long nowMillis;
 
-  FailoverDraw(FaultLimits limits, List<String> nodes, Random random) {
+  /** The kinds of the test that no step has had yet. */
+  private final Set<FaultKind> missing = EnumSet.noneOf(FaultKind.class);
+
+  private boolean isLate;
+
+  FailoverDraw(FaultLimits limits, List<String> nodes, Random random, FailoverOdds odds) {
     limits.choices().forEach(choice -> shapes.put(choice.kind(), choice.shapes()));
     this.nodes = new ArrayList<>(nodes);
     this.limits = limits;
     this.random = random;
+    this.odds = odds;
+    limits.choices().stream()
+        .map(NemesisChoice::kind)
+        .filter(KINDS::contains)
+        .forEach(missing::add);
+    limits.choices().stream()
+        .filter(it -> allowsSlowdown(it) && !limits.sparesMajority())
+        .forEach(it -> slowdowns.add(it.kind()));
+    missing.addAll(slowdowns);
     isolating = ISOLATING.stream().filter(shapes::containsKey).findFirst().orElseThrow();
     recoveriesUntilCrash = 3 + random.nextInt(RECOVERIES_PER_CRASH / 2);
     Collections.shuffle(this.nodes, random);
+  }
+
+  /** Whether the pace times these faults. Others run on their own timers, or are refused. */
+  public static boolean times(NemesisChoice choice) {
+    return KINDS.contains(choice.kind())
+        || NemesisChoice.parse(SLOWDOWNS.getOrDefault(choice.kind(), "")).contains(choice);
+  }
+
+  /** Whether these faults include slow fsyncs, or a delay of all links. */
+  public static boolean allowsSlowdown(NemesisChoice choice) {
+    Set<String> names =
+        Set.of(DiskTrouble.SLOW.label(), DelayFault.SLIGHT, FaultTargets.ALL.label());
+    return SLOWDOWNS.containsKey(choice.kind())
+        && choice.shapes().stream().anyMatch(it -> names.contains(it.name()));
+  }
+
+  /**
+   * Plain isolations of one minority after another, through all nodes and back to the first. Two
+   * consecutive quorums share as few nodes as possible, so a Raft cluster must elect one of those.
+   */
+  public static List<FailoverStep> rotation(FaultLimits limits, List<String> nodes) {
+    Random random = new Random(0);
+    FailoverDraw draw = new FailoverDraw(limits, nodes, random, new FailoverOdds(0, random));
+    List<String> ring = new ArrayList<>(nodes);
+    List<FailoverStep> steps = new ArrayList<>();
+    while (steps.size() <= nodes.size()) {
+      draw.minority = ring.stream().limit(draw.minoritySize()).sorted().toList();
+      CutDirection direction = draw.direction(false);
+      steps.add(
+          new FailoverStep(
+              draw.minority,
+              direction != CutDirection.SYMMETRIC,
+              List.of(draw.isolation(direction))));
+      Collections.rotate(ring, -draw.minoritySize());
+    }
+    return steps;
+  }
+
+  /**
+   * Sets the time of the next step.
+   *
+   * @param late whether kinds that have not occurred yet can no longer be left to chance
+   */
+  void setTime(long millis, boolean late) {
+    nowMillis = millis;
+    isLate = late;
+  }
+
+  private boolean isOverdue(FaultKind kind) {
+    return isLate && missing.contains(kind);
+  }
+
+  /** Whether the next recovery should be followed by {@link #afterRecovery}. */
+  boolean hasOverdueKinds() {
+    return isLate && !missing.isEmpty();
   }
 
   /**
    * Whether the next recovery ends in a crash, whose loss a minority that is current would hide.
    */
   boolean isQuorumCrashDue() {
-    return recoveriesUntilCrash <= 1;
+    return recoveriesUntilCrash <= 1 || nowMillis >= crashDueMillis;
   }
 
   /** Aims the next step at this node, instead of the one that has been connected for longest. */
@@ -75,17 +157,54 @@ public final class FailoverDraw {
   /** A step while the cluster acknowledges writes. A crash tests whether they are durable. */
   FailoverStep afterRecovery(boolean mayCrash, long failoverMillis) {
     List<String> quorum = majority();
-    rotate(chance(AIM_CHANCE));
-    Optional<Fault> crash = Optional.empty();
-    boolean crashesQuorum = mayCrash && isQuorumCrashDue();
-    recoveriesUntilCrash--;
-    if (crashesQuorum) {
+    rotate(odds.draw(PaceChance.AIM));
+    if ((mayCrash && isQuorumCrashDue() && !hasOverdueKinds())
+        || isOverdue(FaultKind.POWER)
+        || isOverdue(FaultKind.DISK)) {
       recoveriesUntilCrash = RECOVERIES_PER_CRASH;
-      crash = crash(FaultKind.POWER, quorum);
-    } else if (mayCrash && chance(MINORITY_CRASH_CHANCE)) {
+      crashDueMillis = nowMillis + CRASH_PERIOD_MILLIS;
+      Optional<Fault> crash = crash(FaultKind.POWER, quorum);
+      Optional<Fault> slow = crash.flatMap(this::slowFsyncs);
+      // If the limits of the test forbid them, they must not displace all other steps.
+      missing.removeAll(List.of(FaultKind.POWER, FaultKind.DISK));
+      return step(crash, crash.isEmpty(), failoverMillis).after(slow);
+    }
+    recoveriesUntilCrash--;
+    Optional<Fault> crash = Optional.empty();
+    if (isOverdue(FaultKind.KILL)) { // The minority stays free for a pause and a clock step.
+      crash = crash(FaultKind.KILL, List.of(oneOf(majority())));
+      missing.remove(FaultKind.KILL);
+    } else if (mayCrash && odds.draw(PaceChance.MINORITY_CRASH)) {
       crash = crash(FaultKind.KILL, minority);
     }
-    return step(crash, crash.isEmpty(), failoverMillis);
+    return step(crash, !hitsMinority(crash), failoverMillis).after(slowLinks(failoverMillis));
+  }
+
+  /** The next minority keeps its speed, because a leader that waits would acknowledge nothing. */
+  private Optional<Fault> slowFsyncs(Fault crash) {
+    List<String> others = crash.nodes().stream().filter(it -> !minority.contains(it)).toList();
+    List<String> slow = others.isEmpty() ? crash.nodes() : others;
+    return drawsSlowdown(FaultKind.DISK, PaceChance.SLOW_FSYNC)
+        ? Optional.of(
+            new DiskFault(DiskTrouble.SLOW.label(), slow, DiskTrouble.SLOW, SLOW_FSYNC_MILLIS))
+        : Optional.empty();
+  }
+
+  private Optional<Fault> slowLinks(long failoverMillis) {
+    List<String> all = nodes.stream().sorted().toList();
+    long millis = Math.min(DelayFault.SLIGHT_MILLIS, failoverMillis / DELAYS_PER_FAILOVER);
+    return drawsSlowdown(FaultKind.DELAY, PaceChance.SLOW_LINKS)
+        ? Optional.of(DelayFault.of(DelayFault.SLIGHT, all, all, millis))
+        : Optional.empty();
+  }
+
+  /** The first opportunity is always taken. */
+  private boolean drawsSlowdown(FaultKind kind, PaceChance chance) {
+    return slowdowns.contains(kind) && (missing.remove(kind) || odds.draw(chance));
+  }
+
+  private boolean hitsMinority(Optional<Fault> crash) {
+    return crash.filter(it -> !Collections.disjoint(it.nodes(), minority)).isPresent();
   }
 
   /**
@@ -94,13 +213,13 @@ public final class FailoverDraw {
    * @param isJustWon whether the leader has probably just won, and no other node knows that yet
    */
   FailoverStep inElection(boolean isJustWon, boolean mayCrash, long failoverMillis) {
-    rotate(chance(AIM_CHANCE));
+    rotate(odds.draw(PaceChance.AIM));
     Optional<Fault> crash = Optional.empty();
-    if (mayCrash && chance(isJustWon ? VOTER_CRASH_CHANCE : ELECTION_CRASH_CHANCE)) {
+    if (mayCrash && odds.draw(isJustWon ? PaceChance.VOTER_CRASH : PaceChance.ELECTION_CRASH)) {
       crash =
           crash(
               random.nextBoolean() ? FaultKind.KILL : FaultKind.POWER,
-              chance(WHOLE_QUORUM_CHANCE) ? majority() : List.of(oneOf(majority())));
+              odds.draw(PaceChance.WHOLE_QUORUM) ? majority() : List.of(oneOf(majority())));
     }
     return step(crash, crash.isEmpty(), failoverMillis);
   }
@@ -123,8 +242,8 @@ public final class FailoverDraw {
     Collections.shuffle(candidates, random);
     candidates.remove(leader);
     candidates.add(isolatesLeader ? 0 : candidates.size(), leader);
-    boolean isSingle = hasOnlyShape(isolating, FaultTargets.ONE);
-    minority = candidates.stream().limit(isSingle ? 1 : (nodes.size() - 1) / 2).sorted().toList();
+
+    minority = candidates.stream().limit(minoritySize()).sorted().toList();
     nodes.removeAll(minority);
     nodes.addAll(minority);
   }
@@ -133,15 +252,15 @@ public final class FailoverDraw {
    * @param mayVary whether the cut may be one-way, and the minority paused behind it
    */
   private FailoverStep step(Optional<Fault> crash, boolean mayVary, long failoverMillis) {
-    CutDirection direction = direction(mayVary && chance(ONE_WAY_CHANCE));
+    CutDirection direction =
+        direction(mayVary && !hasOverdueKinds() && odds.draw(PaceChance.ONE_WAY));
     List<StepFault> faults = new ArrayList<>();
-    Fault isolation =
-        isolating == FaultKind.PARTITION ? partition(direction) : stop(isolating, minority);
-    faults.add(new StepFault(isolation, StepFault.WHOLE_STEP));
+    faults.add(isolation(direction));
     crash.ifPresent(it -> faults.add(new StepFault(it, 0)));
-    boolean hitsMinority =
-        crash.filter(it -> !Collections.disjoint(it.nodes(), minority)).isPresent();
-    if (shapes.containsKey(FaultKind.CLOCK) && !hitsMinority && chance(CLOCK_CHANCE)) {
+
+    if (shapes.containsKey(FaultKind.CLOCK)
+        && !hitsMinority(crash)
+        && (isOverdue(FaultKind.CLOCK) || odds.draw(PaceChance.CLOCK))) {
       // A clock must be set before its node is stopped.
       faults.add(
           isolating == FaultKind.PARTITION ? faults.size() : 0,
@@ -150,11 +269,22 @@ public final class FailoverDraw {
     if (mayVary
         && isolating == FaultKind.PARTITION
         && shapes.containsKey(FaultKind.PAUSE)
-        && chance(PAUSE_CHANCE)) {
+        && (isOverdue(FaultKind.PAUSE) || odds.draw(PaceChance.PAUSE))) {
       List<String> paused = minority.stream().limit(limits.maxDown(FaultKind.PAUSE)).toList();
       faults.add(new StepFault(stop(FaultKind.PAUSE, paused), StepFault.WHOLE_STEP));
     }
+    faults.forEach(it -> missing.remove(it.fault().kind()));
     return new FailoverStep(minority, direction != CutDirection.SYMMETRIC, faults);
+  }
+
+  private int minoritySize() {
+    return hasOnlyShape(isolating, FaultTargets.ONE) ? 1 : (nodes.size() - 1) / 2;
+  }
+
+  private StepFault isolation(CutDirection direction) {
+    return new StepFault(
+        isolating == FaultKind.PARTITION ? partition(direction) : stop(isolating, minority),
+        StepFault.WHOLE_STEP);
   }
 
   private CutDirection direction(boolean prefersOneWay) {
@@ -221,7 +351,7 @@ public final class FailoverDraw {
       return FaultKind.CLOCK.traits().draw(oneOf(allowed), minority, List.of(), random);
     }
     long millis = Math.max(MIN_CLOCK_STEP_MILLIS, 4 * failoverMillis);
-    ClockSetting setting = ClockSetting.bump(chance(CLOCK_BACK_CHANCE) ? -millis : millis);
+    ClockSetting setting = ClockSetting.bump(odds.draw(PaceChance.CLOCK_BACK) ? -millis : millis);
     SortedMap<String, ClockSetting> settings = new TreeMap<>();
     minority.forEach(node -> settings.put(node, setting));
     return new ClockSkewFault(ClockShape.JUMP.label(), settings);
@@ -229,10 +359,6 @@ public final class FailoverDraw {
 
   private boolean hasOnlyShape(FaultKind kind, NamedOption shape) {
     return shapes.get(kind).stream().allMatch(it -> it.name().equals(shape.label()));
-  }
-
-  private boolean chance(double probability) {
-    return random.nextDouble() < probability;
   }
 
   <T> T oneOf(List<T> all) {

@@ -1,5 +1,6 @@
 package ariadne.faults;
 
+import ariadne.faults.FailoverOdds.PaceChance;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -29,27 +30,25 @@ public final class FailoverPacer {
    */
   private static final List<Integer> TURNS_AFTER_REST = List.of(3, 3, 3, 5);
 
-  /**
-   * This share of the catch-ups starts a duel: the leader and the next two winners are cut off in
-   * turn. A crash, pause or one-way cut drawn for each step would end nearly all such sequences.
-   */
-  private static final double DUEL_CHANCE = 0.5;
-
+  /** See {@link PaceChance#DUEL}. */
   private static final int DUEL_INTERRUPTS = 2;
 
   /** The next election usually gets this many more turns, so its winner repairs part of a log. */
   private static final List<Integer> FURTHER_TURNS = List.of(0, 2, 4, 4, 6, 6, 8);
 
-  private static final double FOLLOW_UP_CHANCE = 0.8;
-
-  private static final double INTERRUPT_CHANCE = 0.65;
   private static final int MAX_INTERRUPTS_IN_A_ROW = 4;
 
-  /**
-   * After this share of the recoveries, all links heal briefly so that the minority catches up.
-   * Otherwise every election would have a voter whose log is far behind.
-   */
-  private static final double CATCH_UP_CHANCE = 0.4;
+  /** Every kind of fault should occur within this time, or within a shorter test. */
+  private static final long COVERAGE_MILLIS = 60_000;
+
+  /** So many failovers are enough for all kinds, with their restarts and the time between them. */
+  private static final int COVERAGE_FAILOVERS = 3;
+
+  /** A write crosses at most so many links, with forwarding and new connections. */
+  private static final int MAX_HOPS = 10;
+
+  /** Without any fault, a cluster that acknowledges no write for this long has hung. */
+  private static final long HANG_MILLIS = 10_000;
 
   /** The length of a step without a failover, as a share of the failover time. */
   private static final double INTERLUDE_LENGTH = 0.3;
@@ -87,6 +86,7 @@ public final class FailoverPacer {
   }
 
   private final Random random;
+  private final FailoverOdds odds;
   private final FailoverDraw draw;
   private final FailoverSigns signs = new FailoverSigns();
   private final LongCuts longCuts;
@@ -127,6 +127,8 @@ public final class FailoverPacer {
   private long slowestMillis;
   private int failovers;
   private long longestMillis;
+  private long hungMillis;
+  private long crashMillis;
 
   /** The minimum length of this step; see {@link LongCuts}. */
   private long holdMillis;
@@ -155,7 +157,8 @@ public final class FailoverPacer {
       LongBinaryOperator labDelayMillis) {
     this.labDelayMillis = labDelayMillis;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
-    this.draw = new FailoverDraw(limits, nodes, random);
+    this.odds = new FailoverOdds(seed, random);
+    this.draw = new FailoverDraw(limits, nodes, random, odds);
     this.durationMillis = durationMillis;
     timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
     longCuts = new LongCuts(nodes.size(), timing, timeoutMillis);
@@ -175,14 +178,22 @@ public final class FailoverPacer {
     finishStep(nowMillis);
     interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
     boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    draw.setTime(
+        nowMillis,
+        nowMillis + COVERAGE_FAILOVERS * failoverMillis()
+            >= Math.min(COVERAGE_MILLIS, durationMillis) / 2);
     followsRest = isResting();
     isInterlude = false;
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
       isDuel = false;
+
     } else if (hasRecovered && longCuts.nextMillis() > 0) {
       step = draw.inDuel(true, failoverMillis());
       holdMillis = longCuts.nextMillis();
+      isDuel = false;
+    } else if (hasRecovered && draw.hasOverdueKinds() && step.resumed().isEmpty()) {
+      step = draw.afterRecovery(false, failoverMillis());
       isDuel = false;
     } else if (isDuel && (followsRest || !hasRecovered)) {
       step = draw.inDuel(hasRecovered, failoverMillis());
@@ -190,7 +201,7 @@ public final class FailoverPacer {
       Optional<FailoverStep> interlude = step.resumed().or(() -> catchUp(mayCrash));
       isInterlude = interlude.isPresent();
       step = interlude.orElseGet(() -> draw.afterRecovery(mayCrash, failoverMillis()));
-      isDuel = isResting() && random.nextDouble() < DUEL_CHANCE;
+      isDuel = isResting() && odds.draw(PaceChance.DUEL);
     } else {
       boolean isJustWon = phase == StepPhase.ELECTION && WINNING_TURNS.contains(turnToInterrupt);
       step = draw.inElection(isJustWon, mayCrash, failoverMillis());
@@ -202,6 +213,7 @@ public final class FailoverPacer {
   /** Learns from the step that ends whether it missed the leader, and which node leads now. */
   private void finishStep(long nowMillis) {
     longestMillis = counts(nowMillis).longestMillis();
+    hungMillis = hungMillis(nowMillis);
     if (isIsolating() && phase == StepPhase.AVAILABLE && !hasFailedOver && !step.restartsNodes()) {
       longCuts.onMiss();
     }
@@ -219,7 +231,7 @@ public final class FailoverPacer {
 
   private Optional<FailoverStep> catchUp(boolean mayCrash) {
     boolean isUseful = !isResting() && !(mayCrash && draw.isQuorumCrashDue());
-    return isUseful && random.nextDouble() < CATCH_UP_CHANCE
+    return isUseful && odds.draw(PaceChance.CATCH_UP)
         ? Optional.of(FailoverStep.REST)
         : Optional.empty();
   }
@@ -228,6 +240,7 @@ public final class FailoverPacer {
   public void began(long nowMillis) {
     phase = StepPhase.OUTAGE;
     beganMillis = nowMillis;
+    crashMillis = step.restartsNodes() ? nowMillis : crashMillis;
     int previousTurn = turnToInterrupt;
     boolean isFollowUp = interruptsInARow == 1 && previousTurn > 0 && !step.restartsNodes();
     turnToInterrupt = 0;
@@ -247,6 +260,7 @@ public final class FailoverPacer {
     boolean mayInterrupt =
         knowsFailover
             && holdMillis == 0
+            && !draw.hasOverdueKinds()
             && interruptsInARow < (isDuel ? DUEL_INTERRUPTS : MAX_INTERRUPTS_IN_A_ROW)
             && availableMillis >= CRITICAL_SHARE * (nowMillis + failoverMillis);
     if (step.isOneWay()) {
@@ -255,7 +269,9 @@ public final class FailoverPacer {
     }
     // Only a recovery shows the damage of earlier interruptions, so further ones get rarer.
     double chance =
-        isFollowUp || followsRest ? FOLLOW_UP_CHANCE : INTERRUPT_CHANCE / (1 + interruptsInARow);
+        isFollowUp || followsRest
+            ? odds.of(PaceChance.FOLLOW_UP)
+            : odds.of(PaceChance.INTERRUPT) / (1 + interruptsInARow);
     if (mayInterrupt && (isDuel || random.nextDouble() < chance)) {
       turnToInterrupt =
           isFollowUp
@@ -311,7 +327,26 @@ public final class FailoverPacer {
     longCuts.onFailover();
   }
 
+  /**
+   * The longest wait for a write that neither a fault nor a slow election explains: after all
+   * faults had healed, or until the timeout in a cluster that has failed over before. Nodes that
+   * restart get both times.
+   */
+  private long hungMillis(long nowMillis) {
+    long endMillis = Math.min(nowMillis, durationMillis);
+    long limitMillis = Math.max(isResting() ? HANG_MILLIS : timeoutMillis, 3 * failoverMillis());
+    boolean hangs =
+        phase == StepPhase.OUTAGE
+            && lastWriteMillis > 0
+            && (isResting() || (failovers > 0 && !step.isOneWay()))
+            && waitedMillis(beganMillis, endMillis) >= limitMillis
+            && (crashMillis <= lastWriteMillis
+                || endMillis - crashMillis >= timeoutMillis + HANG_MILLIS);
+    return hangs ? Math.max(hungMillis, waitedMillis(beganMillis, endMillis)) : hungMillis;
+  }
+
   private void recover(String node, long nowMillis) {
+    hungMillis = hungMillis(nowMillis);
     phase = StepPhase.AVAILABLE;
     recoveredMillis = nowMillis;
     long outageMillis = nowMillis - beganMillis;
@@ -338,9 +373,10 @@ public final class FailoverPacer {
     return scaleMillis * random.nextDouble(0.2, 1);
   }
 
-  private void countRecovery(String node, long outageMillis) {
+  private void countRecovery(String node, long waitedMillis) {
     recoveries++;
-    slowestMillis = Math.max(slowestMillis, outageMillis);
+    slowestMillis = Math.max(slowestMillis, waitedMillis);
+    long outageMillis = waitedMillis - MAX_HOPS * step.delayMillis();
     missedLeader = outageMillis < FailoverSigns.MIN_FAILOVER_MILLIS;
     // A restart or the previous outage also delays writes, even in a store that never fails over.
     boolean isExplained = step.restartsNodes() || interruptsInARow > 0 && failovers == 0;
@@ -352,7 +388,7 @@ public final class FailoverPacer {
       longCuts.onFailover(); // The same node was probably elected again.
     }
     if (!missedLeader && !step.restartsNodes()) {
-      failoverSamples.addLast(outageMillis);
+      failoverSamples.addLast(waitedMillis);
       if (failoverSamples.size() > MAX_SAMPLES) {
         failoverSamples.removeFirst();
       }
@@ -385,7 +421,13 @@ public final class FailoverPacer {
             ? Math.min(nowMillis, durationMillis) - beganMillis
             : 0;
     return new FailoverCounts(
-        isolations, recoveries, slowestMillis, failovers, Math.max(longestMillis, currentMillis));
+        isolations,
+        recoveries,
+        slowestMillis,
+        failovers,
+        Math.max(longestMillis, currentMillis),
+        failoverSamples.isEmpty() ? 0 : failoverMillis(),
+        hungMillis(nowMillis));
   }
 
   /** Whether the next message may make a step due. */

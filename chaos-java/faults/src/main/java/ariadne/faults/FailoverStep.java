@@ -10,9 +10,25 @@ import java.util.Optional;
  * @param isOneWay whether the minority can still send or receive. A correct database need not
  *     recover then
  * @param faults in the order in which they start
+ * @param slowdown starts shortly before the step, so that its faults meet unfinished work. Slow
+ *     fsyncs end when the step begins, and slow links when it ends
  */
-public record FailoverStep(List<String> minority, boolean isOneWay, List<StepFault> faults) {
+public record FailoverStep(
+    List<String> minority, boolean isOneWay, List<StepFault> faults, Optional<Fault> slowdown) {
   static final FailoverStep REST = new FailoverStep(List.of(), false, List.of());
+
+  FailoverStep(List<String> minority, boolean isOneWay, List<StepFault> faults) {
+    this(minority, isOneWay, faults, Optional.empty());
+  }
+
+  FailoverStep after(Optional<Fault> earlier) {
+    return new FailoverStep(minority, isOneWay, faults, earlier);
+  }
+
+  /** The delay of each link during the step. */
+  long delayMillis() {
+    return slowdown.orElse(null) instanceof DelayFault delay ? delay.millis() : 0;
+  }
 
   /** A fault that ends after its length, or with its step if that is earlier. */
   public record StepFault(Fault fault, long lengthMillis) {

@@ -93,7 +93,7 @@ public record FaultSchedule(
       return new FaultSchedule(SerialDraw.draw(seed, choices, timing, nodes, durationMillis));
     } else if (pace == FaultPace.FAILOVER) {
       List<NemesisChoice> others =
-          choices.stream().filter(choice -> !FailoverDraw.KINDS.contains(choice.kind())).toList();
+          choices.stream().filter(choice -> !FailoverDraw.times(choice)).toList();
       return new FaultSchedule(ScheduleDraw.draw(seed, others, timing, nodes, durationMillis));
     }
     FaultTiming paced =

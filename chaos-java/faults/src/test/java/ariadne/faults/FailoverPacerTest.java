@@ -7,13 +7,16 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FailoverPacerTest {
   private static final String ALL = "partition,kill,pause,clock,power";
+  private static final String DEFAULTS = ALL + ",disk:slow,delay:slight";
   private static final List<String> THREE = Nodes.named(3);
   private static final int MINUTE = 60_000;
   private static final int TICK_MILLIS = 10;
@@ -67,6 +70,10 @@ final class FailoverPacerTest {
 
     Stream<FailoverStep> isolations() {
       return steps.stream().filter(step -> !step.equals(FailoverStep.REST));
+    }
+
+    Stream<Fault> slowdowns() {
+      return steps.stream().flatMap(step -> step.slowdown().stream());
     }
 
     Stream<Fault> faults() {
@@ -182,7 +189,8 @@ final class FailoverPacerTest {
         assertThat(second.faults()).containsExactly(first.faults().getFirst());
         pacer.began(5_600);
         pacer.onWrite("", 5_601, 5_602);
-        assertThat(pacer.counts(5_602)).isEqualTo(new FailoverCounts(1, 1, 2_010, 1, 3_600));
+        assertThat(pacer.counts(5_602))
+            .isEqualTo(new FailoverCounts(1, 1, 2_010, 1, 3_600, 2_010, 0));
       } else {
         assertThat(second.minority()).isNotEqualTo(first.minority());
       }
@@ -200,10 +208,10 @@ final class FailoverPacerTest {
     pacer.onWrite(other, 2_005, 2_020);
     pacer.onWrite(isolated, 2_020, 2_030);
     assertThat(pacer.poll(4_000)).isEmpty();
-    assertThat(pacer.counts(4_000)).isEqualTo(new FailoverCounts(1, 0, 0, 0, 1_990));
+    assertThat(pacer.counts(4_000)).isEqualTo(new FailoverCounts(1, 0, 0, 0, 1_990, 0, 0));
 
     pacer.onWrite(other, 4_000, 4_010);
-    assertThat(pacer.counts(4_010)).isEqualTo(new FailoverCounts(1, 1, 2_000, 1, 2_000));
+    assertThat(pacer.counts(4_010)).isEqualTo(new FailoverCounts(1, 1, 2_000, 1, 2_000, 2_000, 0));
     assertThat(pacer.poll(5_600).orElseThrow().minority()).doesNotContain(isolated);
   }
 
@@ -302,7 +310,8 @@ final class FailoverPacerTest {
     pacer.onWrite("", 2_001, 4_000);
 
     assertThat(pacer.counts(4_000))
-        .isEqualTo(new FailoverCounts(1, 1, 2_000 - stallMillis, failovers, 2_000));
+        .isEqualTo(
+            new FailoverCounts(1, 1, 2_000 - stallMillis, failovers, 2_000, failovers * 1_000L, 0));
   }
 
   @ParameterizedTest
@@ -312,5 +321,103 @@ final class FailoverPacerTest {
         .filteredOn(it -> it.kind() == FaultKind.CLOCK)
         .extracting(Fault::shape)
         .containsOnly(shape);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {300, 1_500, 4_000, 10_000})
+  void everyDefaultKindOccursInTheFirstMinute(long timeoutMillis) {
+    for (int i = 0; i < 100; i++) {
+      long seed = i + i % 2 * FaultPace.FIRST_DENSE_SEED;
+      ModelCluster cluster =
+          new ModelCluster(pacer(seed, DEFAULTS, THREE, false), THREE, timeoutMillis);
+      assertThat(Stream.concat(cluster.faults(), cluster.slowdowns()).map(Fault::kind))
+          .as("seed %d", seed)
+          .containsAll(FailoverDraw.KINDS)
+          .contains(FaultKind.DISK, FaultKind.DELAY);
+    }
+  }
+
+  @Test
+  void slowFsyncsPrecedeAPowerCutOfTheSameNodesAndSpareTheNextMinority() {
+    assertThat(new ModelCluster(pacer(1, DEFAULTS, THREE, false), THREE, 300).steps)
+        .filteredOn(step -> step.slowdown().orElse(null) instanceof DiskFault)
+        .hasSizeGreaterThan(2)
+        .allSatisfy(
+            step -> {
+              List<String> slow = step.slowdown().orElseThrow().nodes();
+              assertThat(slow).isNotEmpty().doesNotContainAnyElementsOf(step.minority());
+              assertThat(step.faults())
+                  .anyMatch(
+                      it ->
+                          it.fault() instanceof PowerFault power
+                              && power.nodes().containsAll(slow));
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'partition,power', false",
+    "'partition,delay:one', false",
+    "'partition,power,disk:slow,delay:slight', true"
+  })
+  void nothingIsSlowedUnlessTheTestAllowsIt(String faults, boolean spares) {
+    assertThat(new ModelCluster(pacer(1, faults, THREE, spares), THREE, 300).slowdowns()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 0", "400, 1"})
+  void theLatencyOfSlowLinksIsNoFailover(long waitMillis, int failovers) {
+    FailoverPacer pacer = pacer(1, "partition:symmetric,delay:slight", THREE, false);
+    pacer.onWrite("", 1, 2);
+    assertThat(pacer.poll(2_000).orElseThrow().delayMillis()).isEqualTo(12);
+    pacer.began(2_000);
+    pacer.onWrite("", 2_001, 2_000 + waitMillis);
+    assertThat(pacer.counts(3_000).failovers()).isEqualTo(failovers);
+  }
+
+  @Test
+  void aClusterHasHungIfItStaysSilentAfterTheHealing() {
+    FailoverPacer pacer = pacer(1, "partition:symmetric", THREE, false);
+    pacer.onWrite("", 1, 1_000);
+    assertThat(pacer.poll(3_000)).isPresent();
+    pacer.began(3_000);
+    assertThat(pacer.poll(23_000)).contains(FailoverStep.REST);
+    pacer.began(23_000);
+    assertThat(pacer.counts(32_999).hungMillis()).isZero();
+    pacer.onWrite("", 33_000, 34_000);
+    assertThat(pacer.counts(MINUTE).hungMillis()).isEqualTo(11_000);
+  }
+
+  @Test
+  void onlyTheSeedsOfHuntsShiftTheProbabilities() {
+    Random random = new Random(1);
+    assertThat(new FailoverOdds(7, random).of(FailoverOdds.PaceChance.DUEL)).isEqualTo(0.5);
+    assertThat(
+            Stream.generate(() -> new FailoverOdds(FaultPace.FIRST_DENSE_SEED, random))
+                .limit(50)
+                .map(it -> it.of(FailoverOdds.PaceChance.DUEL)))
+        .anyMatch(it -> it < 0.25)
+        .anyMatch(it -> it > 0.75)
+        .allMatch(it -> it > 0.1 && it < 0.9);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, partition", "5, partition", "7, kill", "9, pause"})
+  void inARotationEachNodeOnceIsTheOnlyOneInBothQuorums(int count, String fault) {
+    List<String> nodes = Nodes.named(count);
+    List<FailoverStep> steps =
+        FailoverDraw.rotation(
+            new FaultLimits(count, false, NemesisChoice.parse(fault + ",clock,power")), nodes);
+    List<String> shared = new ArrayList<>();
+    for (int i = 1; i < steps.size(); i++) {
+      List<String> both = new ArrayList<>(nodes);
+      both.removeAll(steps.get(i - 1).minority());
+      both.removeAll(steps.get(i).minority());
+      shared.addAll(both);
+    }
+    assertThat(shared).containsExactlyInAnyOrderElementsOf(nodes);
+    assertThat(steps)
+        .flatMap(FailoverStep::faults)
+        .allMatch(it -> it.fault().kind().label().equals(fault));
   }
 }

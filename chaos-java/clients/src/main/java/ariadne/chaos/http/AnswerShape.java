@@ -1,5 +1,6 @@
 package ariadne.chaos.http;
 
+import ariadne.chaos.workload.AppendedElements;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,10 @@ final class AnswerShape {
 
   /** The values of sets and of crash tests. An answer may quote any of them as the previous one. */
   private static final Pattern VALUE = Pattern.compile("\\[\\d+(?: \\d+)*+]|\\bw\\d+-[\\w-]*");
+
+  /** An answer to an append may quote all elements so far, also as a JSON array. */
+  private static final Pattern ELEMENTS =
+      Pattern.compile("\\d{8}(?:(?:\\\\n|[\\s\\p{Punct}])*+\\d{8})*+");
 
   private static final Pattern QUOTED_BASE64 = Pattern.compile("(?<=\")[A-Za-z\\d+/]{2,}+=*(?=\")");
 
@@ -67,6 +72,7 @@ final class AnswerShape {
             .matcher(answer.body())
             .replaceAll(it -> Matcher.quoteReplacement(decodedIfData(it.group(), key)))
             .replace(key, "key");
+    body = ELEMENTS.matcher(body).replaceAll("1");
     for (String value : List.of(answer.request().value(), answer.request().old())) {
       body = value.isEmpty() || DIGITS.matcher(value).matches() ? body : body.replace(value, "1");
     }
@@ -78,7 +84,9 @@ final class AnswerShape {
 
   /** Whether a workload may have written this text. */
   static boolean isValue(String text) {
-    return DIGITS.matcher(text).matches() || VALUE.matcher(text).matches();
+    return DIGITS.matcher(text).matches()
+        || VALUE.matcher(text).matches()
+        || AppendedElements.areAll(text);
   }
 
   private static String decodedIfData(String base64, String key) {

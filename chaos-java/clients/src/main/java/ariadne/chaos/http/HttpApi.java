@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
  *
  * @param cas null if it has no compare-and-set
  * @param delete null if no request for it is known
+ * @param append null if no request for it is known
+ * @param localRead reads a node's own copy; null if no request for it is known
  * @param headers of every request, as names and values
  * @param valuePointer where the answer to a read has the value; null to find that out
  * @param success what the answer to a successful update contains; null to find that out
@@ -20,6 +22,8 @@ record HttpApi(
     RequestTemplate write,
     RequestTemplate cas,
     RequestTemplate delete,
+    RequestTemplate append,
+    RequestTemplate localRead,
     List<Map.Entry<String, String>> headers,
     String valuePointer,
     Pattern success,

@@ -1,5 +1,6 @@
 package ariadne.chaos.http;
 
+import ariadne.chaos.workload.AppendedElements;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import java.util.ArrayList;
@@ -83,9 +84,32 @@ final class HttpCalibration {
   private HttpAnswer message;
 
   private int puzzles;
-  private volatile KeyAnswers keys;
   private volatile CasAnswers cas;
-  private volatile DeleteAnswers deletes;
+  private final LearnedPart<KeyAnswers> keys = new LearnedPart<>();
+  private final LearnedPart<DeleteAnswers> deletes = new LearnedPart<>();
+  private final LearnedPart<AnswerShape> appends = new LearnedPart<>();
+  private final LearnedPart<KeyAnswers> localReads = new LearnedPart<>();
+
+  private interface CalibrationStep<T> {
+    T run() throws NoHttpAnswer, InterruptedException;
+  }
+
+  /** One client at a time tries to learn a part, until one succeeds. */
+  private final class LearnedPart<T> {
+    volatile T value;
+
+    T get(CalibrationStep<T> step) throws NoHttpAnswer, InterruptedException {
+      if (value == null) {
+        lock.lockInterruptibly();
+        try {
+          value = value == null ? step.run() : value;
+        } finally {
+          lock.unlock();
+        }
+      }
+      return value;
+    }
+  }
 
   HttpCalibration(HttpApi api) {
     this.api = api;
@@ -97,15 +121,7 @@ final class HttpCalibration {
    */
   KeyAnswers keys(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    if (keys == null) {
-      lock.lockInterruptibly();
-      try {
-        keys = keys == null ? learnKeys(node, remarks) : keys;
-      } finally {
-        lock.unlock();
-      }
-    }
-    return keys;
+    return keys.get(() -> learnKeys(node, remarks));
   }
 
   /** Like {@link #keys}. */
@@ -129,15 +145,58 @@ final class HttpCalibration {
   DeleteAnswers deletes(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
-    if (deletes == null) {
-      lock.lockInterruptibly();
-      try {
-        deletes = deletes == null ? learnDeletes(node, remarks) : deletes;
-      } finally {
-        lock.unlock();
+    return deletes.get(() -> learnDeletes(node, remarks));
+  }
+
+  /** The answers to successful appends. Like {@link #deletes}. */
+  AnswerShape appends(HttpTransport node, Consumer<String> remarks)
+      throws NoHttpAnswer, InterruptedException {
+    var unused = keys(node, remarks);
+    return appends.get(() -> learnAppends(node, remarks));
+  }
+
+  /** Like {@link #keys}. A local read may answer in another form than an ordinary one. */
+  KeyAnswers localReads(HttpTransport node, Consumer<String> remarks)
+      throws NoHttpAnswer, InterruptedException {
+    var unused = keys(node, remarks);
+    return localReads.get(() -> learnLocalReads(node));
+  }
+
+  private AnswerShape learnAppends(HttpTransport node, Consumer<String> remarks)
+      throws NoHttpAnswer, InterruptedException {
+    String key = keyPrefix + "-append" + newValue().substring(2);
+    List<HttpAnswer> samples = new ArrayList<>();
+    while (samples.size() < SAMPLES) {
+      String element = Long.toString(AppendedElements.FIRST + samples.size());
+      HttpAnswer answer = requireSuccess(node.append(key, element));
+      if (!awaitRead(node, key, read -> place.in(read).orElse("").contains(element))) {
+        throw new NoHttpAnswer(
+            element + " was appended, but a read gives " + node.read(key).shown(), false);
       }
+      samples.add(answer);
     }
-    return deletes;
+    remarks.accept("calibrated: an append succeeds with " + samples.getFirst().shown());
+    return new AnswerShape(samples);
+  }
+
+  private KeyAnswers learnLocalReads(HttpTransport node) throws NoHttpAnswer, InterruptedException {
+    HttpAnswer written = writes.getLast();
+    HttpAnswer present = requireSuccess(node.readLocally(written.request().key()));
+    Optional<ValuePlace> found = ValuePlace.of(written.request().value(), present, null);
+    List<HttpAnswer> absent = new ArrayList<>();
+    while (absent.size() < SAMPLES) {
+      absent.add(node.readLocally(keyPrefix + "-absent" + absent.size()));
+    }
+    AnswerShape shape = new AnswerShape(absent);
+    if (found.isEmpty()
+        || shape.fits(present)
+        || !absent.stream().allMatch(HttpCalibration::mayMeanAbsent)) {
+      throw new NoHttpAnswer(
+          "--local-read gives %s for the value %s, and %s for an absent key"
+              .formatted(present.shown(), written.request().value(), shape.shown()),
+          false);
+    }
+    return new KeyAnswers(keys.value.written, found.get(), shape, null);
   }
 
   private DeleteAnswers learnDeletes(HttpTransport node, Consumer<String> remarks)
@@ -214,9 +273,13 @@ final class HttpCalibration {
     }
   }
 
-  /** Whether a read found no key. Needs {@link #keys}. */
-  boolean isAbsent(HttpAnswer read) {
-    return saysAbsent(read) || (keys.absent != null && keys.absent.fits(read));
+  private boolean isAbsent(HttpAnswer read) {
+    return isAbsent(keys.value, read);
+  }
+
+  /** Whether a read found no key. */
+  boolean isAbsent(KeyAnswers known, HttpAnswer read) {
+    return saysAbsent(read) || (known.absent != null && known.absent.fits(read));
   }
 
   private boolean saysAbsent(HttpAnswer answer) {
@@ -284,14 +347,14 @@ final class HttpCalibration {
     if (api.versionAt() != null) {
       // Some stores know If-Match and ignore If-None-Match.
       String second = node.cas(key, "", "", newValue()).request().value();
-      createsKeys &= !keys.place.in(node.read(key)).equals(Optional.of(second));
+      createsKeys &= !place.in(node.read(key)).equals(Optional.of(second));
       value = overwrite(node, key);
     }
     while (mismatches.size() < SAMPLES) {
       HttpAnswer mismatch = node.cas(key, newValue(), outdated, newValue());
       String unexpected = mismatch.request().value();
       HttpAnswer after = node.read(key);
-      if (keys.place.in(after).equals(Optional.of(unexpected))) {
+      if (place.in(after).equals(Optional.of(unexpected))) {
         remarks.accept(
             "a compare-and-set with a wrong old value has written its new one; is --cas right?");
         return new CasAnswers(
@@ -300,7 +363,7 @@ final class HttpCalibration {
             true,
             "the compare-and-set request is conditional, but it ignored its condition before the"
                 + " test; check --cas and --version-at");
-      } else if (keys.place.in(after).isEmpty() || api.isError(after)) {
+      } else if (place.in(after).isEmpty() || api.isError(after)) {
         throw notYet(after); // Its answer to the update may have been an error, too.
       }
       mismatches.add(mismatch);
@@ -389,7 +452,7 @@ final class HttpCalibration {
 
   private boolean holds(HttpTransport node, String key, String value)
       throws NoHttpAnswer, InterruptedException {
-    return awaitRead(node, key, read -> keys.place.in(read).equals(Optional.of(value)));
+    return awaitRead(node, key, read -> place.in(read).equals(Optional.of(value)));
   }
 
   private static boolean awaitRead(HttpTransport node, String key, Predicate<HttpAnswer> isExpected)

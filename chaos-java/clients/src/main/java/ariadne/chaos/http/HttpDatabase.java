@@ -9,6 +9,7 @@ import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.StoredValues;
+import java.util.Optional;
 
 /**
  * A client of a database that speaks HTTP. It interprets answers by their status and by the
@@ -19,6 +20,7 @@ final class HttpDatabase implements Database {
   private final HttpCalibration calibration;
   private final ClientSite site;
   private final HttpTransport transport;
+  private final boolean readsLocally;
   private String rawAnswer;
   private String doubt;
   private HttpAnswer lastRead;
@@ -29,10 +31,27 @@ final class HttpDatabase implements Database {
   }
 
   HttpDatabase(HttpApi api, HttpCalibration calibration, HttpPool pool, ClientSite site) {
+    this(api, calibration, new HttpTransport(api, pool, site), site, false);
+  }
+
+  private HttpDatabase(
+      HttpApi api,
+      HttpCalibration calibration,
+      HttpTransport transport,
+      ClientSite site,
+      boolean readsLocally) {
     this.api = api;
     this.calibration = calibration;
     this.site = site;
-    this.transport = new HttpTransport(api, pool, site);
+    this.transport = transport;
+    this.readsLocally = readsLocally;
+  }
+
+  @Override
+  public Optional<Database> localView() {
+    return api.localRead() == null
+        ? Optional.empty()
+        : Optional.of(new HttpDatabase(api, calibration, transport, site, true));
   }
 
   @Override
@@ -40,10 +59,14 @@ final class HttpDatabase implements Database {
     return attempt(
         ReplyStatus.FAILED,
         () -> {
-          KeyAnswers known = calibration.keys(transport, site.remarks());
-          HttpAnswer answer = noted(transport.read(key));
+          KeyAnswers known =
+              readsLocally
+                  ? calibration.localReads(transport, site.remarks())
+                  : calibration.keys(transport, site.remarks());
+          HttpAnswer answer =
+              noted(readsLocally ? transport.readLocally(key) : transport.read(key));
           lastRead = answer;
-          if (calibration.isAbsent(answer)) {
+          if (calibration.isAbsent(known, answer)) {
             return new Reply(ReplyStatus.OK, null, "");
           } else if (!answer.isSuccess() || api.isError(answer)) {
             return new Reply(ReplyStatus.FAILED, null, rawAnswer);
@@ -89,6 +112,21 @@ final class HttpDatabase implements Database {
                     ? new Reply(ReplyStatus.OK, null, "")
                     : update(answer, known.removed(), null);
               });
+        });
+  }
+
+  @Override
+  public Reply append(String key, String value) throws InterruptedException {
+    if (api.append() == null) {
+      return Database.super.append(key, value);
+    }
+    return attempt(
+        ReplyStatus.FAILED,
+        () -> {
+          AnswerShape appended = calibration.appends(transport, site.remarks());
+          return attempt(
+              ReplyStatus.INDETERMINATE,
+              () -> update(transport.append(key, value), appended, null));
         });
   }
 

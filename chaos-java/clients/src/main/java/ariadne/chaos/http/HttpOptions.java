@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
@@ -49,6 +50,22 @@ public final class HttpOptions implements ClientKind {
           "The request that deletes a key, or none (default: DELETE on the path of --write,"
               + " if that ends in {key}).")
   private String delete;
+
+  @Option(
+      names = "--append",
+      paramLabel = "REQUEST",
+      description =
+          "The request that appends to a key's value, such as 'POST /{key} {value}'. With it,"
+              + " --pace failover finds updates that are applied twice.")
+  private String append;
+
+  @Option(
+      names = "--local-read",
+      paramLabel = "REQUEST",
+      description =
+          "The request that reads a node's own copy, such as 'GET /{key}?local'. With it, the"
+              + " lab compares the replicas after the test; each must hold all keys.")
+  private String localRead;
 
   @Option(
       names = "--header",
@@ -150,21 +167,32 @@ public final class HttpOptions implements ClientKind {
     boolean namesKey = writeRequest.path().matches("[^?#{]*\\{key}");
     String deleteRequest =
         context.setting(delete, "delete", namesKey ? "DELETE " + writeRequest.path() : "none");
-    BadInput.require(
-        deleteRequest.equals("none") || deleteRequest.contains("{key"),
-        "--delete takes a request with {key}, or none");
+
     return new HttpClients(
         new HttpApi(
             RequestTemplate.parse(context.setting(read, "read", "GET /{key}")),
             writeRequest,
             casRequest,
-            deleteRequest.equals("none") ? null : RequestTemplate.parse(deleteRequest),
+            optional("--delete", deleteRequest, "key"),
+            optional("--append", context.setting(append, "append", "none"), "key", "value"),
+            optional("--local-read", context.setting(localRead, "local-read", "none"), "key"),
             given.stream().map(HttpOptions::header).toList(),
             pointer,
             pattern("--success", context.setting(success, "success", null)),
             pattern("--failure", context.setting(failure, "failure", null)),
             version),
         new HttpPool(tls(context)));
+  }
+
+  /** Parses a request that must have these placeholders. Returns null for "none". */
+  private static RequestTemplate optional(String option, String text, String... placeholders) {
+    if (text.equals("none")) {
+      return null;
+    }
+    BadInput.require(
+        Stream.of(placeholders).allMatch(name -> text.contains("{" + name)),
+        option + " takes a request with {" + String.join("} and {", placeholders) + "}, or none");
+    return RequestTemplate.parse(text);
   }
 
   /** Null for plain HTTP. */

@@ -57,6 +57,18 @@ final class HttpTransport {
     return send(api.delete(), new RequestValues(key, "", ""), Map.of(), false);
   }
 
+  HttpAnswer append(String key, String value) throws NoHttpAnswer, InterruptedException {
+    return send(api.append(), new RequestValues(key, "", value), Map.of(), false);
+  }
+
+  HttpAnswer readLocally(String key) throws NoHttpAnswer, InterruptedException {
+    HttpAnswer answer = send(api.localRead(), new RequestValues(key, "", ""), Map.of(), true);
+    if (responder != null && !responder.equals(site.node())) {
+      throw new NoHttpAnswer("a local read was redirected to " + responder, false);
+    }
+    return answer;
+  }
+
   /** The old value and its version are empty for an absent key. */
   HttpAnswer cas(String key, String old, String version, String value)
       throws NoHttpAnswer, InterruptedException {

@@ -1,10 +1,12 @@
 package ariadne.chaos.http;
 
+import ariadne.chaos.workload.AppendedElements;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,7 +66,20 @@ sealed interface ValuePlace {
     @Override
     public Optional<String> in(HttpAnswer answer) {
       String field = pointer.replace("{key}", answer.request().key());
-      return Optional.ofNullable(HttpAnswer.leaves(answer.body()).get(field))
+      Map<String, Object> leaves = HttpAnswer.leaves(answer.body());
+      // Appends may turn a value into an array, or extend an array of one value.
+      String array = field.replaceFirst("/0$", "");
+      List<String> elements = new ArrayList<>();
+      while (leaves.containsKey(array + "/" + elements.size())) {
+        elements.add(text(leaves.get(array + "/" + elements.size())).orElse("null"));
+      }
+      return Optional.of(String.join(" ", elements))
+          .filter(AppendedElements::areAll)
+          .or(() -> text(leaves.get(field)));
+    }
+
+    private Optional<String> text(Object leaf) {
+      return Optional.ofNullable(leaf)
           .filter(value -> value instanceof String || value instanceof Number)
           .map(Object::toString)
           .map(text -> isBase64 ? decoded(text) : text);

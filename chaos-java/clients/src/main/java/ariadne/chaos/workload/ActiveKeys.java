@@ -57,6 +57,11 @@ final class ActiveKeys {
     return oldest + random.nextInt(active);
   }
 
+  /** Takes a key out of use if it is a cold one, and returns whether it was. */
+  synchronized boolean retireIfCold(long key) {
+    return skewed != null && skewed.retireIfCold(key);
+  }
+
   private long oldest() {
     return uses / usesPerKey;
   }

@@ -4,6 +4,7 @@ import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
@@ -52,6 +53,16 @@ public final class BreakableClient implements Database {
   @Override
   public Reply delete(String key) throws InterruptedException {
     return call(() -> client.delete(key));
+  }
+
+  @Override
+  public Reply append(String key, String value) throws InterruptedException {
+    return call(() -> client.append(key, value));
+  }
+
+  @Override
+  public Optional<Database> localView() {
+    return client.localView();
   }
 
   @Override

@@ -4,6 +4,7 @@ import ariadne.checker.history.ChainPosition;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One client of the database, as a workload sees it. Keys and values are texts. One thread uses it.
@@ -76,6 +77,22 @@ public interface Database extends AutoCloseable {
    */
   default Reply delete(String key) throws InterruptedException {
     return new Reply(ReplyStatus.UNSUPPORTED, null, "no delete");
+  }
+
+  /**
+   * Appends to the value of a key, which may be absent. The database may add a separator. An {@code
+   * UNSUPPORTED} reply has no reason if nobody has said how to append.
+   */
+  default Reply append(String key, String value) throws InterruptedException {
+    return new Reply(ReplyStatus.UNSUPPORTED, null, "");
+  }
+
+  /**
+   * A view of this client whose {@link #get} reads its node's own copy, which may lag. Closing it
+   * closes this client. Empty if the database has no such read.
+   */
+  default Optional<Database> localView() {
+    return Optional.empty();
   }
 
   /** Compare and set; {@code expected} is null for an absent key. */

@@ -2,6 +2,7 @@ package ariadne.chaos.workload;
 
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import java.util.Objects;
 
 /**
  * Finds out whether a client can delete: it writes a key, deletes it, and reads it. An answer alone
@@ -12,11 +13,6 @@ public final class DeleteTrial {
 
   /** A delete may fail once by chance. */
   private static final int ATTEMPTS = 2;
-
-  /** A node may answer reads from a copy that lags. */
-  private static final int MAX_READS = 20;
-
-  private static final long READ_PAUSE_MILLIS = 50;
 
   /**
    * Replies {@code OK} if deletes work, {@code UNSUPPORTED} with the reason if they do not, and
@@ -30,7 +26,10 @@ public final class DeleteTrial {
   private static Reply run(Database client) throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
       Reply written = client.put(KEY, "1");
-      Reply before = written.status() == ReplyStatus.OK ? awaitValue(client, true) : written;
+      Reply before =
+          written.status() == ReplyStatus.OK
+              ? OptionalTrials.awaitRead(client, KEY, Objects::nonNull)
+              : written;
       if (before.status() != ReplyStatus.OK) {
         return before;
       } else if (before.value() == null) {
@@ -38,10 +37,12 @@ public final class DeleteTrial {
       }
       Reply deleted = delete(client);
       if (deleted.status() == ReplyStatus.OK) {
-        Reply after = awaitValue(client, false);
-        return after.value() == null ? after : unsupported("a deleted key still has a value");
+        Reply after = OptionalTrials.awaitRead(client, KEY, Objects::isNull);
+        return after.value() == null
+            ? after
+            : OptionalTrials.unsupported("a deleted key still has a value");
       } else if (deleted.status() == ReplyStatus.UNSUPPORTED || attempt == ATTEMPTS) {
-        return unsupported(deleted.reason());
+        return OptionalTrials.unsupported(deleted.reason());
       }
     }
   }
@@ -51,24 +52,7 @@ public final class DeleteTrial {
       return client.delete(KEY);
     } catch (BadAnswer e) {
       client.close(); // Restarts the program, whose further lines would be taken for answers.
-      return unsupported(e.getMessage());
+      return OptionalTrials.unsupported(e.getMessage());
     }
-  }
-
-  /** Reads until the key is present, or absent. Returns the last reply. */
-  private static Reply awaitValue(Database client, boolean isPresent) throws InterruptedException {
-    for (int reads = 1; ; reads++) {
-      Reply read = client.get(KEY);
-      if (read.status() != ReplyStatus.OK
-          || (read.value() != null) == isPresent
-          || reads == MAX_READS) {
-        return read;
-      }
-      Thread.sleep(READ_PAUSE_MILLIS);
-    }
-  }
-
-  private static Reply unsupported(String reason) {
-    return new Reply(ReplyStatus.UNSUPPORTED, null, reason);
   }
 }

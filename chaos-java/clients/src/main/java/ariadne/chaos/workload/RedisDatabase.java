@@ -93,6 +93,11 @@ public final class RedisDatabase implements Database {
   }
 
   @Override
+  public Reply append(String key, String value) {
+    return call(false, "APPEND", key, value);
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) {
     return call(false, "EVAL", CAS, "1", key, expected == null ? "" : expected, value);
   }

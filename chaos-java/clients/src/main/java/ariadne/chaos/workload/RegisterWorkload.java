@@ -1,6 +1,7 @@
 package ariadne.chaos.workload;
 
 import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
 import java.util.Arrays;
 import java.util.List;
@@ -12,18 +13,28 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads, writes and compare-and-sets on independent registers. Each value is written only once, so
  * a read shows which write it saw. With the setting {@code deletes}, some writes are of nil, and
  * delete their key.
+ *
+ * <p>The setting {@code appends} adds {@link AppendedKeys}. The setting {@code failover} also has
+ * skewed keys, reads the {@link KeysAtRisk}, and deletes some cold keys for good.
  */
 final class RegisterWorkload implements Workload {
   private static final int LEAST_ACTIVE_KEYS = 6;
   private static final int CLIENTS_PER_KEY = 3;
   private static final int USES_PER_KEY = 120;
   private static final int FINAL_KEYS = 30;
+  private static final long PROBE_KEY = 999_999_999;
   private static final int UPDATES_PER_DELETE = 3;
+  private static final int COLD_UPDATES_PER_DELETE = 3;
+  private static final int APPENDED_PERCENT = 25;
+
+  /** With few keys, all of them may be at risk. */
+  private static final int MAX_REDRAWS = 3;
 
   private static final Pattern READS = Pattern.compile("reads=([1-9]?\\d)");
 
@@ -78,6 +89,11 @@ final class RegisterWorkload implements Workload {
   private int finalKeys = FINAL_KEYS;
   private volatile boolean hasCas = true;
   private volatile boolean deletes;
+  private volatile boolean deletesColdKeys;
+  private volatile boolean appends;
+  private boolean readsKeysAtRisk;
+  private final KeysAtRisk atRisk = new KeysAtRisk();
+  private final AppendedKeys appended = new AppendedKeys();
   private final AtomicLong values = new AtomicLong();
   private final Map<Object, Object> lastSeen = new ConcurrentHashMap<>();
 
@@ -91,25 +107,31 @@ final class RegisterWorkload implements Workload {
 
   @Override
   public boolean set(String setting) {
-    if (setting.equals("rejects")) {
-      rejects = true;
-      return true;
+    switch (setting) {
+      case "rejects" -> rejects = true;
+      case "deletes" -> deletes = true;
+      case "appends" -> appends = true;
+      case Workloads.FAILOVER -> {
+        appends = true;
+        deletesColdKeys = true;
+        readsKeysAtRisk = true;
+        return keys.set(Workloads.SKEWED);
+      }
+      default -> {
+        Matcher reads = READS.matcher(setting);
+        if (!reads.matches()) {
+          return keys.set(setting);
+        }
+        readPercent = Integer.parseInt(reads.group(1));
+      }
     }
-    if (setting.equals("deletes")) {
-      deletes = true;
-      return true;
-    }
-    Matcher reads = READS.matcher(setting);
-    if (!reads.matches()) {
-      return keys.set(setting);
-    }
-    readPercent = Integer.parseInt(reads.group(1));
     return true;
   }
 
   @Override
   public List<TrialOperation> trials() {
-    return List.of(WRITE, READ, CAS, CAS_ABSENT, CAS_OTHER, DeleteTrial.OPERATION);
+    return List.of(
+        WRITE, READ, CAS, CAS_ABSENT, CAS_OTHER, DeleteTrial.OPERATION, OptionalTrials.APPEND);
   }
 
   @Override
@@ -119,7 +141,7 @@ final class RegisterWorkload implements Workload {
 
   @Override
   public SequentialModel model() {
-    return SequentialModel.CAS_REGISTER;
+    return appends ? SequentialModel.REGISTERS_AND_SETS : SequentialModel.CAS_REGISTER;
   }
 
   @Override
@@ -127,15 +149,27 @@ final class RegisterWorkload implements Workload {
     boolean isRegister = databaseHas.test(WRITE) && databaseHas.test(READ);
     hasCas = isRegister && databaseHas.test(CAS);
     deletes = deletes && isRegister && databaseHas.test(DeleteTrial.OPERATION);
+    deletesColdKeys = deletesColdKeys && isRegister && databaseHas.test(DeleteTrial.OPERATION);
+    appends = appends && isRegister && databaseHas.test(OptionalTrials.APPEND);
     return isRegister;
   }
 
   @Override
   public Op next(long process, Random random, long timeNanos) {
+    if (appends && random.nextInt(100) < APPENDED_PERCENT) {
+      return appended.next(process, random, timeNanos);
+    }
     Long key = keys.next(random);
     int choice = random.nextInt(100);
     if (choice < readPercent) {
-      return Op.invoke(process, "read", key, null, timeNanos);
+      Object read = readsKeysAtRisk ? atRisk.forRead(random, timeNanos).orElse(key) : key;
+      return Op.invoke(process, "read", read, null, timeNanos);
+    }
+    for (int draws = 0; draws < MAX_REDRAWS && atRisk.contains(key, timeNanos); draws++) {
+      key = keys.next(random);
+    }
+    if (deletesColdKeys && retiresKey(key, random, timeNanos)) {
+      return Op.invoke(process, "write", key, null, timeNanos);
     }
     // Nil repeats, so a key with deletes needs a search. The others keep the fast check.
     if (deletes && key % 2 == 1 && random.nextInt(UPDATES_PER_DELETE) == 0) {
@@ -149,7 +183,32 @@ final class RegisterWorkload implements Workload {
   }
 
   @Override
+  public Op nextProbe(long process, Random random, long timeNanos) {
+    return Op.invoke(process, "write", PROBE_KEY, values.incrementAndGet(), timeNanos);
+  }
+
+  /** Nobody writes a retired key again, so a replica that misses its delete stays different. */
+  private boolean retiresKey(long key, Random random, long timeNanos) {
+    return lastSeen.containsKey(key)
+        && !atRisk.isOutage(timeNanos)
+        && random.nextInt(COLD_UPDATES_PER_DELETE) == 0
+        && keys.retireIfCold(key);
+  }
+
+  @Override
   public Op execute(Op op, Database database, LongSupplier clock) throws InterruptedException {
+    Op done =
+        AppendedKeys.owns(op.key())
+            ? AppendedKeys.execute(op, database, clock)
+            : executeOnRegister(op, database, clock);
+    if (readsKeysAtRisk && done.type() == OpType.OK && !op.f().equals("read")) {
+      atRisk.onAcknowledged(op.key(), done.timeNanos());
+    }
+    return done;
+  }
+
+  private Op executeOnRegister(Op op, Database database, LongSupplier clock)
+      throws InterruptedException {
     String key = "r" + op.key();
     Database.Reply reply =
         switch (op.f()) {
@@ -211,7 +270,8 @@ final class RegisterWorkload implements Workload {
 
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
-    return keys.latest(finalKeys).stream()
+    return Stream.<Object>concat(
+            keys.latest(finalKeys).stream(), appends ? appended.latest(finalKeys) : Stream.empty())
         .map(key -> Op.invoke(process, "read", key, null, timeNanos))
         .toList();
   }

@@ -4,6 +4,7 @@ import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A client in a later round of a test: it has keys of its own, so nothing of earlier rounds is
@@ -14,11 +15,13 @@ public final class RoundDatabase implements Database {
   private static final long NUMBERS_PER_ROUND = 100_000;
 
   private final Database client;
+  private final int round;
   private final String prefix;
   private final long firstNumber;
 
   private RoundDatabase(Database client, int round) {
     this.client = client;
+    this.round = round;
     this.prefix = "round" + round + "-";
     this.firstNumber = round * NUMBERS_PER_ROUND;
   }
@@ -50,6 +53,16 @@ public final class RoundDatabase implements Database {
   @Override
   public Reply delete(String key) throws InterruptedException {
     return client.delete(prefix + key);
+  }
+
+  @Override
+  public Reply append(String key, String value) throws InterruptedException {
+    return client.append(prefix + key, value);
+  }
+
+  @Override
+  public Optional<Database> localView() {
+    return client.localView().map(local -> new RoundDatabase(local, round));
   }
 
   @Override

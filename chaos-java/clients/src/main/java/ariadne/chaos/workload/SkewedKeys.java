@@ -31,14 +31,29 @@ final class SkewedKeys {
   long next(Random random) {
     int rank = (int) (StrictMath.pow(random.nextDouble(), EXPONENT) * keys.length);
     if (uses[rank] == usesPerKey) {
-      // Only odd registers get deletes, which need a search. The hottest key therefore stays even.
-      long successor = 2L * (keys.length + retired.size()) + rank % 2;
-      retired.add(keys[rank]);
-      keys[rank] = successor;
-      uses[rank] = 0;
+      retire(rank);
     }
     uses[rank]++;
     return keys[rank];
+  }
+
+  /** Replaces a key if it is a cold one, and returns whether it was. */
+  boolean retireIfCold(long key) {
+    for (int rank = Math.ceilDiv(keys.length, 3); rank < keys.length; rank++) {
+      if (keys[rank] == key) {
+        retire(rank);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void retire(int rank) {
+    // The setting "deletes" makes odd registers need a search, so the hottest key stays even.
+    long successor = 2L * (keys.length + retired.size()) + rank % 2;
+    retired.add(keys[rank]);
+    keys[rank] = successor;
+    uses[rank] = 0;
   }
 
   /** All keys in use, and the most recently retired ones up to a total of {@code count}. */

@@ -66,6 +66,11 @@ public record TrialOperation(
     return request.send(client);
   }
 
+  /** Whether the reply only says that the user has not offered this optional operation. */
+  public boolean isNotOffered(Reply reply) {
+    return isOptional && reply.status() == ReplyStatus.UNSUPPORTED && "".equals(reply.reason());
+  }
+
   /** What a database should have answered; empty if it did. */
   public String missing(Reply reply) {
     return isExpected.test(reply) ? "" : expected;

@@ -63,6 +63,11 @@ public interface Workload {
   /** The next invocation of a process. Many threads call this. */
   Op next(long process, Random random, long timeNanos);
 
+  /** Like {@link #next}, after the time limit. It should not overwrite the evidence of a loss. */
+  default Op nextProbe(long process, Random random, long timeNanos) {
+    return next(process, random, timeNanos);
+  }
+
   /** Executes an invocation and returns its completion. */
   Op execute(Op invocation, Database database, LongSupplier clockNanos) throws InterruptedException;
 

@@ -48,6 +48,9 @@ public final class Workloads {
   /** The setting for a few hot keys and many cold ones. */
   public static final String SKEWED = "skewed";
 
+  /** The setting for the load of the failover pace. It includes {@link #SKEWED}. */
+  public static final String FAILOVER = "failover";
+
   /** The setting for transactions that update their keys in ascending order. */
   public static final String SORTED = "sorted";
 
@@ -77,6 +80,7 @@ public final class Workloads {
   public static Set<TrialOperation> trials() {
     Set<TrialOperation> trials = new LinkedHashSet<>();
     OF_ANY.forEach(name -> trials.addAll(named(name, 1).trials()));
+    trials.add(OptionalTrials.LOCAL_READ);
     return trials;
   }
 
@@ -137,6 +141,11 @@ public final class Workloads {
       return text;
     }
     return text + (text.contains(":") ? "+" : ":") + setting;
+  }
+
+  /** The workload with the settings that suit the failover pace, as far as it supports them. */
+  public static String forFailovers(String text) {
+    return withSetting(text, named(text, 1).set(FAILOVER) ? FAILOVER : SKEWED);
   }
 
   private static void pause() {

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.ExtendedSSLSession;
@@ -41,6 +42,13 @@ public final class MockStore implements AutoCloseable {
   public volatile String written = "200 ";
 
   volatile String found = "200 VALUE";
+
+  /** The answer to a read with the parameter "local". */
+  volatile String foundLocally = "200 VALUE";
+
+  /** Joins the old value and the body of a PATCH. */
+  volatile BinaryOperator<String> appending = String::concat;
+
   volatile String absent = "404 ";
   volatile String mismatch = "409 ";
 
@@ -221,11 +229,15 @@ public final class MockStore implements AutoCloseable {
             "If-none-match",
             values.containsKey(key) ? "" : "*");
     if (!conditions.containsKey("set") && exchange.getRequestMethod().equals("GET")) {
-      return values.containsKey(key) ? found.replace("VERSION", version) : absent;
+      return values.containsKey(key)
+          ? (conditions.containsKey("local") ? foundLocally : found).replace("VERSION", version)
+          : absent;
     }
     updates.incrementAndGet();
     if (conditions.containsKey("set")) {
       value = conditions.get("set");
+    } else if (exchange.getRequestMethod().equals("PATCH")) {
+      value = values.containsKey(key) ? appending.apply(values.get(key), value) : value;
     } else if (exchange.getRequestMethod().equals("DELETE")) {
       versions.computeIfPresent(key, (same, old) -> reusesVersions ? null : old);
       return values.remove(key) == null ? absent : "204 ";

@@ -127,6 +127,15 @@ final class InMemoryDatabase {
     }
 
     @Override
+    public Reply append(String key, String value) {
+      return write(
+          () -> {
+            set(key, values.getOrDefault(key, "") + value);
+            return new Reply(ReplyStatus.OK, null, "");
+          });
+    }
+
+    @Override
     public Reply delete(String key) {
       return write(
           () -> {

@@ -33,7 +33,14 @@ final class WorkloadsTest {
 
   @ParameterizedTest
   @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
-  @ValueSource(strings = {"register:deletes", "register:rejects", "register:skewed", "wr:sorted"})
+  @ValueSource(
+      strings = {
+        "register:deletes",
+        "register:rejects",
+        "register:failover",
+        "register:skewed",
+        "wr:sorted"
+      })
   void aCorrectDatabaseIsValid(String name) throws Exception {
     for (long seed = 1; seed <= SEEDS; seed++) {
       System.out.println("seed " + seed);
@@ -51,6 +58,8 @@ final class WorkloadsTest {
     "register, APPLIED_TWICE",
     "register:deletes, LOST_DELETES",
     "register:skewed, LOST_UPDATES",
+    "register:failover, LOST_DELETES",
+    "register:failover, APPLIED_TWICE",
     "append:sorted, LOST_UPDATES",
     "set, STALE_READS",
     "set, LOST_UPDATES",

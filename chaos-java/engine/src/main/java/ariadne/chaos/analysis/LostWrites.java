@@ -182,7 +182,7 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
 
   /** Nil is a value, too: a delete writes it. */
   private static Collection<?> values(Object value) {
-    return value instanceof Set<?> elements ? elements : Collections.singleton(value);
+    return value instanceof Collection<?> elements ? elements : Collections.singleton(value);
   }
 
   private static List<Object> single(Object value) {
@@ -197,8 +197,9 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
   }
 
   private static LostWrites of(Collection<KeyWrites> keys) {
+    boolean areWrites = keys.stream().anyMatch(key -> !key.hasElements && !key.writes.isEmpty());
     return new LostWrites(
-        keys.stream().anyMatch(key -> key.hasElements) ? "elements" : "writes",
+        !areWrites && keys.stream().anyMatch(key -> key.hasElements) ? "elements" : "writes",
         keys.stream().flatMap(key -> key.lost().stream()).map(RecordedWrite::okNanos).toList(),
         keys.stream().mapToLong(key -> key.acknowledged().size()).sum(),
         keys.stream()

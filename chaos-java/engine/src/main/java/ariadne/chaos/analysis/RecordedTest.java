@@ -52,6 +52,7 @@ public record RecordedTest(
     List<NodeRun> runs,
     RecoveryEvidence recovery,
     FinalReadPhase finalReads,
+    ReplicaChecks replicas,
     List<UnsyncedFile> unsynced,
     HostState host,
     LabException failure) {

@@ -22,11 +22,15 @@ import java.util.stream.Stream;
 /**
  * Applies {@code may-lag} to a history of registers, sets or counters. A read during the workload
  * proves nothing if staleness can explain it. The final reads still show a loss, and a read of
- * something that nobody has written stays an anomaly.
+ * something that nobody has written, or of an element twice, stays an anomaly.
  */
 public final class StaleReads {
   private static final Set<SequentialModel> MODELS =
-      Set.of(SequentialModel.CAS_REGISTER, SequentialModel.SET, SequentialModel.COUNTER);
+      Set.of(
+          SequentialModel.CAS_REGISTER,
+          SequentialModel.SET,
+          SequentialModel.REGISTERS_AND_SETS,
+          SequentialModel.COUNTER);
 
   /** A longer search would cost more than the wait that it can save. */
   private static final long SEARCH_SECONDS = 2;
@@ -86,7 +90,9 @@ public final class StaleReads {
     boolean isRead = op.type() == OpType.OK && (op.f().equals("read") || op.f().equals("count"));
     Object seen = isRead ? op.value() : op.seen() == null ? null : op.seen().value();
     Stream<?> values = seen instanceof Collection<?> all ? all.stream() : Stream.ofNullable(seen);
+    boolean hasDuplicate = seen instanceof List<?> list && new HashSet<>(list).size() < list.size();
     return (isRead || isMismatch)
+        && !hasDuplicate
         && (model == SequentialModel.COUNTER
             || values.allMatch(value -> begun.contains(Arrays.asList(op.key(), value))));
   }

@@ -86,7 +86,7 @@ final class ServingCheck implements AutoCloseable {
       boolean isGivenUp =
           reply.status() == ReplyStatus.UNSUPPORTED
               || isFailure(reply) && clockNanos.getAsLong() > deadline;
-      if (operation.isOptional() && isGivenUp) {
+      if (operation.isOptional() && isGivenUp && !operation.isNotOffered(reply)) {
         eventListener.accept(
             Warnings.add(
                 "testing without "

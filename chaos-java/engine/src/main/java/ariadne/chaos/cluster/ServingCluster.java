@@ -11,6 +11,7 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.Shortfall;
+import ariadne.chaos.workload.OptionalTrials;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
@@ -40,6 +41,7 @@ public final class ServingCluster {
   private List<String> workloads = List.of();
   private List<NodeProbe> probes = List.of();
   private List<NodeObservation> probed = List.of();
+  private boolean hasLocalReads;
   private NodeProber prober;
   private ReplicationCheck replication;
 
@@ -71,6 +73,7 @@ public final class ServingCluster {
               clock,
               plan.contract().mayLagSeconds());
       workloads = chooseFrom(plan.workloads());
+      hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
       calibrate(clock, deadlineNanos);
       cluster.prepareClients();
     } catch (LabException e) {
@@ -171,6 +174,11 @@ public final class ServingCluster {
     } finally {
       prober.close();
     }
+  }
+
+  /** Whether clients can read the own copy of a node. */
+  public boolean hasLocalReads() {
+    return hasLocalReads;
   }
 
   public NodeProber prober() {

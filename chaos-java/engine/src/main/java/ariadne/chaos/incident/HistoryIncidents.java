@@ -80,8 +80,7 @@ public final class HistoryIncidents {
       }
     }
     List<HistoryAnomaly> anomalies = new ArrayList<>();
-    if (!proofs.isEmpty()
-        && (model == SequentialModel.CAS_REGISTER || model == SequentialModel.SET)) {
+    if (!proofs.isEmpty() && model.hasRegistersOrSets()) {
       Set<Object> keys = proofs.stream().map(Counterexample::key).collect(Collectors.toSet());
       Calls.byKey(history, model).stream()
           .filter(key -> keys.contains(key.key()))
@@ -100,6 +99,14 @@ public final class HistoryIncidents {
     return found.operations().stream()
         .filter(call -> found.kind() == AnomalyKind.VALUE_FROM_NOWHERE)
         .filter(call -> call.failed() && found.culprit() != null && !call.equals(found.culprit()))
+        .findFirst();
+  }
+
+  /** The update that a read shows twice, if that is the anomaly. */
+  public static Optional<Call> repeatedWrite(Counterexample found) {
+    return found.operations().stream()
+        .filter(call -> found.kind() == AnomalyKind.DUPLICATE_ELEMENT)
+        .filter(call -> call.action() instanceof Action.Add)
         .findFirst();
   }
 

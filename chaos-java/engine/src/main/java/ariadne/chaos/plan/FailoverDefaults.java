@@ -6,7 +6,10 @@ import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.NemesisChoice;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The cluster, faults and load of {@code --pace failover}, unless a user or target names them. */
 public final class FailoverDefaults {
@@ -35,26 +38,32 @@ public final class FailoverDefaults {
     return target.program().hasCostlyClients() ? PROCESS_RATE : RATE;
   }
 
-  /** The default faults. The clocks of remote machines are set only on request. */
+  /** The default faults. Remote machines get clock steps and slowdowns only on request. */
   public static List<String> faults(Target target, boolean isRemote) {
     List<String> all =
         FailoverDraw.KINDS.stream()
             .filter(kind -> !(isRemote && kind == FaultKind.CLOCK))
             .map(kind -> kind == FaultKind.CLOCK ? "clock:jump" : kind.label())
             .toList();
-    return faults(target.contract(), all);
+    Stream<String> slowdowns = isRemote ? Stream.empty() : FailoverDraw.SLOWDOWNS.values().stream();
+    return faults(target.contract(), Stream.concat(all.stream(), slowdowns).toList());
   }
 
   /** The given faults that the pace times, and whose effects the contract does not excuse. */
   public static List<String> faults(Contract contract, List<String> nemeses) {
-    return nemeses.stream()
-        .filter(
-            nemesis ->
-                NemesisChoice.parse(nemesis).stream()
-                    .map(NemesisChoice::kind)
-                    .anyMatch(
-                        kind -> FailoverDraw.KINDS.contains(kind) && !excuses(contract, kind)))
-        .toList();
+    Map<FaultKind, String> timed = new LinkedHashMap<>();
+    for (String nemesis : nemeses) {
+      for (NemesisChoice choice : NemesisChoice.parse(nemesis)) {
+        if (FailoverDraw.KINDS.contains(choice.kind()) || FailoverDraw.allowsSlowdown(choice)) {
+          timed.put(choice.kind(), FailoverDraw.SLOWDOWNS.getOrDefault(choice.kind(), nemesis));
+        }
+      }
+    }
+    timed.keySet().removeIf(kind -> excuses(contract, kind));
+    if (!timed.containsKey(FaultKind.POWER)) {
+      timed.remove(FaultKind.DISK); // Slow fsyncs only prepare power cuts.
+    }
+    return List.copyOf(timed.values());
   }
 
   private static boolean excuses(Contract contract, FaultKind kind) {

@@ -87,8 +87,11 @@ public final class SpecRules {
         test.nodes() >= 3, "--pace failover isolates a minority, so it needs --nodes 3 or more");
     for (NemesisChoice choice : test.choices()) {
       require(
-          FailoverDraw.KINDS.contains(choice.kind()) || runsBesideFailovers(choice.kind()),
-          "--pace failover can't be combined with " + choice.kind().label() + "; use another pace");
+          FailoverDraw.times(choice) || runsBesideFailovers(choice.kind()),
+          "--pace failover can't be combined with "
+              + choice.kind().label()
+              + (choice.kind() == FaultKind.DISK ? ", except disk:slow" : "")
+              + "; use another pace");
       require(
           choice.shapes().stream().noneMatch(it -> it.name().equals(PowerLoss.YOUNG.label())),
           "--pace failover can't be combined with power:young; use another pace");

@@ -43,7 +43,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
                   + " failure version-at tls-ca tls-cert tls-key start-order log-file ports"
-                  + " keep-stdin"
+                  + " keep-stdin append local-read"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"
@@ -56,7 +56,9 @@ public record TargetFolder(Path path, Map<String, String> properties) {
 
   /** Those of them that may hold a #. */
   private static final Set<String> ANY_TEXT =
-      Set.of("arguments client read write cas delete header success failure crash".split(" "));
+      Set.of(
+          "arguments client read write cas delete append local-read header success failure crash"
+              .split(" "));
 
   private static final Set<String> PATTERNS = Set.of("success", "failure", "crash");
 

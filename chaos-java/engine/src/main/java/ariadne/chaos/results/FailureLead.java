@@ -150,6 +150,10 @@ public record FailureLead(
           text,
           span(rejected));
     }
+    Optional<Call> repeated = HistoryIncidents.repeatedWrite(found);
+    if (repeated.isPresent()) {
+      return ofDuplicate(found, repeated.get(), text);
+    }
     Optional<Call> contradicted =
         new CounterexampleOperations(found, history, model).contradicted();
     boolean wasDeleted =
@@ -165,6 +169,23 @@ public record FailureLead(
         predicate,
         text,
         new TimeSpan(span(subjects, found).startNanos(), span(subjects).endNanos()));
+  }
+
+  /** If the update got no answer, the faults at that time have probably caused a retry. */
+  private static Optional<FailureLead> ofDuplicate(
+      Counterexample found, Call update, NodeFaultText faults) {
+    String name = FindingText.name(found.kind());
+    String time = ReportFormatter.time(update.invokedNanos(), 1);
+    List<Call> read = List.of(found.culprit());
+    if (update.certain() || node(update).isEmpty()) {
+      String twice =
+          "returned %s twice, which a client had sent once, at %s".formatted(written(update), time);
+      return ofCalls(name, read, twice, faults, span(read, found));
+    }
+    String once =
+        "was sent %s once, at %s, without a definite answer; %s returned it twice"
+            .formatted(written(update), time, nodes(read).getFirst());
+    return ofCalls(name, List.of(update), once, faults, span(List.of(update)));
   }
 
   private static Optional<FailureLead> ofCalls(

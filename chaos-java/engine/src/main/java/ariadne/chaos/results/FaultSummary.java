@@ -8,7 +8,9 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.faults.FailoverCounts;
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
+import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Optional;
 /** Describes what the faults of a test did, and where the lab itself fell short. */
 record FaultSummary(JudgedTest result) {
   private static final int MAX_SKIPPED = 10;
+  private static final long SLOW_FAILOVER_MILLIS = 1_000;
 
   /** The number of effective faults, by the name of their kind. */
   Map<String, Integer> counts() {
@@ -40,11 +43,15 @@ record FaultSummary(JudgedTest result) {
     }
     List<String> absent =
         result.plan().choices().stream()
+            .filter(choice -> !isSlowdown(choice))
             .map(choice -> choice.kind().label())
             .filter(kind -> result.test().faults().stream().noneMatch(it -> it.kind().equals(kind)))
             .toList();
     if (!absent.isEmpty()) {
-      counts.add("none of " + String.join(", ", absent) + ": a longer --time-limit injects more");
+      counts.add(
+          "none of "
+              + String.join(", ", absent)
+              + (hasHung() ? "" : ": a longer --time-limit injects more"));
     }
     return String.join(", ", counts);
   }
@@ -72,6 +79,28 @@ record FaultSummary(JudgedTest result) {
                     + " in total"));
   }
 
+  private boolean isSlowdown(NemesisChoice choice) {
+    return result.plan().pacesFailovers()
+        && FailoverDraw.times(choice)
+        && FailoverDraw.allowsSlowdown(choice);
+  }
+
+  boolean hasHung() {
+    return result.recorded().failovers().hungMillis() > 0;
+  }
+
+  /** Advice if the timeouts of the database allowed only few failovers. */
+  Optional<String> slowFailovers() {
+    FailoverCounts counts = result.recorded().failovers();
+    return counts.failovers() == 0 || counts.typicalMillis() < SLOW_FAILOVER_MILLIS
+        ? Optional.empty()
+        : Optional.of(
+            "a failover took about "
+                + seconds(counts.typicalMillis() * 1_000_000)
+                + "; with shorter election timeouts, the same test gets more of them"
+                + " (see docs/raft-libraries.md)");
+  }
+
   /** Whether the pace was to cause failovers, and saw none. */
   boolean lacksFailovers() {
     return result.plan().pacesFailovers() && result.recorded().failovers().failovers() == 0;
@@ -85,7 +114,12 @@ record FaultSummary(JudgedTest result) {
         && !explainsVerdictByLeak()) {
       result.recorded().links().remark().ifPresent(warnings::add);
     }
-    if (lacksFailovers() && result.validity() == Validity.VALID) {
+    if (hasHung()) {
+      warnings.add(
+          "the cluster hung: it acknowledged no write for "
+              + seconds(result.recorded().failovers().hungMillis() * 1_000_000)
+              + ", although the lab left a quorum connected and waited; see the nodes' logs");
+    } else if (lacksFailovers() && result.validity() == Validity.VALID) {
       warnings.add(
           "there was no sign of a failover in isolations of up to "
               + seconds(result.recorded().failovers().longestMillis() * 1_000_000)

@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.UnsyncedFile;
@@ -64,6 +65,9 @@ final class ResultsMap {
     if (judged.plan().pacesFailovers()) {
       map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
       map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().freezes()));
+    }
+    if (!judged.recorded().replicas().equals(ReplicaChecks.NONE)) {
+      map.put(Keyword.of("replicas"), EdnRecords.toEdn(judged.recorded().replicas()));
     }
     map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(this::fault).toList());
     return map;

@@ -1,18 +1,23 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.model.SequentialModel;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -28,13 +33,12 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
           Map.entry(FaultKind.KILL, "kills"),
           Map.entry(FaultKind.PAUSE, "pauses"),
           Map.entry(FaultKind.CLOCK, "clock skew"),
-          Map.entry(FaultKind.POWER, "power cuts"),
-          Map.entry(FaultKind.DISK, "disk errors"));
+          Map.entry(FaultKind.POWER, "power cuts"));
 
   private static final int MORE_ROUNDS = 10;
 
   /** The most important conditions that the test did not create. */
-  String untested(boolean lacksFailovers) {
+  String untested(JudgedTest result) {
     List<String> gaps = new ArrayList<>();
     for (Map.Entry<FaultKind, String> fault : BASIC_FAULTS) {
       FaultKind kind = fault.getKey();
@@ -42,13 +46,50 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
         gaps.add(fault.getValue());
       }
     }
-    if (lacksFailovers) {
+    if (result.recorded().faults().stream().allMatch(it -> it.diskErrors().isEmpty())) {
+      gaps.add("disk errors");
+    }
+    for (FaultKind kind : FailoverDraw.SLOWDOWNS.keySet()) {
+      if (plan.pacesFailovers() && plan.faultKinds().contains(kind) && !injected.contains(kind)) {
+        gaps.add(kind == FaultKind.DISK ? "slow fsyncs" : "slow links");
+      }
+    }
+    duplicates(result.workload().model()).ifPresent(gaps::add);
+    List<String> unchecked =
+        new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).unchecked();
+    if (result.recorded().replicas().equals(ReplicaChecks.NONE)) {
+      if (plan.pace() == FaultPace.FAILOVER && !plan.isOwnDatabase()) {
+        gaps.add("replicas that only forward requests");
+      }
+    } else if (!unchecked.isEmpty()) {
+      gaps.add("the replica on " + String.join(" and ", unchecked));
+    }
+    if (new FaultSummary(result).lacksFailovers()) {
       gaps.add("failovers");
     } else if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");
     return (plan.rounds() > 1 ? "in the last round: " : "") + String.join(", ", gaps);
+  }
+
+  /** Writing a register twice leaves no trace. Ariadne's own chain would show it. */
+  private Optional<String> duplicates(SequentialModel model) {
+    boolean namesAppend =
+        plan.targetOptions().stream().anyMatch(it -> it.matches("--append(=.*)?"));
+    if (model != SequentialModel.CAS_REGISTER
+        || plan.isOwnDatabase()
+        || !(namesAppend || plan.pace() == FaultPace.FAILOVER)) {
+      return Optional.empty();
+    }
+    boolean asksForAppends = Workloads.named(plan.workload(), 1).model() != model;
+    String remedy =
+        (asksForAppends ? "" : "--workload register:appends with ")
+            + "a working --append, or Redis's APPEND";
+    return Optional.of(
+        "duplicates (they need "
+            + (plan.program().hasCostlyClients() ? "--workload log or append" : remedy)
+            + ")");
   }
 
   String nextCommand() {
@@ -103,8 +144,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
       words.addAll(TestSpec.option("--target", plan.program().folder()));
     }
     words.addAll(plan.targetOptions());
-    boolean isDefaultOfPace =
-        plan.workload().equals(Workloads.withSetting("register", Workloads.SKEWED));
+    boolean isDefaultOfPace = plan.workload().equals(Workloads.forFailovers("register"));
     words.addAll(
         unlessDefault("workload", isDefaultOfPace ? "register" : plan.workload(), "register"));
     if (plan.hosts().isRemote()) {

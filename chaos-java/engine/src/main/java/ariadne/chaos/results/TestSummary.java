@@ -199,7 +199,9 @@ public final class TestSummary {
 
   /** Errors are normal under faults, so they are listed only if they weaken the verdict. */
   private List<CoverageNote> limits() {
-    List<CoverageNote> notes = new ArrayList<>();
+    List<CoverageNote> notes =
+        new ArrayList<>(
+            new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).notes());
     if (result.decisive().isPresent()) {
       unfinished().ifPresent(text -> notes.add(new CoverageNote("warning", text)));
       if (mayBeLag(result.decisive().orElseThrow())) {
@@ -218,10 +220,11 @@ public final class TestSummary {
           new CoverageNote("warning", "the order in the chain does not explain every response"));
     }
     if (passed) {
-      notes.add(
-          new CoverageNote(
-              "not tested", gaps().untested(new FaultSummary(result).lacksFailovers())));
+      notes.add(new CoverageNote("not tested", gaps().untested(result)));
     }
+    new FaultSummary(result)
+        .slowFailovers()
+        .ifPresent(it -> notes.add(new CoverageNote("hint", it)));
     return notes;
   }
 
@@ -273,7 +276,9 @@ public final class TestSummary {
             + (errors().areMajority()
                 ? " Most operations ended in an error, " + errors().lines().getFirst() + "."
                 : "")
-            + slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty());
+            + (new FaultSummary(result).hasHung()
+                ? " The cluster hung."
+                : slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty()));
   }
 
   /** The failover pace injects two faults by default that not every database means to tolerate. */
@@ -282,7 +287,9 @@ public final class TestSummary {
         Stream.of(FaultKind.CLOCK, FaultKind.POWER)
             .filter(kind -> result.incidents().allFollow(kind, result.recorded().faults()))
             .toList();
-    List<String> rest = plan.without(kinds).nemeses();
+    List<FaultKind> preparing =
+        kinds.contains(FaultKind.POWER) ? List.of(FaultKind.DISK) : List.of();
+    List<String> rest = plan.without(kinds).without(preparing).nemeses();
     if (!plan.pacesFailovers() || kinds.isEmpty() || rest.isEmpty()) {
       return Optional.empty();
     }

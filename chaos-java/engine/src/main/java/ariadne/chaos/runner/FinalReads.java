@@ -2,6 +2,7 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LostWrites;
+import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.StaleReads;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
@@ -12,7 +13,7 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.FinalAgreement;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
-import ariadne.checker.model.SequentialModel;
+import ariadne.checker.history.Op;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Reads the same keys through each node after the last fault, so that lasting damage shows. */
 record FinalReads(
@@ -42,6 +45,12 @@ record FinalReads(
   private static final List<Integer> REREAD_SECONDS = List.of(1, 2, 4, 5);
 
   private static final int EARLY_PASS = REREAD_SECONDS.size() + 1;
+  static final int ROTATION_PASS = EARLY_PASS + 1;
+  private static final int LOCAL_PASS = EARLY_PASS + 2;
+  private static final int REFERENCE_PASS = EARLY_PASS + 3;
+
+  /** A replica may lag for this long, or for {@code may-lag} if that is longer. */
+  private static final long LOCAL_LAG_SECONDS = 10;
 
   /**
    * Reads through the nodes that are readable. If there is none, the history gets one failed read.
@@ -79,13 +88,13 @@ record FinalReads(
         && StaleReads.areExcusedIn(workload.model());
   }
 
+  /** The final reads of other workloads consume elements, or share a position. */
+  boolean areRepeatable() {
+    return workload.model().isOrdered();
+  }
+
   private void readAll(List<String> nodes, int pass) throws InterruptedException {
-    // The final reads of other workloads consume elements, or share a position.
-    boolean areIndependent =
-        workload.model() == SequentialModel.CAS_REGISTER
-            || workload.model() == SequentialModel.SET
-            || workload.model().isTransactional();
-    if (plan.isHunted() && areIndependent) {
+    if (plan.isHunted() && areRepeatable()) {
       readInParallel(nodes, pass);
       return;
     }
@@ -103,6 +112,11 @@ record FinalReads(
             return null;
           });
     }
+    runAll(readers);
+  }
+
+  /** Runs tasks at the same time, and waits for all of them. */
+  static void runAll(List<Callable<Void>> readers) throws InterruptedException {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Void> reader : threads.invokeAll(readers)) {
         reader.get();
@@ -129,6 +143,38 @@ record FinalReads(
     return first.lostNanos().stream().filter(write -> !lost.contains(write)).count();
   }
 
+  /**
+   * Compares the nodes' own copies with the cluster. Only lasting differences enter the history,
+   * each followed by an ordinary read, so that the checker can prove them.
+   */
+  List<ReplicaChecks.ComparedCopy> compareCopies(List<String> nodes, BooleanSupplier isCancelled)
+      throws InterruptedException {
+    output.status("comparing each node's own copy");
+    List<Database> clients = nodes.stream().map(this::client).toList();
+    long seconds = Math.max(LOCAL_LAG_SECONDS, plan.contract().mayLagSeconds());
+    CopyComparison comparison =
+        new CopyComparison(
+            workload, clients, clock, TimeUnit.SECONDS.toNanos(seconds), isCancelled);
+    List<CopyComparison.CopyDifference> results;
+    try {
+      results = comparison.run();
+    } finally {
+      clients.forEach(Database::close);
+    }
+    Worker reference = reader(comparison.askedNode(), REFERENCE_PASS);
+    for (CopyComparison.CopyDifference copy : results) {
+      if (copy.state() == ReplicaChecks.CopyState.DIVERGED) {
+        List<Object> keys = copy.reads().stream().map(Op::key).toList();
+        reader(copy.node(), LOCAL_PASS, () -> client(copy.node()).localView().orElseThrow())
+            .readAgain(keys);
+        reference.readAgain(keys);
+      }
+    }
+    return results.stream()
+        .map(it -> new ReplicaChecks.ComparedCopy(it.node(), it.state(), it.reads().size()))
+        .toList();
+  }
+
   private void awaitAgreement(List<String> nodes) throws InterruptedException {
     output.status("waiting until all nodes agree");
     List<Database> clients = nodes.stream().map(this::client).toList();
@@ -141,14 +187,18 @@ record FinalReads(
     }
   }
 
-  private Database client(String node) {
+  Database client(String node) {
     return RoundDatabase.of(serving.prober().takeClient(node), round);
   }
 
   /** Each pass is another process: the one before may have ended with an indeterminate read. */
-  private Worker reader(String node, int pass) {
+  Worker reader(String node, int pass) {
+    return reader(node, pass, () -> client(node));
+  }
+
+  Worker reader(String node, int pass, Supplier<Database> clients) {
     long process = serving.spareProcess(node) + 100_000L * pass * plan.concurrency() * plan.nodes();
     return new Worker(
-        process, plan, workload, number -> client(node), recorder, clock, () -> Long.MAX_VALUE);
+        process, plan, workload, number -> clients.get(), recorder, clock, () -> Long.MAX_VALUE);
   }
 }

@@ -7,6 +7,7 @@ import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.nemesis.CommandedIsolation;
 import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.nemesis.FaultGenerator;
 import ariadne.chaos.nemesis.FaultProbe;
@@ -28,6 +29,7 @@ import ariadne.faults.FailoverCounts;
 import ariadne.faults.FailoverPacer;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
 import ariadne.faults.Grudge;
@@ -236,6 +238,35 @@ final class NemesisRecorder implements NemesisListener {
    * @throws LabException if a fault could not be caused or ended
    */
   void heal() {
+    heal(runner);
+  }
+
+  /** Work under isolations that it commands itself. */
+  interface IsolatedWork<T> {
+    T run(CommandedIsolation isolation) throws InterruptedException;
+  }
+
+  /** After {@link #heal}: lets work inject further isolations, and records and heals them too. */
+  <T> T withIsolations(FaultLimits limits, IsolatedWork<T> work) throws InterruptedException {
+    NemesisRunner further =
+        new NemesisRunner(
+            lab,
+            new FaultSchedule(List.of()),
+            limits,
+            cluster::leaders,
+            this,
+            NemesisClock.system());
+    CommandedIsolation isolation = new CommandedIsolation();
+    further.add(isolation);
+    further.start(-offsetNanos);
+    try {
+      return work.run(isolation);
+    } finally {
+      heal(further);
+    }
+  }
+
+  private static void heal(NemesisRunner runner) {
     runner.stop();
     if (runner.failure().isPresent()) {
       Throwable e = runner.failure().get();

@@ -77,6 +77,7 @@ final class TestRounds {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
         if (now.readsAllKeys()
+            || serving.hasLocalReads()
             || NemesisRecorder.schedule(now, lab.nodes()).kinds().stream()
                 .anyMatch(FaultKind::endangersOldKeys)) {
           workload.expectLosses();

@@ -5,6 +5,7 @@ import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.RecordedTest;
+import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
@@ -31,6 +32,7 @@ import ariadne.chaos.report.NodeState;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.terminal.TestProgress;
+import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
@@ -40,6 +42,7 @@ import ariadne.disk.SyncForwarder;
 import ariadne.disk.UnforcedFile;
 import ariadne.faults.ClockSkewFault;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.Grudge;
@@ -86,6 +89,7 @@ final class TestRunner {
   private RecoveryEvidence recovery = RecoveryEvidence.NONE;
   private FinalReadPhase finalReads = FinalReadPhase.NONE;
 
+  private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
   private volatile boolean interrupted;
 
@@ -173,6 +177,7 @@ final class TestRunner {
     attempt(supervisor::startAll);
     attempt(cluster::finishReplacements);
     attempt(() -> awaitRecovery(nemesis.injected()));
+    attempt(() -> rotateLeaders(nemesis));
     if (plan.nodes() > 1) {
       output.status("waiting until all nodes have the same data");
     }
@@ -243,6 +248,7 @@ final class TestRunner {
         runs,
         recovery,
         finalReads,
+        replicas,
         unsynced,
         hostState(sound, nemesis).withLeakingCuts(links.leakingCuts(faults)),
         failure);
@@ -311,9 +317,44 @@ final class TestRunner {
         recovery.afterFaults().isEmpty()
             ? node -> lab.isRunning(node) && lab.listens(node)
             : node -> recovery.afterFaults().get(lab.nodes().indexOf(node)).responds();
-    finalReads =
-        new FinalReads(plan, serving, round, workload, recorder, clock, output)
-            .run(lab.nodes(), isReadable, !interrupted);
+    finalReads = reads().run(lab.nodes(), isReadable, !interrupted);
+    if (serving.hasLocalReads()
+        && workload.model().hasRegistersOrSets()
+        && !interrupted
+        && lab.nodes().stream().anyMatch(isReadable)) {
+      replicas =
+          new ReplicaChecks(
+              replicas.rotation(),
+              reads()
+                  .compareCopies(
+                      lab.nodes().stream().filter(isReadable).toList(), () -> interrupted));
+    }
+  }
+
+  private FinalReads reads() {
+    return new FinalReads(plan, serving, round, workload, recorder, clock, output);
+  }
+
+  /** Only a cluster that has recovered gets further failovers, because they could revive a node. */
+  private void rotateLeaders(NemesisRecorder nemesis) throws InterruptedException {
+    Optional<FaultLimits> limits = LeaderRotation.limits(plan);
+    if (limits.isEmpty()
+        || round + 1 < plan.rounds()
+        || nemesis.failovers().failovers() == 0
+        || !reads().areRepeatable()
+        || !recorder.isOpen()
+        || failure != null
+        || !new Baseline(recovery.baseline()).shortfalls(recovery.afterFaults()).isEmpty()) {
+      return;
+    }
+    ReplicaChecks.RotationResult result =
+        nemesis.withIsolations(
+            limits.get(), it -> new LeaderRotation(reads(), lab.nodes()).run(limits.get(), it));
+    replicas = new ReplicaChecks(Optional.of(result), List.of());
+    healingNanos = clock.getAsLong();
+    serving.prober().close();
+    supervisor.startAll();
+    awaitRecovery(nemesis.injected());
   }
 
   static LogCopier logCopier(TestSpec plan, Lab lab, String node) {

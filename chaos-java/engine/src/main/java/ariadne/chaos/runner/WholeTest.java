@@ -235,7 +235,7 @@ public final class WholeTest {
   /** Only an open lab knows whether this machine lets it step clocks and cut the power. */
   private TestSpec withoutUnsupportedDefaults(Lab lab) {
     Set<FaultKind> omitted = EnumSet.noneOf(FaultKind.class);
-    for (FaultKind kind : List.of(FaultKind.CLOCK, FaultKind.POWER)) {
+    for (FaultKind kind : List.of(FaultKind.CLOCK, FaultKind.POWER, FaultKind.DELAY)) {
       if (FailoverDefaults.hasDefaultFaults(plan) && plan.faultKinds().contains(kind)) {
         try {
           lab.prepare(Set.of(kind));
@@ -244,6 +244,9 @@ public final class WholeTest {
           output.print("omitted", e.getMessage());
         }
       }
+    }
+    if (omitted.contains(FaultKind.POWER)) {
+      omitted.add(FaultKind.DISK);
     }
     return plan.without(omitted);
   }

@@ -1,5 +1,6 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.ExerciseMeter;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.workload.BadAnswer;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -18,7 +20,7 @@ import org.apache.logging.log4j.Logger;
  * One thread of a workload. It runs one client process at a time. An indeterminate operation ends
  * the process, as in Jepsen: the worker continues as a new process with a new client.
  */
-final class Worker implements Runnable {
+final class Worker implements Runnable, AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(Worker.class);
 
   /** How many delayed operations a worker may catch up on. More would be a burst after a stall. */
@@ -43,8 +45,11 @@ final class Worker implements Runnable {
   private long process;
   private Database database;
 
-  /** Whether it executes the final reads. */
-  private boolean isLast;
+  /** Whether it runs after the time limit, and so stays with its node. */
+  private boolean isLate;
+
+  /** Whether its operations are marked as final reads. */
+  private boolean readsLast;
 
   /**
    * @param number of the worker, from 0; also the number of its first process
@@ -95,7 +100,8 @@ final class Worker implements Runnable {
 
   /** Executes the final reads of the workload, unless the node answers none for a long time. */
   void finalReads() throws InterruptedException {
-    isLast = true;
+    isLate = true;
+    readsLast = true;
     openEarly();
     int failures = 0;
     long answeredNanos = clock.getAsLong();
@@ -123,7 +129,8 @@ final class Worker implements Runnable {
 
   /** Reads these keys once more, until a read fails. */
   void readAgain(List<Object> keys) throws InterruptedException {
-    isLast = true;
+    isLate = true;
+    readsLast = true;
     openEarly();
     try {
       for (Object key : keys) {
@@ -134,6 +141,22 @@ final class Worker implements Runnable {
     } finally {
       close();
     }
+  }
+
+  /** Performs one operation after the time limit, and returns its completion. */
+  Op performLate(Op op) throws InterruptedException {
+    isLate = true;
+    readsLast = !ExerciseMeter.isWrite(op);
+    openEarly();
+    return complete(Op.invoke(process, op.f(), op.key(), op.value(), clock.getAsLong()), false);
+  }
+
+  /** An update that shows whether the database is available. */
+  Op nextUpdate() {
+    return Stream.generate(() -> workload.nextProbe(process, random, clock.getAsLong()))
+        .filter(ExerciseMeter::isWrite)
+        .findFirst()
+        .orElseThrow();
   }
 
   /**
@@ -167,6 +190,10 @@ final class Worker implements Runnable {
    * @param isFinal whether the history says that it belongs to the end
    */
   private boolean perform(Op planned, boolean isFinal) throws InterruptedException {
+    return complete(planned, isFinal).type() == OpType.OK;
+  }
+
+  private Op complete(Op planned, boolean isFinal) throws InterruptedException {
     Op invocation = recorder.add(planned);
     Op completion = null;
     try {
@@ -189,21 +216,22 @@ final class Worker implements Runnable {
       if (completion == null) {
         completion = invocation.info("interrupted", clock.getAsLong());
       }
-      completion = isLast ? completion.asLastRead() : completion;
+      completion = readsLast ? completion.asLastRead() : completion;
       recorder.complete(invocation, isFinal ? completion.asFinal() : completion);
       if (completion.type() == OpType.INFO) {
         close();
         process += concurrency;
         // In the end each node is asked by a process of its own, and that is a client of p mod n.
-        while (isLast && (process - first) % nodes != 0) {
+        while (isLate && (process - first) % nodes != 0) {
           process += concurrency;
         }
       }
     }
-    return completion.type() == OpType.OK;
+    return completion;
   }
 
-  private void close() {
+  @Override
+  public void close() {
     Database old = database;
     database = null;
     if (old == null) {

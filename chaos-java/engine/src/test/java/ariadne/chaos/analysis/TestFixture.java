@@ -59,6 +59,7 @@ public final class TestFixture {
   private List<FaultRecord> faults = List.of(PARTITION, KILL, PARTITION);
   private long workedNanos = 20 * SECOND;
   private int skippedFaults;
+  private ReplicaChecks replicas = ReplicaChecks.NONE;
   private FailoverCounts failovers = FailoverCounts.NONE;
   private Exercise exercise = new Exercise(0.62, 0.71, false, 3, 2, 2, 1);
   private List<UnsyncedFile> unsynced = List.of();
@@ -109,6 +110,11 @@ public final class TestFixture {
 
   public TestFixture withInjected(InjectedFault... evidence) {
     injected = List.of(evidence);
+    return this;
+  }
+
+  public TestFixture withReplicas(ReplicaChecks checks) {
+    replicas = checks;
     return this;
   }
 
@@ -372,6 +378,7 @@ public final class TestFixture {
             runs,
             RecoveryEvidence.NONE,
             new FinalReadPhase(finalReadsNanos, 0),
+            replicas,
             unsynced,
             new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),
             failure);

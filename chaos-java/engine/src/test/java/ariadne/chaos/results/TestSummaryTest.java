@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.plan.TestSpec;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class TestSummaryTest {
@@ -55,7 +57,7 @@ final class TestSummaryTest {
   @Test
   void recoveriesAndSkippedFaultsAreCounted() {
     TestFixture run =
-        TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000), 4);
+        TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000, 900, 0), 4);
     assertThat(printed(run))
         .contains("5 seen in 9 isolations of a minority (slowest recovery: 1.2 s)");
     assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
@@ -77,6 +79,56 @@ final class TestSummaryTest {
     assertThat(printedAtFailoverPace(TestFixture.stale())).doesNotContain("--nemesis");
     assertThat(printedAtFailoverPace(TestFixture.valid().withFaults(power)))
         .doesNotContain("--nemesis");
+  }
+
+  @Test
+  void slowFailoversAndAHungClusterGetDifferentAdvice() {
+    TestFixture run = TestFixture.valid();
+    assertThat(
+            printedAtFailoverPace(run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 999, 0), 0)))
+        .doesNotContain("shorter", "hung")
+        .containsIgnoringWhitespaces("a longer --time-limit");
+    assertThat(
+            printedAtFailoverPace(
+                run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 2_500, 0), 0)))
+        .containsIgnoringWhitespaces("about 2.5 s; with shorter election timeouts");
+    assertThat(
+            printedAtFailoverPace(
+                run.withFailovers(new FailoverCounts(2, 1, 0, 1, 0, 300, 31_000), 0)))
+        .containsIgnoringWhitespaces("the cluster hung: it acknowledged no write for 31.0 s")
+        .doesNotContain("--time-limit");
+  }
+
+  @Test
+  void aNodeThatNeverLedIsNotTestedEvenIfItAloneWasUpToDate() {
+    var rotation =
+        new ReplicaChecks.RotationResult(3, 3, TestFixture.NODES, List.of("n1", "n2"), 5_000);
+    TestFixture run =
+        TestFixture.valid().withReplicas(new ReplicaChecks(Optional.of(rotation), List.of()));
+    assertThat(printed(run))
+        .containsIgnoringWhitespaces("saw n1 and n2 lead", "the replica on n3,");
+    var equal = new ReplicaChecks.ComparedCopy("n3", ReplicaChecks.CopyState.EQUAL, 0);
+    assertThat(printed(run.withReplicas(new ReplicaChecks(Optional.of(rotation), List.of(equal)))))
+        .doesNotContain("replica on");
+  }
+
+  @Test
+  void aDuplicateIsNamedWithItsAppendAndIsNoLoss() {
+    TestFixture run =
+        TestFixture.of("register:appends")
+            .ok(1, "n1", "write", 1, "5")
+            .ok(2, "n1", "add", 2, "7")
+            .ok(21, "n2", "read", 2, "[7 7]");
+    assertThat(printed(run))
+        .containsIgnoringWhitespaces("n2 returned 7 twice, which a client had sent once, at 2.0 s")
+        .doesNotContain("gone");
+    Op add = Op.invoke(9, "add", 2L, 7L, 2 * TestFixture.SECOND);
+    TestFixture retried =
+        TestFixture.of("register:appends")
+            .with(add, add.info("timed out", 3 * TestFixture.SECOND).withNode("n3"))
+            .ok(21, "n2", "read", 2, "[7 7]");
+    assertThat(printed(retried))
+        .containsIgnoringWhitespaces("n3 was sent 7 once, at 2.0 s", "n2 returned it twice");
   }
 
   private static String printedAtFailoverPace(TestFixture run) {

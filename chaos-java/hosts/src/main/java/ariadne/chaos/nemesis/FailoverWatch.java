@@ -6,7 +6,6 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FailoverPacer;
 import ariadne.faults.FailoverStep;
-import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import java.util.ArrayList;
@@ -29,6 +28,9 @@ public final class FailoverWatch implements FaultGenerator {
   private static final long POLL_NANOS = 20_000_000;
   private static final long ELECTION_POLL_NANOS = 4_000_000;
 
+  /** A slowdown starts this long before its step, which is enough for several writes. */
+  private static final long SLOWDOWN_LEAD_NANOS = 200_000_000;
+
   /** A time during which all links between nodes held their data. */
   public record LinkFreeze(long startNanos, long endNanos) {}
 
@@ -40,6 +42,12 @@ public final class FailoverWatch implements FaultGenerator {
   private OptionalLong frozenSince = OptionalLong.empty();
   private List<DueFault> step = List.of();
   private boolean isChanging;
+
+  /** The step whose slowdown has started, and that fault. */
+  private Optional<FailoverStep> announced = Optional.empty();
+
+  private Optional<DueFault> slowdown = Optional.empty();
+
   private volatile long finishedNanos = NEVER;
 
   /**
@@ -68,28 +76,44 @@ public final class FailoverWatch implements FaultGenerator {
   @Override
   public synchronized FaultBatch next(long nowNanos) {
     passWrites();
-    Optional<FailoverStep> next = pacer.poll(nowNanos / 1_000_000);
-    if (next.isEmpty()) {
-      return FaultBatch.NONE;
+    if (announced.isEmpty()) {
+      announced = pacer.poll(nowNanos / 1_000_000);
+      slowdown =
+          announced
+              .flatMap(FailoverStep::slowdown)
+              .map(it -> new DueFault(it, "", FaultOrigin.MOMENTARY, nowNanos, endNanos()));
+      if (slowdown.isPresent()) {
+        return new FaultBatch(List.of(slowdown.get()), List.of());
+      }
     }
+    boolean isEarly =
+        slowdown.filter(it -> nowNanos < it.startNanos() + SLOWDOWN_LEAD_NANOS).isPresent();
+    return announced.isEmpty() || isEarly || nowNanos >= endNanos()
+        ? FaultBatch.NONE
+        : change(announced.get(), nowNanos);
+  }
+
+  private FaultBatch change(FailoverStep next, long nowNanos) {
+    announced = Optional.empty();
     freeze();
     isChanging = true;
-    List<DueFault> replaced = step;
-    Optional<Fault> isolation = next.get().isolation();
-    step =
-        next.get().faults().stream()
+    List<DueFault> replaced = new ArrayList<>(step);
+    List<DueFault> faults =
+        next.faults().stream()
             .map(
                 it ->
                     new DueFault(
                         it.fault(),
                         "",
-                        isolation.equals(Optional.of(it.fault()))
+                        next.isolation().equals(Optional.of(it.fault()))
                             ? FaultOrigin.ISOLATION
                             : FaultOrigin.MOMENTARY,
                         nowNanos,
                         Math.min(nowNanos + it.lengthMillis() * 1_000_000, endNanos())))
             .toList();
-    return new FaultBatch(step, replaced);
+    step = new ArrayList<>(faults);
+    slowdown.ifPresent(it -> (it.fault().kind() == FaultKind.DISK ? replaced : step).add(it));
+    return new FaultBatch(faults, replaced);
   }
 
   @Override

@@ -23,7 +23,9 @@ import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.Main;
 import ariadne.command.Warnings;
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.FileSystemException;
@@ -85,17 +87,30 @@ final class LabLauncher {
     }
     Set<FaultKind> kinds = test.faultKinds();
     fetchUpgrade(test);
-    Set<FaultKind> deciding = needsNamespaces(test.target()) ? Set.of() : kinds;
+    // The failover pace's own delays are no reason for proxies.
+    boolean isPaced =
+        test.pace() == FaultPace.FAILOVER
+            && test.choices().stream()
+                .allMatch(it -> it.kind() != FaultKind.DELAY || FailoverDraw.times(it));
+    Set<FaultKind> deciding = needsNamespaces(test.target()) || isPaced ? Set.of() : kinds;
     return runLocally(
         test.target(),
         () -> LocalLabChoice.of(test.hosts().lab(), deciding),
-        DataDisks.of(kinds, !test.schedule().isEmpty() && test.readSchedule().waitsForAWrite()),
+        disks(test),
         arguments(test),
         work);
   }
 
   private static boolean needsNamespaces(Target target) {
     return target instanceof ImageTarget || !target.program().io().ports().isEmpty();
+  }
+
+  private static DataDisks disks(TestSpec test) {
+    Set<FaultKind> kinds = test.faultKinds();
+    // The failover pace only slows fsyncs, which works with gathered writes.
+    return test.pacesFailovers() && kinds.contains(FaultKind.DISK)
+        ? DataDisks.FAILING
+        : DataDisks.of(kinds, !test.schedule().isEmpty() && test.readSchedule().waitsForAWrite());
   }
 
   private static int runIn(LabFactory labs, TestSpec test, IOConsumer<Path> listener)

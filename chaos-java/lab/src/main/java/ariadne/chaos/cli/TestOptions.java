@@ -441,7 +441,7 @@ public final class TestOptions {
 
   private void useFailoverLoad(Target tested, boolean namesWorkload) {
     if (!namesWorkload && tested.folder().property("workload", "").isEmpty()) {
-      workload = Workloads.withSetting(workload, Workloads.SKEWED);
+      workload = Workloads.forFailovers(workload);
     }
     set("--concurrency", () -> concurrency = FailoverDefaults.concurrency(tested, nodes));
     set("--rate", () -> rate = FailoverDefaults.rate(tested));

@@ -1,6 +1,7 @@
 package ariadne.chaos.hunt;
 
 import ariadne.faults.DiskTrouble;
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
@@ -17,7 +18,9 @@ import java.util.stream.Stream;
  * Several kinds share a round, and those of a failed round are bisected. Not thread-safe.
  */
 final class CoverageRounds {
-  /** A fault is skipped during an outage, or has no effect, as {@code lead} on the leader. */
+  /**
+   * Faults are skipped during an outage, and some have no effect unless all nodes are available.
+   */
   private static final int MAX_TRIES = 3;
 
   private final List<String> requested;
@@ -39,9 +42,13 @@ final class CoverageRounds {
    * @param reserved faults that other clusters are about to inject
    */
   List<String> pending(FaultCoverage coverage, List<String> reserved) {
-    List<String> reservedKinds = reserved.stream().map(FaultCoverage::kind).toList();
+    List<String> reservedKinds =
+        reserved.stream()
+            .filter(it -> requested.contains(it) || !FailoverDraw.SLOWDOWNS.containsValue(it))
+            .map(FaultCoverage::kind)
+            .toList();
     return requested.stream()
-        .filter(it -> !coverage.kinds().contains(FaultCoverage.kind(it)))
+        .filter(it -> !coverage.covers(it))
         .filter(it -> !reservedKinds.contains(FaultCoverage.kind(it)))
         .filter(it -> tries(it) < MAX_TRIES)
         .sorted(Comparator.comparingInt(this::tries))

@@ -1,5 +1,6 @@
 package ariadne.chaos.hunt;
 
+import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ record FaultCoverage(
   List<String> missing() {
     List<String> missing = new ArrayList<>();
     for (String fault : asked) {
-      if (!kinds.contains(kind(fault))) {
+      if (!covers(fault)
+          && !(kinds.contains(kind(fault)) && kind(fault).equals(FaultKind.DISK.label()))) {
         missing.add(fault);
       } else if (kind(fault).equals(FaultKind.DISK.label())) {
         NemesisChoice.parse(fault).getFirst().shapes().stream()
@@ -38,6 +40,17 @@ record FaultCoverage(
       }
     }
     return missing.stream().distinct().toList();
+  }
+
+  /**
+   * Whether a fault of this kind had an effect. The failover pace's slowdowns cover only
+   * themselves.
+   */
+  boolean covers(String fault) {
+    List<String> seen = shapes.stream().filter(it -> kind(it).equals(kind(fault))).toList();
+    boolean wasOnlySlowed =
+        seen.size() == 1 && FailoverDraw.SLOWDOWNS.containsValue(seen.getFirst());
+    return kinds.contains(kind(fault)) && (!wasOnlySlowed || seen.contains(fault));
   }
 
   /** The missing faults that were injected without effect, or those that no round has reached. */

@@ -39,6 +39,7 @@ final class RoundLoads {
                 .toList();
     for (String name : Stream.concat(requested.stream(), keyed.stream()).toList()) {
       IntStream.range(0, VARIANTS).forEach(i -> origins.putIfAbsent(variant(name, i), name));
+      origins.putIfAbsent(forFailovers(name), name);
     }
   }
 
@@ -68,8 +69,8 @@ final class RoundLoads {
   List<String> failover(int turn) {
     List<String> loads = new ArrayList<>();
     for (String other : rotated(keyed, turn + 1)) {
-      loads.add(variant(keyed.getFirst(), true, true));
-      loads.add(variant(other, true, true));
+      loads.add(forFailovers(keyed.getFirst()));
+      loads.add(forFailovers(other));
     }
     loads.addAll(rotated(requested, turn));
     return loads;
@@ -89,13 +90,20 @@ final class RoundLoads {
     return origins.getOrDefault(variant, variant);
   }
 
+  private String forFailovers(String name) {
+    return ifAllowed(name, Workloads.forFailovers(Workloads.withSetting(name, Workloads.SORTED)));
+  }
+
   private String variant(String name, long number) {
     return variant(name, number % 2 == 0, number % 3 == 2);
   }
 
   private String variant(String name, boolean isSorted, boolean isSkewed) {
     String sorted = isSorted ? Workloads.withSetting(name, Workloads.SORTED) : name;
-    String variant = isSkewed ? Workloads.withSetting(sorted, Workloads.SKEWED) : sorted;
+    return ifAllowed(name, isSkewed ? Workloads.withSetting(sorted, Workloads.SKEWED) : sorted);
+  }
+
+  private String ifAllowed(String name, String variant) {
     return hasSettings && !requested.contains(variant) ? variant : name;
   }
 

@@ -7,6 +7,7 @@ import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.command.BadInput;
 import ariadne.faults.FailoverDraw;
+import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +36,10 @@ final class FailoverOptionsTest {
     TestSpec test = TestOptions.parse(resolve("").arguments()).resolve();
     assertThat(test)
         .extracting(TestSpec::nodes, TestSpec::concurrency, TestSpec::workload)
-        .containsExactly(3, 150, "register:skewed");
-    assertThat(test.faultKinds()).hasSameElementsAs(FailoverDraw.KINDS);
+        .containsExactly(3, 150, "register:failover");
+    assertThat(test.faultKinds())
+        .containsAll(FailoverDraw.KINDS)
+        .contains(FaultKind.DISK, FaultKind.DELAY);
     assertThat(FailoverDefaults.hasDefaultFaults(test)).isTrue();
     assertThat(resolve("--client /bin/cat --nodes 7").concurrency()).isEqualTo(35);
   }
@@ -61,13 +64,14 @@ final class FailoverOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "may-lose=0, partition kill pause clock power",
-    "may-lose=2, partition kill pause clock",
-    "may-lose=0 alone, partition kill pause clock",
-    "may-break=clock, partition kill pause power",
-    "may-exit=pause, partition kill clock power",
-    "may-exit=never, partition kill pause clock power",
-    "needs-restart=kill, partition pause clock",
+    "may-lose=0, partition kill pause clock power delay disk",
+    "may-lose=2, partition kill pause clock delay",
+    "may-lose=0 alone, partition kill pause clock delay",
+    "may-break=clock, partition kill pause power delay disk",
+    "may-exit=pause, partition kill clock power delay disk",
+    "may-exit=never, partition kill pause clock power delay disk",
+    "needs-restart=kill, partition pause clock delay",
+    "may-exit=disk, partition kill pause clock power delay",
     "nemesis=kill, kill"
   })
   void faultsThatTheContractExcusesAreOmitted(String property, String kinds) throws IOException {
@@ -82,6 +86,7 @@ final class FailoverOptionsTest {
     "--nodes 2, needs --nodes 3",
     "--nemesis clock, needs --nemesis with partition",
     "--nemesis restart, combined with restart",
+    "--nemesis disk, except disk:slow",
     "--nemesis power:young, combined with power:young"
   })
   void badInputIsRejected(String options, String message) {

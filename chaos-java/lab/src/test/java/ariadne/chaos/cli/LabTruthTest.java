@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(300)
 final class LabTruthTest {
   private static final long SECOND = 1_000_000_000;
+  private static final long LIMIT_NANOS = 12 * SECOND;
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final Path STORE =
       Path.of("src/test/resources/ariadne/chaos/cli/journal_store.py").toAbsolutePath();
@@ -100,6 +101,11 @@ final class LabTruthTest {
     assertOutage(ending);
     if (pace.equals("failover")) {
       assertFailovers(!isBypassed && !variant.equals("silent"), ending);
+    }
+    if (!pace.equals("failover") || ending == TestEnding.CTRL_C) {
+      assertThat(results.has("replicas")).isFalse();
+    } else if (variant.equals("redirect")) {
+      assertRotation();
     }
   }
 
@@ -224,8 +230,22 @@ final class LabTruthTest {
     }
   }
 
+  /** Each node that the lab saw lead after the time limit did answer then, after an election. */
+  private void assertRotation() {
+    List<String> leaders = results.nested("replicas").nested("rotation").texts("leaders");
+    assertThat(leaders).as(output).hasSizeGreaterThan(1);
+    assertThat(journal.between("leads", LIMIT_NANOS, Long.MAX_VALUE))
+        .hasSizeGreaterThanOrEqualTo(leaders.size() - 1);
+    assertThat(journal.between("answers", LIMIT_NANOS, Long.MAX_VALUE))
+        .extracting(it -> it.node())
+        .containsAll(leaders);
+    assertThat(output.contains("the replica on"))
+        .as(output)
+        .isEqualTo(leaders.size() < NODES.size());
+  }
+
   private void assertFailovers(boolean canFailOver, TestEnding ending) {
-    long elections = journal.between("leads", 0, Long.MAX_VALUE).size();
+    long elections = journal.between("leads", 0, LIMIT_NANOS).size();
     long failovers = results.nested("failovers").number("failovers");
     assertThat(failovers).as(output).isBetween(elections / 3, elections);
     assertThat(output.contains("none seen")).as(output).isEqualTo(failovers == 0);

@@ -35,7 +35,7 @@ final class SetupOptionsTest {
 
   /** These sources name them only after the user gave them to another command, or in its help. */
   private static final Set<String> OF_OTHER_COMMANDS =
-      Set.of("--mutant", "--maelstrom", "--nemesis", "--inventory", "--level");
+      Set.of("--mutant", "--maelstrom", "--nemesis", "--inventory", "--level", "--pace");
 
   @Test
   void tryAcceptsEveryOptionThatItsMessagesAdvise() throws IOException {

@@ -80,4 +80,15 @@ final class CoverageRoundsTest {
     }
     assertThat(String.join(" ", tried)).isEqualTo(expected);
   }
+
+  @Test
+  void theSlowdownsOfFailoversCoverOnlyThemselves() {
+    List<String> slow = List.of("disk:slow", "delay:slight");
+    List<String> asked = List.of("disk", "delay");
+    FaultCoverage coverage =
+        new FaultCoverage(asked, Set.copyOf(asked), Set.copyOf(slow), Set.of(), false);
+    assertThat(new CoverageRounds(asked, 5).pending(coverage, slow)).isEqualTo(asked);
+    assertThat(new CoverageRounds(slow, 5).pending(coverage, List.of())).isEmpty();
+    assertThat(coverage.missing()).contains("delay", "disk:full").doesNotContain("disk:slow");
+  }
 }

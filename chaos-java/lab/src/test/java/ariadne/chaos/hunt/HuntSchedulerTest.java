@@ -114,7 +114,7 @@ final class HuntSchedulerTest {
 
     assertThat(all.getFirst().faults()).isEqualTo(ALL.failoverFaults());
     assertThat(loads(all.getFirst()))
-        .startsWith("register:skewed", "append:sorted+skewed", "register:skewed", "set:skewed")
+        .startsWith("register:failover", "append:sorted+skewed", "register:failover", "set:skewed")
         .contains("queue");
     assertThat(others.getFirst().faults()).containsExactly("lag", "restart");
     assertThat(loads(others.getFirst())).startsWith("feed");

@@ -1,0 +1,51 @@
+package ariadne.chaos.workload;
+
+import ariadne.checker.history.Op;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The part of the register workload that appends unique elements to keys of its own. Unlike a
+ * write, an append that is applied twice stays visible. The checker treats these keys as sets.
+ */
+final class AppendedKeys {
+  private static final int ACTIVE_KEYS = 6;
+  private static final int USES_PER_KEY = 60;
+  private static final int READ_PERCENT = 20;
+
+  private final ActiveKeys keys = new ActiveKeys(ACTIVE_KEYS, USES_PER_KEY);
+  private final AtomicLong elements = new AtomicLong(AppendedElements.FIRST);
+
+  /** The keys of registers are numbers. */
+  static boolean owns(Object key) {
+    return key instanceof String;
+  }
+
+  Op next(long process, Random random, long timeNanos) {
+    String key = name(keys.next(random));
+    return random.nextInt(100) < READ_PERCENT
+        ? Op.invoke(process, "read", key, null, timeNanos)
+        : Op.invoke(process, "add", key, elements.incrementAndGet(), timeNanos);
+  }
+
+  static Op execute(Op op, Database database, LongSupplier clock) throws InterruptedException {
+    String key = (String) op.key();
+    boolean isRead = op.f().equals("read");
+    Database.Reply reply = isRead ? database.get(key) : database.append(key, op.value().toString());
+    Op done =
+        isRead && reply.status() == Database.ReplyStatus.OK
+            ? op.ok(AppendedElements.recorded(reply.value()), clock.getAsLong())
+            : reply.completion(op, !isRead, clock.getAsLong());
+    return done.withNode(database.node());
+  }
+
+  Stream<String> latest(int count) {
+    return keys.latest(count).stream().map(AppendedKeys::name);
+  }
+
+  private static String name(long number) {
+    return "a" + number;
+  }
+}

@@ -1,0 +1,44 @@
+package ariadne.chaos.analysis;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far the lab has checked each node's copy after the time limit.
+ *
+ * @param rotation empty if the lab forced no further failovers
+ * @param copies one for each node if the database has local reads; otherwise none
+ */
+public record ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy> copies) {
+  public static final ReplicaChecks NONE = new ReplicaChecks(Optional.empty(), List.of());
+
+  /**
+   * The outcome of the forced failovers.
+   *
+   * @param planned the number of changes of the quorum
+   * @param completed the changes after which a write and all reads succeeded
+   * @param soleCurrent the nodes that alone had the latest write when such a quorum formed
+   * @param leaders that redirects or the target named during those reads; empty if nothing did
+   */
+  public record RotationResult(
+      int planned,
+      int completed,
+      List<String> soleCurrent,
+      List<String> leaders,
+      long elapsedMillis) {}
+
+  public enum CopyState {
+    EQUAL,
+    /** The node shows a later write, and still differed at the deadline. */
+    DIVERGED,
+    /** The node lagged or did not answer until the deadline, which proves nothing. */
+    UNCHECKED
+  }
+
+  /**
+   * A node's own copy, compared with the answers of the cluster.
+   *
+   * @param keys the number of keys that are not known to be equal
+   */
+  public record ComparedCopy(String node, CopyState state, int keys) {}
+}

@@ -1,0 +1,74 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.analysis.ReplicaChecks;
+import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.RunReport.CoverageNote;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes how far the copies of the nodes were checked. */
+record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
+  List<CoverageNote> notes() {
+    List<CoverageNote> notes = new ArrayList<>();
+    checks.rotation().ifPresent(it -> notes.add(new CoverageNote("replicas", rotation(it))));
+    if (!inState(CopyState.EQUAL).isEmpty()) {
+      notes.add(
+          new CoverageNote(
+              "replicas",
+              "local reads of "
+                  + ReportFormatter.listed(inState(CopyState.EQUAL))
+                  + " agree with the cluster"));
+    }
+    for (ReplicaChecks.ComparedCopy copy : checks.copies()) {
+      if (copy.state() == CopyState.DIVERGED) {
+        notes.add(
+            new CoverageNote(
+                "replicas",
+                "local reads of %s kept differing on %s, although that node had a later write"
+                    .formatted(copy.node(), ReportFormatter.counted(copy.keys(), "key"))));
+      } else if (copy.state() == CopyState.UNCHECKED) {
+        notes.add(
+            new CoverageNote(
+                "warning",
+                "the replica on %s was not compared: it lagged, or reads failed, until the deadline"
+                    .formatted(copy.node())));
+      }
+    }
+    return notes;
+  }
+
+  private String rotation(ReplicaChecks.RotationResult result) {
+    String time = ReportFormatter.time(result.elapsedMillis() * 1_000_000, 1);
+    String text =
+        "repeated the final reads after %d of %d further isolations, in %s"
+            .formatted(result.completed(), result.planned(), time);
+    if (!result.leaders().isEmpty()) {
+      return text + "; the lab saw " + ReportFormatter.listed(result.leaders()) + " lead";
+    }
+    return text
+        + "; the lab could not see who led"
+        + (result.soleCurrent().isEmpty()
+            ? ""
+            : ", but Raft would elect " + String.join(", then ", result.soleCurrent()));
+  }
+
+  /** The nodes whose copies may never have answered. */
+  List<String> unchecked() {
+    List<String> rotated =
+        checks
+            .rotation()
+            .map(it -> it.leaders().isEmpty() ? it.soleCurrent() : it.leaders())
+            .orElse(List.of());
+    return nodes.stream()
+        .filter(it -> !rotated.contains(it) && !inState(CopyState.EQUAL).contains(it))
+        .toList();
+  }
+
+  private List<String> inState(CopyState state) {
+    return checks.copies().stream()
+        .filter(it -> it.state() == state)
+        .map(ReplicaChecks.ComparedCopy::node)
+        .toList();
+  }
+}

@@ -1,0 +1,142 @@
+package ariadne.chaos.runner;
+
+import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.Workload;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Compares each node's own copy with the answers of the cluster, after the last update.
+ *
+ * <p>Lag alone proves nothing. So a difference counts only on a node that shows a marker which was
+ * written after all other updates, and only if it then lasts for the whole timeout.
+ */
+final class CopyComparison {
+  private static final String MARKER_KEY = "lab-marker";
+  private static final String MARKER = "1";
+  private static final long RETRY_NANOS = 200_000_000;
+
+  /** The result for one node, with the reads that are not known to agree. */
+  record CopyDifference(String node, CopyState state, List<Op> reads) {}
+
+  private final Workload workload;
+  private final List<Database> clients;
+  private final TestClock clock;
+  private final long timeoutNanos;
+  private final BooleanSupplier isCancelled;
+
+  /** The last answer of the cluster for each key. */
+  private final Map<Object, Op> expected = new HashMap<>();
+
+  /** The index of the client that asks the cluster. */
+  private int asked;
+
+  /**
+   * @param clients one for each node, with a local view
+   */
+  CopyComparison(
+      Workload workload,
+      List<Database> clients,
+      TestClock clock,
+      long timeoutNanos,
+      BooleanSupplier isCancelled) {
+    this.workload = workload;
+    this.clients = clients;
+    this.clock = clock;
+    this.timeoutNanos = timeoutNanos;
+    this.isCancelled = isCancelled;
+  }
+
+  List<CopyDifference> run() throws InterruptedException {
+    var unused = retry(this::writeMarker); // Without the marker, no node can diverge.
+    List<CopyDifference> results = new ArrayList<>();
+    for (Database client : clients) {
+      results.add(compare(client.localView().orElseThrow()));
+    }
+    return results;
+  }
+
+  /** The node through which the cluster answered last. */
+  String askedNode() {
+    return clients.get(asked).node();
+  }
+
+  private boolean writeMarker() throws InterruptedException {
+    return keepsClient(
+        clients.get(asked).put(MARKER_KEY, MARKER).status() == Database.ReplyStatus.OK);
+  }
+
+  /** Moves on to the next node after a failure, because a follower may refuse requests. */
+  private boolean keepsClient(boolean hasSucceeded) {
+    asked = hasSucceeded ? asked : (asked + 1) % clients.size();
+    return hasSucceeded;
+  }
+
+  private CopyDifference compare(Database local) throws InterruptedException {
+    List<Op> open = new ArrayList<>(workload.finalReads(0, clock.getAsLong()));
+    CopyState state = CopyState.UNCHECKED;
+    if (retry(() -> showsMarker(local)) && retry(() -> removeEqual(local, open))) {
+      if (retry(() -> removeEqual(local, open) && open.isEmpty())) {
+        state = CopyState.EQUAL;
+      } else if (removeEqual(local, open) && showsMarker(local)) {
+        state = open.isEmpty() ? CopyState.EQUAL : CopyState.DIVERGED;
+      }
+    }
+    return new CopyDifference(local.node(), state, open);
+  }
+
+  private static boolean showsMarker(Database local) throws InterruptedException {
+    return MARKER.equals(local.get(MARKER_KEY).value());
+  }
+
+  /** Removes the reads on which the node agrees with the cluster. Returns false if a read fails. */
+  private boolean removeEqual(Database local, List<Op> open) throws InterruptedException {
+    for (Iterator<Op> reads = open.iterator(); reads.hasNext(); ) {
+      Op read = reads.next();
+      Op own = workload.execute(read, local, clock);
+      if (own.type() != OpType.OK || isCancelled.getAsBoolean()) {
+        return false;
+      }
+      if (!isExpected(own)) { // An indeterminate update may have taken effect meanwhile.
+        Op answer = workload.execute(read, clients.get(asked), clock);
+        if (!keepsClient(answer.type() == OpType.OK)) {
+          return false;
+        }
+        expected.put(read.key(), answer);
+      }
+      if (isExpected(own)) {
+        reads.remove();
+      }
+    }
+    return true;
+  }
+
+  private boolean isExpected(Op read) {
+    return expected.containsKey(read.key())
+        && Objects.equals(expected.get(read.key()).value(), read.value());
+  }
+
+  private interface RetriedCheck {
+    boolean holds() throws InterruptedException;
+  }
+
+  private boolean retry(RetriedCheck check) throws InterruptedException {
+    long deadlineNanos = clock.getAsLong() + timeoutNanos;
+    while (!check.holds()) {
+      if (clock.getAsLong() >= deadlineNanos || isCancelled.getAsBoolean()) {
+        return false;
+      }
+      clock.waitUntil(clock.getAsLong() + RETRY_NANOS);
+    }
+    return true;
+  }
+}

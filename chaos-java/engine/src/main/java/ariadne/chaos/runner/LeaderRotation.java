@@ -1,0 +1,193 @@
+package ariadne.chaos.runner;
+
+import ariadne.chaos.analysis.ReplicaChecks;
+import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.nemesis.CommandedIsolation;
+import ariadne.chaos.plan.FailoverDefaults;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.faults.FailoverDraw;
+import ariadne.faults.FailoverStep;
+import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Forces further failovers after the time limit, and repeats the final reads after each. If
+ * followers forward requests, a node's copy answers only while that node leads.
+ */
+final class LeaderRotation {
+  private static final long RETRY_NANOS = 50_000_000;
+  private static final int MIN_SECONDS = 10;
+  private static final int MAX_SECONDS = 60;
+
+  private final FinalReads reads;
+  private final TestClock clock;
+  private final List<String> nodes;
+  private final Map<String, Worker> workers = new HashMap<>();
+  private final Set<String> soleCurrent = new LinkedHashSet<>();
+  private final Set<String> leaders = new TreeSet<>();
+  private final long startNanos;
+  private final long deadlineNanos;
+
+  LeaderRotation(FinalReads reads, List<String> nodes) {
+    this.reads = reads;
+    this.clock = reads.clock();
+    this.nodes = nodes;
+    nodes.forEach(node -> workers.put(node, reads.reader(node, FinalReads.ROTATION_PASS)));
+    startNanos = clock.getAsLong();
+    int seconds = Math.clamp(reads.plan().timeLimitSeconds() / 2, MIN_SECONDS, MAX_SECONDS);
+    deadlineNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  /**
+   * The faults that the rotation may use; empty if the test gets none. Ariadne's own nodes are
+   * compared by their state, and {@code may-lag} would excuse all these reads.
+   */
+  static Optional<FaultLimits> limits(TestSpec plan) {
+    TestSpec allowed =
+        plan.with(it -> it.nemeses = FailoverDefaults.faults(plan.contract(), plan.nemeses()));
+    boolean applies =
+        plan.pacesFailovers()
+            && !plan.isOwnDatabase()
+            && plan.contract().mayLagSeconds() == 0
+            && !Collections.disjoint(allowed.faultKinds(), FailoverDraw.ISOLATING);
+    return applies ? Optional.of(allowed.limits()) : Optional.empty();
+  }
+
+  ReplicaChecks.RotationResult run(FaultLimits limits, CommandedIsolation isolation)
+      throws InterruptedException {
+    reads.output().status("forcing failovers, to read each node's copy");
+    List<FailoverStep> steps = FailoverDraw.rotation(limits, nodes);
+    int completed = 0;
+    try {
+      // The first isolation only makes its minority fall behind.
+      if (isolateAndWrite(steps.getFirst(), isolation).isPresent()) {
+        while (completed + 1 < steps.size()
+            && change(steps.get(completed), steps.get(completed + 1), isolation)) {
+          completed++;
+        }
+      }
+    } finally {
+      workers.values().forEach(Worker::close);
+    }
+    return new ReplicaChecks.RotationResult(
+        steps.size() - 1,
+        completed,
+        List.copyOf(soleCurrent),
+        List.copyOf(leaders),
+        (clock.getAsLong() - startNanos) / 1_000_000);
+  }
+
+  private boolean change(FailoverStep from, FailoverStep to, CommandedIsolation isolation)
+      throws InterruptedException {
+    List<String> reported = reads.serving().cluster().leaders();
+    Optional<String> writer = isolateAndWrite(to, isolation);
+    if (writer.isEmpty() || !readAll(quorum(to), writer.get())) {
+      return false;
+    }
+    List<String> current = quorum(from).stream().filter(quorum(to)::contains).toList();
+    // Otherwise the old minority can catch up: between two cuts, or from its socket buffers.
+    boolean staysBehind =
+        !reads.plan().sparesMajority()
+            && !from.isOneWay()
+            && from.isolation().orElseThrow().kind() != FaultKind.PAUSE;
+    if (current.size() == 1 && staysBehind) {
+      soleCurrent.addAll(current);
+    }
+    // If the target's program fails, its previous answer stays.
+    reads.serving().cluster().leaders().stream()
+        .filter(
+            node ->
+                current.contains(node) || (quorum(to).contains(node) && !reported.contains(node)))
+        .forEach(leaders::add);
+    noteRedirects(quorum(to));
+    return true;
+  }
+
+  /** Returns the first node of the quorum that acknowledges a write; empty if time runs out. */
+  private Optional<String> isolateAndWrite(FailoverStep step, CommandedIsolation isolation)
+      throws InterruptedException {
+    if (!hasTime()
+        || !isolation.replaceBy(
+            step.isolation().orElseThrow(), deadlineNanos - clock.getAsLong())) {
+      return Optional.empty();
+    }
+    AtomicReference<String> writer = new AtomicReference<>();
+    List<Callable<Void>> tasks = new ArrayList<>();
+    for (String node : quorum(step)) {
+      tasks.add(
+          () -> {
+            while (writer.get() == null && hasTime()) {
+              if (perform(node, workers.get(node).nextUpdate(), quorum(step))) {
+                writer.compareAndSet(null, node);
+              }
+            }
+            return null;
+          });
+    }
+    FinalReads.runAll(tasks);
+    return Optional.ofNullable(writer.get());
+  }
+
+  private boolean readAll(List<String> quorum, String first) throws InterruptedException {
+    Deque<Op> unread = new ArrayDeque<>(reads.workload().finalReads(0, clock.getAsLong()));
+    int asked = quorum.indexOf(first);
+    while (!unread.isEmpty() && hasTime()) {
+      if (perform(quorum.get(asked), unread.getFirst(), quorum)) {
+        unread.removeFirst();
+      } else {
+        asked = (asked + 1) % quorum.size();
+      }
+    }
+    return unread.isEmpty();
+  }
+
+  /** Returns whether the quorum executed the operation, and pauses if it did not. */
+  private boolean perform(String node, Op op, List<String> quorum) throws InterruptedException {
+    Op done = workers.get(node).performLate(op);
+    if (done.type() == OpType.OK && quorum.contains(Objects.toString(done.responder(), node))) {
+      return true;
+    }
+    clock.waitUntil(clock.getAsLong() + RETRY_NANOS);
+    return false;
+  }
+
+  /** A redirect names the leader. A forwarded read looks like any other. */
+  private void noteRedirects(List<String> quorum) throws InterruptedException {
+    Op read = reads.workload().finalReads(0, clock.getAsLong()).getFirst();
+    for (String node : quorum) {
+      if (!hasTime()) {
+        return;
+      }
+      Op done = workers.get(node).performLate(read);
+      String responder = Objects.toString(done.responder(), node);
+      if (done.type() == OpType.OK && !responder.equals(node) && quorum.contains(responder)) {
+        leaders.add(responder);
+      }
+    }
+  }
+
+  private List<String> quorum(FailoverStep step) {
+    return nodes.stream().filter(node -> !step.minority().contains(node)).toList();
+  }
+
+  private boolean hasTime() {
+    return clock.getAsLong() < deadlineNanos && reads.recorder().isOpen();
+  }
+}

@@ -1,0 +1,97 @@
+package ariadne.chaos.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.checker.CheckBudget;
+import ariadne.checker.Checker;
+import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.checker.model.SequentialModel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Applies {@code may-lag} to every kind of update, with every outcome. */
+final class StaleReadsTest {
+  private static final long FINAL_NANOS = 1_000;
+
+  private final List<Op> ops = new ArrayList<>();
+
+  static List<Arguments> updates() {
+    List<Arguments> rows = new ArrayList<>();
+    for (String f : List.of("write", "cas", "add")) {
+      for (OpType outcome : List.of(OpType.OK, OpType.FAIL, OpType.INFO)) {
+        rows.add(
+            Arguments.of(
+                f.equals("add") ? SequentialModel.SET : SequentialModel.CAS_REGISTER, f, outcome));
+        rows.add(Arguments.of(SequentialModel.REGISTERS_AND_SETS, f, outcome));
+      }
+    }
+    return rows;
+  }
+
+  @ParameterizedTest
+  @MethodSource("updates")
+  void aStaleReadIsExcusedUnlessItsUpdateFailed(SequentialModel model, String f, OpType outcome) {
+    update(f, 1, outcome);
+    read(state(f, 1L), 0);
+    update(f.equals("add") ? f : "write", 2, OpType.OK);
+    read(state(f, 1L), 0);
+    assertThat(isValid(model, 0)).as("without the excuse").isFalse();
+    read(outcome == OpType.FAIL ? state(f, 2L) : state(f, 1L, 2L), FINAL_NANOS);
+    assertThat(isValid(model, FINAL_NANOS)).isEqualTo(outcome != OpType.FAIL);
+    read(null, FINAL_NANOS);
+    assertThat(isValid(model, FINAL_NANOS)).as("with a stale final read").isFalse();
+  }
+
+  @ParameterizedTest
+  @MethodSource("updates")
+  void aReadBeforeItsUpdateIsNotExcused(SequentialModel model, String f, OpType outcome) {
+    read(state(f, 1L), 0);
+    update(f, 1, outcome);
+    assertThat(isValid(model, FINAL_NANOS)).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OK", "INFO"})
+  void aDuplicateIsNotExcused(OpType outcome) {
+    update("add", 1, outcome);
+    read(List.of(1L), 0);
+    assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isTrue();
+    read(List.of(1L, 1L), 0);
+    assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isFalse();
+  }
+
+  private static Object state(String f, Long... updates) {
+    return f.equals("add") ? Set.of(updates) : updates[updates.length - 1];
+  }
+
+  private void update(String f, long value, OpType outcome) {
+    Op op =
+        Op.invoke(
+            ops.size(), f, 7L, f.equals("cas") ? Arrays.asList(null, value) : value, ops.size());
+    ops.add(op);
+    ops.add(
+        switch (outcome) {
+          case OK -> op.ok(ops.size());
+          case FAIL -> op.fail("rejected", ops.size());
+          default -> op.info("timed out", ops.size());
+        });
+  }
+
+  private void read(Object value, long offsetNanos) {
+    Op op = Op.invoke(ops.size(), "read", 7L, null, offsetNanos + ops.size());
+    ops.addAll(List.of(op, op.ok(value, op.timeNanos() + 1)));
+  }
+
+  private boolean isValid(SequentialModel model, long finalNanos) {
+    History excused = History.of(StaleReads.excused(ops, model, finalNanos)).withStartValue(null);
+    return Checker.check(excused, model, CheckBudget.ofSeconds(10)).counterexample().isEmpty();
+  }
+}

@@ -1,0 +1,120 @@
+package ariadne.chaos.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.Database.Reply;
+import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.Workloads;
+import ariadne.checker.history.Op;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class CopyComparisonTest {
+  private static final long SECOND = 1_000_000_000L;
+
+  private final Map<String, String> data = new HashMap<>(Map.of("r0", "5", "r1", "6"));
+  private long nowNanos;
+  private final TestClock clock =
+      new TestClock() {
+        @Override
+        public long getAsLong() {
+          return nowNanos;
+        }
+
+        @Override
+        public void waitUntil(long timeNanos) {
+          nowNanos = timeNanos;
+        }
+      };
+
+  /**
+   * The copy of n1 has a deleted key until one time, lacks the marker until another, and stops
+   * answering at a third. Only n2 accepts ordinary requests.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, 99, EQUAL",
+    "9, 9, 99, EQUAL",
+    "18, 9, 99, EQUAL",
+    "20, 9, 99, DIVERGED",
+    "99, 0, 99, DIVERGED",
+    "99, 99, 99, UNCHECKED",
+    "99, 0, 5, UNCHECKED",
+    "0, 0, 0, UNCHECKED"
+  })
+  void onlyALastingDifferenceOfACurrentCopyCounts(
+      long differsUntil, long lagsUntil, long answersUntil, CopyState expected)
+      throws InterruptedException {
+    Function<String, Reply> copy =
+        key -> {
+          if (nowNanos >= answersUntil * SECOND) {
+            return refusal();
+          } else if (key.equals("r2") && nowNanos < differsUntil * SECOND) {
+            return value("4");
+          }
+          return key.startsWith("lab-") && nowNanos < lagsUntil * SECOND ? value(null) : read(key);
+        };
+    List<Database> clients =
+        List.of(
+            new CopyClient("n1", key -> refusal(), copy, data),
+            new CopyClient("n2", this::read, this::read, data));
+    var results =
+        new CopyComparison(Workloads.named("register", 1), clients, clock, 10 * SECOND, () -> false)
+            .run();
+    assertThat(results).extracting(it -> it.state()).containsExactly(expected, CopyState.EQUAL);
+    if (expected == CopyState.DIVERGED) {
+      assertThat(results.getFirst().reads()).extracting(Op::key).containsExactly(2L);
+    }
+    assertThat(nowNanos).isLessThan(21 * SECOND);
+  }
+
+  private Reply read(String key) {
+    return value(data.get(key));
+  }
+
+  private static Reply value(String text) {
+    return new Reply(ReplyStatus.OK, text, "");
+  }
+
+  private static Reply refusal() {
+    return new Reply(ReplyStatus.FAILED, null, "refused");
+  }
+
+  private record CopyClient(
+      String node,
+      Function<String, Reply> reads,
+      Function<String, Reply> localReads,
+      Map<String, String> data)
+      implements Database {
+    @Override
+    public Reply get(String key) {
+      return reads.apply(key);
+    }
+
+    @Override
+    public Reply put(String key, String text) {
+      return get(key).status() == ReplyStatus.OK ? value(data.put(key, text)) : refusal();
+    }
+
+    @Override
+    public Reply cas(String key, String expected, String text) {
+      return refusal();
+    }
+
+    @Override
+    public Optional<Database> localView() {
+      return Optional.of(new CopyClient(node, localReads, localReads, data));
+    }
+
+    @Override
+    public void close() {}
+  }
+}
