@@ -147,15 +147,15 @@ public final class DatabaseTrial {
   }
 
   private void start(Lab lab, Patience patience) {
-    if (startSeconds == null && lab instanceof SetupAdvisor advisor) {
-      advisor.failFast();
+    if (lab instanceof SetupAdvisor advisor) {
+      advisor.adviseEarly(text -> output.print("waiting", text));
     }
     int seconds = startSeconds == null ? patience.listenSeconds() : startSeconds;
     try {
       lab.startAll(seconds * 1000L, program.startOrder());
     } catch (LabException e) {
       throw lab.nodes().stream().anyMatch(node -> hasExited(lab, node))
-          ? new LabException(e.getMessage() + stdinHint(), e)
+          ? new LabException(e.getMessage() + stdinHint(lab), e)
           : e;
     }
     if (lab instanceof SetupAdvisor advisor) {
@@ -179,11 +179,17 @@ public final class DatabaseTrial {
                     + AnyCluster.quote("it", lab.logFile(node))
                     + "; see "
                     + lab.logFile(node)
-                    + stdinHint());
+                    + stdinHint(lab));
   }
 
-  private String stdinHint() {
-    return program.io().keepsStdin() || program.start().isEmpty()
+  private String stdinHint(Lab lab) {
+    // The shell exits with 126 or 127 if it cannot run the program at all.
+    boolean neverRan =
+        lab.nodes().stream()
+            .flatMap(node -> lab.runs(node).stream())
+            .flatMap(run -> run.exitCode().stream())
+            .anyMatch(code -> code == 126 || code == 127);
+    return neverRan || program.io().keepsStdin() || program.start().isEmpty()
         ? ""
         : "; its " + NodeIo.STDIN_ADVICE;
   }
@@ -201,6 +207,9 @@ public final class DatabaseTrial {
       client.close(); // Its other answers would be taken for those of the next operations.
       problems++;
       print("WRONG  " + e.getMessage());
+      return true;
+    }
+    if (operation.isNotOffered(reply)) {
       return true;
     }
     Database.Exchange exchange = operation.exchange(client, reply);

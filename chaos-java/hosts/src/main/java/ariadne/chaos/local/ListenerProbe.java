@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** Finds out whether a node listens for clients, and learns its address and protocol. */
 final class ListenerProbe {
   /** A server with both protocols may bind UDP first, and is not ready until it accepts TCP. */
-  private static final long TCP_GRACE_NANOS = 1_000_000_000;
+  private static final long TCP_GRACE_NANOS = 3_000_000_000L;
 
   private final NodeNetwork network;
   private final Supplier<List<BoundSocket>> udpSockets;

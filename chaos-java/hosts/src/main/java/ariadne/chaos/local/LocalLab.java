@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs the nodes as processes of this machine, on one of two networks. */
@@ -62,7 +63,7 @@ final class LocalLab
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
   private final BypassWatch bypasses = new BypassWatch(processes);
   private final SetupAdvice advice;
-  private volatile boolean failsFast;
+  private volatile Optional<Consumer<String>> earlyAdvice = Optional.empty();
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
@@ -240,12 +241,12 @@ final class LocalLab
 
   @Override
   public void awaitReady(String node, long timeoutMillis) {
-    process(node).awaitReady(timeoutMillis, advice, failsFast);
+    process(node).awaitReady(timeoutMillis, advice, earlyAdvice);
   }
 
   @Override
-  public void failFast() {
-    failsFast = true;
+  public void adviseEarly(Consumer<String> listener) {
+    earlyAdvice = Optional.of(listener);
   }
 
   @Override

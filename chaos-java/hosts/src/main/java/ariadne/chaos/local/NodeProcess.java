@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -255,7 +256,8 @@ final class NodeProcess {
     return clientPort.isOpen();
   }
 
-  void awaitReady(long timeoutMillis, SetupAdvice advice, boolean failsFast) {
+  void awaitReady(long timeoutMillis, SetupAdvice advice, Optional<Consumer<String>> early) {
+    boolean mayAdvise = early.isPresent();
     long began = System.nanoTime();
     long polled = began;
     long changed = began;
@@ -274,14 +276,17 @@ final class NodeProcess {
       long now = System.nanoTime();
       if (now - began >= timeoutMillis * 1_000_000) {
         throw notListening(timeoutMillis + " ms", advice);
-      } else if (failsFast && now - polled >= SOCKET_POLL_NANOS) {
+      } else if (mayAdvise && now - polled >= SOCKET_POLL_NANOS) {
         List<BoundSocket> sockets = sockets();
         changed = sockets.equals(seen) ? changed : now;
         seen = sockets;
         polled = now;
         if (now - changed >= SETTLE_NANOS && advice.isMisplaced(seen, address().getPort())) {
-          long seconds = TimeUnit.NANOSECONDS.toSeconds(now - began);
-          throw notListening(seconds + " s (--start-seconds waits longer)", advice);
+          mayAdvise = false;
+          early
+              .orElseThrow()
+              .accept(
+                  name + " is not reachable yet" + advice.addressHint(seen, address().getPort()));
         }
       }
       LabException.sleepOrThrow(20, name);

@@ -52,9 +52,7 @@ public final class TryCommand implements Subcommand {
   @Option(
       names = "--start-seconds",
       paramLabel = "SECONDS",
-      description =
-          "Time limit for a node to start listening (default: up to 60, or a few seconds once it"
-              + " listens at a wrong address).")
+      description = "Time limit for a node to start listening (default: up to 60).")
   private Integer startSeconds;
 
   @Option(

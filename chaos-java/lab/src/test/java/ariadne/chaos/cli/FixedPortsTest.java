@@ -40,7 +40,8 @@ final class FixedPortsTest {
 
   @Test
   void theAdvisedOptionsConnectTheCluster() throws Exception {
-    assertThat(tried(254, "", "--nodes=3")).contains("waits longer", "--ports " + PORTS);
+    assertThat(tried(254, "", "--nodes=3", "--start-seconds=8"))
+        .contains("is not reachable yet", "--ports " + PORTS);
     assertThat(tried(254, "console", "--ports=" + PORTS)).contains("exited", "--keep-stdin");
     assertThat(tried(0, "console redirect", "--ports=" + PORTS, "--keep-stdin"))
         .doesNotContain("warning");
