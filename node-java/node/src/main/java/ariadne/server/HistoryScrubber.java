@@ -36,14 +36,13 @@ final class HistoryScrubber {
   private static final int PERIODIC_PAUSE_FACTOR = 100;
 
   /** The same for an urgent job under full load. */
-  private static final int URGENT_PAUSE_FACTOR = 30;
+  private static final int URGENT_PAUSE_FACTOR = 60;
 
   /** Under less load, the pause follows from what the node has applied during the job. */
   private static final long PAUSE_NANOS_PER_BLOCK = 100_000_000L;
 
   private static final long PAUSE_NANOS_PER_BYTE = 2000;
-  private static final long MAX_URGENT_PAUSE_NANOS = 20_000_000_000L;
-  private static final long MAX_PERIODIC_PAUSE_NANOS = 60_000_000_000L;
+  private static final long MAX_PAUSE_NANOS = 120_000_000_000L;
 
   /** After this time without a write, urgent work continues at once. */
   private static final long IDLE_NANOS = 500_000_000L;
@@ -270,8 +269,7 @@ final class HistoryScrubber {
     running = false;
     long now = clock.nanoTime();
     urgentResumeNanos =
-        now + Math.min(MAX_URGENT_PAUSE_NANOS, Math.min(loadNanos, URGENT_PAUSE_FACTOR * jobNanos));
-    periodicResumeNanos =
-        now + Math.min(MAX_PERIODIC_PAUSE_NANOS, PERIODIC_PAUSE_FACTOR * jobNanos);
+        now + Math.min(MAX_PAUSE_NANOS, Math.min(loadNanos, URGENT_PAUSE_FACTOR * jobNanos));
+    periodicResumeNanos = now + Math.min(MAX_PAUSE_NANOS, PERIODIC_PAUSE_FACTOR * jobNanos);
   }
 }

@@ -4,6 +4,7 @@ import ariadne.chain.ChainStore;
 import ariadne.chain.DiskUsage;
 import ariadne.chain.LogExtent;
 import ariadne.kv.Store;
+import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 
 /**
@@ -17,6 +18,14 @@ final class LogBudget {
   /** Less log than this part of {@link NodeLimits#logBytes} is never worth any work. */
   private static final int SMALLEST_PART = 64;
 
+  /**
+   * If a node keeps its whole history, compaction frees no space, and only shortens a restart. Its
+   * log may then be this many times as large, within a small part of the free space.
+   */
+  private static final int KEPT_HISTORY_FACTOR = 8;
+
+  private static final int FREE_SPACE_PART = 32;
+
   /** More than an empty segment has. */
   private static final long MIN_STEP_BYTES = 16 << 10;
 
@@ -25,15 +34,17 @@ final class LogBudget {
   private final ChainStore chain;
   private final Store store;
   private final long logBytes;
+  private final NodeConfig.Retention retention;
   private final long stepBytes;
   private DiskUsage disk;
   private long measuredLogBytes;
   private long measuredNanos;
 
-  LogBudget(ChainStore chain, Store store, NodeLimits limits) {
+  LogBudget(ChainStore chain, Store store, NodeLimits limits, NodeConfig.Retention retention) {
     this.chain = chain;
     this.store = store;
     this.logBytes = limits.logBytes();
+    this.retention = retention;
     this.stepBytes = Math.max(MIN_STEP_BYTES, logBytes / SMALLEST_PART);
     this.disk = chain.diskUsage();
   }
@@ -64,7 +75,16 @@ final class LogBudget {
   /** Whether the log above this snapshot exceeds a percentage of its limit. */
   boolean isOutgrown(long snapshotHeight, long percent) {
     return chain.extent().bytesFrom(snapshotHeight + 1)
-        >= Math.max(logBytes, LOG_PER_STATE * store.bytes()) / 100 * percent;
+        >= limitBytes(logBytes, retention, store.bytes(), freeBytes()) / 100 * percent;
+  }
+
+  static long limitBytes(
+      long logBytes, NodeConfig.Retention retention, long stateBytes, long freeBytes) {
+    boolean freesSpace =
+        retention.prunes() || retention.compaction() == NodeConfig.CompactionMode.DROP;
+    long maxBytes = freesSpace ? logBytes : KEPT_HISTORY_FACTOR * logBytes;
+    return Math.max(
+        Math.clamp(freeBytes / FREE_SPACE_PART, logBytes, maxBytes), LOG_PER_STATE * stateBytes);
   }
 
   /** Only closed segments can be removed, so they get smaller as the disk fills. */

@@ -83,7 +83,7 @@ final class Snapshotter {
     this.retention = retention;
     this.environment = environment;
     this.nodeThread = errands;
-    this.budget = new LogBudget(chain, stateMachine.store, environment.limits());
+    this.budget = new LogBudget(chain, stateMachine.store, environment.limits(), retention);
     this.retryNanos = environment.clock().nanoTime();
     Snapshot last = chain.startReport().snapshot();
     if (last != null) {

@@ -30,8 +30,8 @@ import ariadne.wire.WireLimits;
  * @param smallSnapshotBytes after a larger snapshot, the next one waits until half as many bytes
  *     were applied
  * @param segmentBytes the log rolls over to a new file when its last one has this size
- * @param logBytes with a small state, a snapshot is due after this much log, and at most this much
- *     stays below it
+ * @param logBytes with a small state, a snapshot is due after at least this much log, and at most
+ *     this much stays below it
  */
 public record NodeLimits(
     WireLimits wire,
