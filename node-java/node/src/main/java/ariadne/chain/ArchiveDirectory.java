@@ -85,14 +85,14 @@ final class ArchiveDirectory {
     return disk.stamp(archive.resolve(name));
   }
 
-  SegmentBlocks scan(String name, Map<Long, Hash> decided, long maxHeight, boolean hashes)
+  SegmentBlocks scan(String name, Map<Long, Hash> decided, long maxHeight, long hashFrom)
       throws IOException, ChainException {
     try {
       return SegmentBlocks.scan(
-          disk, path(name), genesis, decided, maxHeight, Long.MAX_VALUE, hashes);
+          disk, path(name), genesis, decided, maxHeight, Long.MAX_VALUE, hashFrom);
     } catch (NoSuchFileException | EOFException e) { // The node has just archived or closed it.
       return SegmentBlocks.scan(
-          disk, path(name), genesis, decided, maxHeight, Long.MAX_VALUE, hashes);
+          disk, path(name), genesis, decided, maxHeight, Long.MAX_VALUE, hashFrom);
     }
   }
 
@@ -104,13 +104,13 @@ final class ArchiveDirectory {
             : found.runs().stream().map(CopiedSegment::name).anyMatch(name::equals));
   }
 
-  Optional<HeightSet> checkLog(LogExtent.WrittenSegment segment)
+  Optional<HeightSet> checkLog(LogExtent.WrittenSegment segment, long hashFrom)
       throws IOException, ChainException {
     Path path = LogLayout.segment(directory, segment.number());
     try {
       SegmentBlocks found =
           SegmentBlocks.scan(
-              disk, path, genesis, new HashMap<>(), Long.MAX_VALUE, segment.sizeBytes(), true);
+              disk, path, genesis, new HashMap<>(), Long.MAX_VALUE, segment.sizeBytes(), hashFrom);
       HeightSet lost = segment.decided().minus(found.readable());
       return found.damageOffset() < 0 && lost.isEmpty() ? Optional.empty() : Optional.of(lost);
     } catch (NoSuchFileException e) {

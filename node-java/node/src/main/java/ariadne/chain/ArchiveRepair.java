@@ -83,7 +83,7 @@ public final class ArchiveRepair {
     if (!unsaved.isEmpty()) {
       copy(unsaved.lastRanges(1), fileBytes);
     } else if (!unchecked.isEmpty()) {
-      archive.check(unchecked.getFirst());
+      archive.checkWhole(unchecked.getFirst());
     } else {
       archive.directory.delete(name);
       archive.forget(name);
@@ -111,7 +111,7 @@ public final class ArchiveRepair {
     Sha256Hasher hasher = new Sha256Hasher();
     if (blocks.stream()
         .anyMatch(b -> !b.hash().equals(hasher.hash(b.height(), b.parent(), b.transactions())))) {
-      archive.names(file -> file.contains(range.last())).forEach(archive::check);
+      archive.names(file -> file.contains(range.last())).forEach(archive::checkWhole);
     } else if (!blocks.isEmpty()) {
       archive.add(blocks);
       return true;
@@ -133,7 +133,10 @@ public final class ArchiveRepair {
       }
       HeightSet proved =
           BlockRun.heights(
-              archive.directory.scan(name, new HashMap<>(), Long.MAX_VALUE, false).runs());
+              archive
+                  .directory
+                  .scan(name, new HashMap<>(), Long.MAX_VALUE, SegmentBlocks.CHECKSUMS_ONLY)
+                  .runs());
       tail = tail.union(file.heights().minus(proved));
       if (!proved.isEmpty()) {
         break;

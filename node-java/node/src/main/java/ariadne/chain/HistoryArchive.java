@@ -43,6 +43,7 @@ public class HistoryArchive {
   final TreeMap<String, ArchiveFile> files = new TreeMap<>();
 
   private final OffsetCache cache = new OffsetCache();
+  private final HashProgress hashing;
   private HeightSet removed = HeightSet.EMPTY;
 
   /** Up to this height, the index tells removed blocks from missing ones. */
@@ -57,6 +58,7 @@ public class HistoryArchive {
 
   HistoryArchive(FileSystem disk, Path directory, Identity identity) {
     this.directory = new ArchiveDirectory(disk, directory, identity);
+    this.hashing = new HashProgress(this.directory);
   }
 
   /** Sets the time that the following checks record. It is positive, and never goes back. */
@@ -146,6 +148,7 @@ public class HistoryArchive {
 
   void put(String name, ArchiveFile file) {
     if (!file.equals(files.put(name, file))) {
+
       summary = null;
     }
     HeightSet heights = file.heights();
@@ -240,6 +243,11 @@ public class HistoryArchive {
    * @param hashes whether to recompute hashes; only for a new file do checksums count as a check
    */
   private Optional<SegmentBlocks> scan(String name, boolean hashes) {
+    return scan(name, hashes ? 0 : SegmentBlocks.CHECKSUMS_ONLY);
+  }
+
+  private Optional<SegmentBlocks> scan(String name, long hashFrom) {
+    boolean hashes = hashFrom != SegmentBlocks.CHECKSUMS_ONLY;
     ArchiveFile before = files.getOrDefault(name, ArchiveFile.UNSEEN);
     long checked = hashes || !files.containsKey(name) ? nowMillis : before.checkedMillis();
     // A DirectoryReader does not use copies to prove a block of a segment, so neither may this.
@@ -247,7 +255,7 @@ public class HistoryArchive {
     try {
       FileStamp stamp = directory.stamp(name);
       SegmentBlocks found =
-          directory.scan(name, decided, isInLog(name) ? log.below : Long.MAX_VALUE, hashes);
+          directory.scan(name, decided, isInLog(name) ? log.below : Long.MAX_VALUE, hashFrom);
       List<BlockRun> runs = before.contradicts(found.runs()) ? List.of() : found.runs();
       boolean lostBlocks =
           !BlockRun.heights(before.expected()).minus(BlockRun.heights(runs)).isEmpty();
@@ -262,17 +270,33 @@ public class HistoryArchive {
     }
   }
 
-  /** Reads a known file, and recomputes the hashes of its blocks. */
-  void check(String name) {
-    scan(name, true);
+  /** Like {@link #check}, but relies on no slice that a scrub has hashed earlier. */
+  void checkWhole(String name) {
+    hashing.forget(name);
+    check(name);
   }
 
-  /** Checks files that were not checked since this time, until it has read {@code minBytes}. */
+  /** Reads a known file, and recomputes the hashes of its blocks. */
+  void check(String name) {
+    scan(name, hashing.take(name));
+  }
+
+  /**
+   * Checks files that were not checked since this time, until it has read {@code minBytes}. A
+   * larger file takes several calls.
+   */
   public void scrub(long sinceMillis, long minBytes) throws IOException {
     long bytes = 0;
     List<String> due = new ArrayList<>(names(file -> file.checkedMillis() < sinceMillis));
     due.sort(Comparator.comparingLong(name -> files.get(name).checkedMillis()));
     for (String name : due) {
+      long sizeBytes = files.get(name).stamp().sizeBytes();
+      if (hashing.advance(name, isInLog(name), sizeBytes, minBytes, nowMillis)) {
+        if (name.equals(due.getFirst())) {
+          return; // No file has a new state.
+        }
+        break;
+      }
       check(name);
       bytes += files.get(name).stamp().sizeBytes();
       if (bytes >= minBytes) {
@@ -285,7 +309,18 @@ public class HistoryArchive {
   /** Checks a segment of the log. If it is damaged, returns the blocks that it has lost. */
   public Optional<HeightSet> checkLog(LogExtent.WrittenSegment segment)
       throws IOException, ChainException {
-    return directory.checkLog(segment);
+    return directory.checkLog(segment, hashing.take(directory.segmentName(segment.number())));
+  }
+
+  /** Does a part of {@link #checkLog} in advance. Returns false once little is left for that. */
+  public boolean prepareLogCheck(LogExtent.WrittenSegment segment, long sliceBytes) {
+    return hashing.advance(
+        directory.segmentName(segment.number()), true, segment.sizeBytes(), sliceBytes, nowMillis);
+  }
+
+  /** Makes the check of a large file start again if it began before this time. */
+  public void restartCheckIfOlderThan(long millis) {
+    hashing.forgetIfOlderThan(millis);
   }
 
   /** Deletes the oldest files until the others fit into this size. */

@@ -18,6 +18,9 @@ import java.util.Map;
  * damage can hide blocks, but a replaced block is never taken for a decided one.
  */
 final class SegmentBlocks {
+  /** An offset from which no hash is recomputed. */
+  static final long CHECKSUMS_ONLY = Long.MAX_VALUE;
+
   private static final int BUFFER_BYTES = 128 << 10;
   private static final int OVERHEAD_HEAP_BYTES = 1024;
 
@@ -56,10 +59,10 @@ final class SegmentBlocks {
 
   private boolean sealed;
   private HeightSet readable = HeightSet.EMPTY;
-  private final boolean recomputesHashes;
+  private final long hashFrom;
 
-  private SegmentBlocks(boolean recomputesHashes) {
-    this.recomputesHashes = recomputesHashes;
+  private SegmentBlocks(long hashFrom) {
+    this.hashFrom = hashFrom;
   }
 
   /**
@@ -71,13 +74,14 @@ final class SegmentBlocks {
   static SegmentBlocks scan(
       FileSystem disk, Path path, Hash genesis, Map<Long, Hash> decided, long maxHeight)
       throws IOException, ChainException {
-    return scan(disk, path, genesis, decided, maxHeight, Long.MAX_VALUE, false);
+    return scan(disk, path, genesis, decided, maxHeight, Long.MAX_VALUE, CHECKSUMS_ONLY);
   }
 
   /**
    * As above, for the first {@code maxBytes} of the file.
    *
-   * @param recomputesHashes whether to check hashes besides checksums, which takes much longer
+   * @param hashFrom the offset from which to check hashes besides checksums, which takes much
+   *     longer
    */
   static SegmentBlocks scan(
       FileSystem disk,
@@ -86,9 +90,9 @@ final class SegmentBlocks {
       Map<Long, Hash> decided,
       long maxHeight,
       long maxBytes,
-      boolean recomputesHashes)
+      long hashFrom)
       throws IOException, ChainException {
-    SegmentBlocks found = new SegmentBlocks(recomputesHashes);
+    SegmentBlocks found = new SegmentBlocks(hashFrom);
     try (DataFile file = disk.openForReading(path)) {
       long end = Math.min(maxBytes, file.size());
       ReadBuffer buffer = buffer(disk, file);
@@ -110,7 +114,7 @@ final class SegmentBlocks {
     return found;
   }
 
-  private static ReadBuffer buffer(FileSystem disk, DataFile file) throws IOException {
+  static ReadBuffer buffer(FileSystem disk, DataFile file) throws IOException {
     return new ReadBuffer(disk, file, (int) Math.min(BUFFER_BYTES, file.size()))
         .tolerateReadErrors();
   }
@@ -128,7 +132,7 @@ final class SegmentBlocks {
       RecordView.RecordState state = view.read(buffer, offset, end);
       sealed = state == RecordView.RecordState.INTACT && view.type == LogLayout.SEALED;
       if (state != RecordView.RecordState.INTACT
-          || (recomputesHashes && view.type == LogLayout.BLOCK && !view.isBlockIntact())) {
+          || (offset >= hashFrom && view.type == LogLayout.BLOCK && !view.isBlockIntact())) {
         damageOffset = damageOffset < 0 ? offset : damageOffset;
         open = null;
       } else if (offset < LogLayout.START_BYTES) {

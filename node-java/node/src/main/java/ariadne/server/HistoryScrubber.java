@@ -13,8 +13,10 @@ import ariadne.wire.StorageStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,20 +31,19 @@ import org.apache.logging.log4j.Logger;
  * or a requested scrub, pauses only in proportion to the clients' writes.
  */
 final class HistoryScrubber {
-  /** A job ends with the file in which it has read this many times the size of a message. */
-  private static final int JOB_MESSAGES = 8;
 
   /** The pause after a periodic job, as a multiple of its duration. */
   private static final int PERIODIC_PAUSE_FACTOR = 100;
 
   /** The same for an urgent job under full load. */
-  private static final int URGENT_PAUSE_FACTOR = 60;
+  private static final int URGENT_PAUSE_FACTOR = 30;
 
   /** Under less load, the pause follows from what the node has applied during the job. */
   private static final long PAUSE_NANOS_PER_BLOCK = 100_000_000L;
 
   private static final long PAUSE_NANOS_PER_BYTE = 2000;
-  private static final long MAX_PAUSE_NANOS = 120_000_000_000L;
+  private static final long MAX_URGENT_PAUSE_NANOS = 20_000_000_000L;
+  private static final long MAX_PERIODIC_PAUSE_NANOS = 60_000_000_000L;
 
   /** After this time without a write, urgent work continues at once. */
   private static final long IDLE_NANOS = 500_000_000L;
@@ -55,6 +56,8 @@ final class HistoryScrubber {
   private final ChainStore chain;
   private final ArchiveService archive;
   private final Clock clock;
+
+  /** A job hashes about this much. */
   private final long jobBytes;
 
   /** The blocks that damaged segments of the log have lost, by segment. */
@@ -87,7 +90,7 @@ final class HistoryScrubber {
     this.chain = chain;
     this.archive = archive;
     this.clock = environment.clock();
-    this.jobBytes = JOB_MESSAGES * environment.limits().messageBytes();
+    this.jobBytes = environment.limits().messageBytes();
     this.logCheckedMillis = archive.nowMillis(); // The start has read the whole log.
     this.urgentResumeNanos = clock.nanoTime();
     this.periodicResumeNanos = urgentResumeNanos;
@@ -208,26 +211,31 @@ final class HistoryScrubber {
     }
     logPass.removeIf(number -> number < log.firstSegment());
     List<LogExtent.WrittenSegment> segments = new ArrayList<>();
-    for (long bytes = 0; bytes < jobBytes && !logPass.isEmpty(); ) {
-      segments.add(log.segment(logPass.remove()));
+    Iterator<Integer> numbers = logPass.iterator();
+    for (long bytes = 0; bytes < jobBytes && numbers.hasNext(); ) {
+      segments.add(log.segment(numbers.next()));
       bytes += segments.getLast().sizeBytes();
     }
-    long checkedMillis = logPass.isEmpty() ? logPassMillis : logCheckedMillis;
+    long checkedMillis = numbers.hasNext() ? logCheckedMillis : logPassMillis;
     run(
         files -> {
           if (begins) {
             archive.checkFirstSnapshot();
           }
-          Map<Integer, HeightSet> damage = new TreeMap<>();
+          Map<Integer, Optional<HeightSet>> checked = new TreeMap<>();
           for (LogExtent.WrittenSegment segment : segments) {
-            files.checkLog(segment).ifPresent(lost -> damage.put(segment.number(), lost));
+            if (files.prepareLogCheck(segment, jobBytes)) {
+              break;
+            }
+            checked.put(segment.number(), files.checkLog(segment));
           }
-          return damage;
+          return checked;
         },
-        damage -> {
-          segments.forEach(segment -> logDamage.remove(segment.number()));
-          logDamage.putAll(damage);
-          logCheckedMillis = checkedMillis;
+        checked -> {
+          logPass.removeAll(checked.keySet());
+          checked.forEach(
+              (number, lost) -> logDamage.compute(number, (same, old) -> lost.orElse(null)));
+          logCheckedMillis = checked.size() == segments.size() ? checkedMillis : logCheckedMillis;
           checkError = "";
         },
         this::onCheckFailed);
@@ -253,8 +261,12 @@ final class HistoryScrubber {
           }
           pause(clock.nanoTime() - beganNanos, loadNanos() - loadBefore);
         };
+    long requested = requestedMillis;
     archive.submit(
-        job,
+        files -> {
+          files.restartCheckIfOlderThan(requested);
+          return job.run(files);
+        },
         result -> finish.accept(() -> onResult.accept(result)),
         failure -> finish.accept(() -> onFailure.accept(failure)));
   }
@@ -269,7 +281,8 @@ final class HistoryScrubber {
     running = false;
     long now = clock.nanoTime();
     urgentResumeNanos =
-        now + Math.min(MAX_PAUSE_NANOS, Math.min(loadNanos, URGENT_PAUSE_FACTOR * jobNanos));
-    periodicResumeNanos = now + Math.min(MAX_PAUSE_NANOS, PERIODIC_PAUSE_FACTOR * jobNanos);
+        now + Math.min(MAX_URGENT_PAUSE_NANOS, Math.min(loadNanos, URGENT_PAUSE_FACTOR * jobNanos));
+    periodicResumeNanos =
+        now + Math.min(MAX_PERIODIC_PAUSE_NANOS, PERIODIC_PAUSE_FACTOR * jobNanos);
   }
 }

@@ -9,12 +9,14 @@ import ariadne.kv.HeightSet;
 import ariadne.paxos.Block;
 import ariadne.paxos.LogRecord;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -209,5 +211,54 @@ class ArchiveRepairTest {
     BlockOffsets packed = new BlockOffsets(offsets, offsets.length);
     assertThat(IntStream.range(0, offsets.length).mapToLong(packed::get).toArray())
         .isEqualTo(offsets);
+  }
+
+  @Test
+  void aScrubInSlicesFindsAWrongHashInEveryBlockDespiteValidChecksums() throws Exception {
+    byte[] intact = disk.bytes(THIRD);
+    int forged = 0;
+    for (int at = LogLayout.START_BYTES; at < intact.length; ) {
+      ByteBuffer bytes = ByteBuffer.wrap(intact.clone());
+      int body = at + LogLayout.RECORD_HEADER_BYTES;
+      int length = bytes.getInt(at + 8);
+      if (bytes.get(at + 12) == LogLayout.BLOCK) {
+        bytes.put(body + length - 1, (byte) 'y');
+        bytes.putInt(at + 4, LogLayout.crc(new CRC32C(), bytes.duplicate(), body, body + length));
+        bytes.putInt(at, LogLayout.crc(new CRC32C(), bytes.duplicate(), at + 4, body));
+        assertThat(damagedAfterSlices(bytes.array()))
+            .as("offset %d", at)
+            .containsExactly("00000003.seg");
+        forged++;
+      }
+      at += (int) LogLayout.recordBytes(length);
+    }
+    assertThat(forged).isGreaterThan(4);
+    assertThat(damagedAfterSlices(intact)).isEmpty();
+  }
+
+  private List<String> damagedAfterSlices(byte[] third) throws IOException {
+    disk.damage(THIRD, third);
+    if (disk.exists(DATA.resolve(ArchiveIndex.NAME))) {
+      disk.delete(DATA.resolve(ArchiveIndex.NAME));
+    }
+    HistoryArchive archive = open();
+    assertThat(archive.summary().damagedFiles()).as("by checksums alone").isEmpty();
+    archive.setTime(2000);
+    int jobs = 0;
+    for (; archive.summary().checkedMillis() < 2000 && jobs < 1000; jobs++) {
+      archive.scrub(2000, 900);
+    }
+    assertThat(jobs).isBetween(2 * archive.files.size(), 999);
+    return archive.summary().damagedFiles();
+  }
+
+  @Test
+  void aFileThatIsPrunedDuringAScrubInSlicesIsNeverDamaged() throws Exception {
+    HistoryArchive archive = open();
+    archive.setTime(2000);
+    disk.delete(DATA.resolve("archive/00000001.seg"));
+    archive.scrub(2000, 900);
+    assertThat(archive.summary().damagedFiles()).isEmpty();
+    assertThat(archive.removed().contains(1)).isTrue();
   }
 }
