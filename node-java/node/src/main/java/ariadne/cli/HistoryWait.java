@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Has every node verify its history, and waits until each has copied what it lacks. */
 final class HistoryWait {
   private static final long POLL_NANOS = 500_000_000L;
+  private static final long MAX_POLL_NANOS = 3_000_000_000L;
 
   /** A scrub is never instant, so even a timeout of 0 allows it this long. */
   private static final long MIN_SCRUB_NANOS = 10_000_000_000L;
@@ -39,7 +40,10 @@ final class HistoryWait {
       if ((scrubbed && (copied || needsOperator)) || System.nanoTime() - began >= limit) {
         return new ClusterStatus(session, states, scrubbed);
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      // A scrub under load takes long, and each poll opens a connection to every node.
+      long waited = System.nanoTime() - began;
+      LockSupport.parkNanos(
+          Math.min(limit - waited, Math.clamp(waited / 5, POLL_NANOS, MAX_POLL_NANOS)));
     }
   }
 
