@@ -32,16 +32,15 @@ import org.apache.logging.log4j.Logger;
  */
 final class HistoryScrubber {
 
-  /** The pause after a periodic job, as a multiple of its duration. */
-  private static final int PERIODIC_PAUSE_FACTOR = 100;
+  /** The pause after a periodic job, or any job under full load, as a multiple of its duration. */
+  private static final int PAUSE_FACTOR = 100;
 
-  /** The same for an urgent job under full load. */
-  private static final int URGENT_PAUSE_FACTOR = 30;
+  /**
+   * Under less load, the factor follows from the rate at which the node applies blocks and bytes.
+   */
+  private static final long PAUSE_NANOS_PER_BLOCK = 300_000_000L;
 
-  /** Under less load, the pause follows from what the node has applied during the job. */
-  private static final long PAUSE_NANOS_PER_BLOCK = 100_000_000L;
-
-  private static final long PAUSE_NANOS_PER_BYTE = 2000;
+  private static final long PAUSE_NANOS_PER_BYTE = 10_000;
   private static final long MAX_URGENT_PAUSE_NANOS = 20_000_000_000L;
   private static final long MAX_PERIODIC_PAUSE_NANOS = 60_000_000_000L;
 
@@ -74,6 +73,8 @@ final class HistoryScrubber {
   private long periodicResumeNanos;
   private long repairResumeNanos;
   private long checkResumeNanos;
+  private long lastJobEndNanos;
+  private long loadAtLastJobEnd;
   private long lastApplied;
   private long lastWriteNanos;
   private String repairError = "";
@@ -96,6 +97,8 @@ final class HistoryScrubber {
     this.periodicResumeNanos = urgentResumeNanos;
     this.repairResumeNanos = urgentResumeNanos;
     this.checkResumeNanos = urgentResumeNanos;
+    this.lastJobEndNanos = urgentResumeNanos;
+    this.loadAtLastJobEnd = loadNanos();
   }
 
   /** See {@link ariadne.wire.ClientRequest.Scrub}. */
@@ -251,7 +254,7 @@ final class HistoryScrubber {
       ArchiveService.ArchiveJob<T> job, Consumer<T> onResult, Consumer<String> onFailure) {
     running = true;
     long beganNanos = clock.nanoTime();
-    long loadBefore = loadNanos();
+
     Consumer<Runnable> finish =
         callback -> {
           String before = warning();
@@ -259,7 +262,7 @@ final class HistoryScrubber {
           if (!warning().isEmpty() && !warning().equals(before)) {
             LOG.warn("{}", warning());
           }
-          pause(clock.nanoTime() - beganNanos, loadNanos() - loadBefore);
+          pause(clock.nanoTime() - beganNanos);
         };
     long requested = requestedMillis;
     archive.submit(
@@ -277,12 +280,17 @@ final class HistoryScrubber {
         + PAUSE_NANOS_PER_BYTE * stateMachine.appliedBytes();
   }
 
-  private void pause(long jobNanos, long loadNanos) {
+  private void pause(long jobNanos) {
     running = false;
     long now = clock.nanoTime();
+    // The rate includes the previous pause, because a job itself holds up writes on a busy core.
+    double load = (double) (loadNanos() - loadAtLastJobEnd) / Math.max(1, now - lastJobEndNanos);
+    lastJobEndNanos = now;
+    loadAtLastJobEnd = loadNanos();
     urgentResumeNanos =
-        now + Math.min(MAX_URGENT_PAUSE_NANOS, Math.min(loadNanos, URGENT_PAUSE_FACTOR * jobNanos));
-    periodicResumeNanos =
-        now + Math.min(MAX_PERIODIC_PAUSE_NANOS, PERIODIC_PAUSE_FACTOR * jobNanos);
+        now
+            + Math.min(
+                MAX_URGENT_PAUSE_NANOS, (long) (Math.clamp(load, 0, PAUSE_FACTOR) * jobNanos));
+    periodicResumeNanos = now + Math.min(MAX_PERIODIC_PAUSE_NANOS, PAUSE_FACTOR * jobNanos);
   }
 }
