@@ -6,11 +6,13 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.history.Op;
+import ariadne.checker.verdict.Counterexample;
 import ariadne.disk.UnforcedFile;
 import ariadne.disk.UnforcedFile.LaterUse;
 import ariadne.faults.FailoverCounts;
@@ -122,6 +124,9 @@ final class TestSummaryTest {
     assertThat(printed(run))
         .containsIgnoringWhitespaces("n2 returned 7 twice, which a client had sent once, at 2.0 s")
         .doesNotContain("gone");
+    Counterexample found = run.result(DIRECTORY).counterexample().orElseThrow();
+    assertThat(CounterexampleOperations.text(found.culprit(), found.operations()))
+        .isEqualTo("read with 7 twice");
     Op add = Op.invoke(9, "add", 2L, 7L, 2 * TestFixture.SECOND);
     TestFixture retried =
         TestFixture.of("register:appends")

@@ -178,8 +178,14 @@ public final class CounterexampleOperations {
             .map(
                 element ->
                     (read.elements().contains(element) ? "with " : "without ")
-                        + CallFormatter.value(element))
+                        + CallFormatter.value(element)
+                        + (isRepeated(element, call) ? " twice" : ""))
             .collect(Collectors.joining(", "));
+  }
+
+  private static boolean isRepeated(Object element, Call read) {
+    return read.completion().value() instanceof List<?> list
+        && list.indexOf(element) != list.lastIndexOf(element);
   }
 
   /** What the client knows after an entry of this type. */
