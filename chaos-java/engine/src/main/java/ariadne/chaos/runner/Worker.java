@@ -32,6 +32,8 @@ final class Worker implements Runnable, AutoCloseable {
    */
   private static final long SILENCE_NANOS = 30_000_000_000L;
 
+  private static final int DECISIVE_ATTEMPTS = 4;
+
   private final Workload workload;
   private final LongFunction<Database> clients;
   private final HistoryRecorder recorder;
@@ -109,10 +111,7 @@ final class Worker implements Runnable, AutoCloseable {
       List<Op> reads = workload.finalReads(process, clock.getAsLong());
       while (!reads.isEmpty()) {
         for (Op read : reads) {
-          boolean isOk =
-              perform(
-                  Op.invoke(process, read.f(), read.key(), read.value(), clock.getAsLong()),
-                  workload.isJudgedInTheEnd());
+          boolean isOk = performFinal(read);
           long now = clock.getAsLong();
           failures = isOk ? 0 : failures + 1;
           answeredNanos = isOk ? now : answeredNanos;
@@ -125,6 +124,18 @@ final class Worker implements Runnable, AutoCloseable {
     } finally {
       close();
     }
+  }
+
+  /** If the verdict rests on this read alone, one lost answer must not make it unknown. */
+  private boolean performFinal(Op read) throws InterruptedException {
+    boolean isDecisive = workload.isJudgedInTheEnd();
+    for (int attempt = 0; attempt < (isDecisive ? DECISIVE_ATTEMPTS : 1); attempt++) {
+      if (perform(
+          Op.invoke(process, read.f(), read.key(), read.value(), clock.getAsLong()), isDecisive)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Reads these keys once more, until a read fails. */

@@ -10,6 +10,7 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
+import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
@@ -33,6 +34,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever a client does, each invocation in the history has one completion. */
 final class WorkerTest {
@@ -205,6 +208,17 @@ final class WorkerTest {
     assertThat(completions()).hasSize(6 + FINAL_READS);
   }
 
+  @ParameterizedTest
+  @CsvSource({"broadcast, 0, 1", "broadcast, 2, 3", "final-counter, 1, 2", "broadcast, 9, 4"})
+  void aFinalReadThatDecidesAloneIsRetriedAFewTimes(String name, int losses, int reads)
+      throws Exception {
+    script.addAll(Collections.nCopies(losses, "fail"));
+    Workload workload = Workloads.named(name, 1);
+    new Worker(7, plan(300), workload, Client::new, recorder, clock, () -> 0).finalReads();
+    assertThat(completions()).hasSize(reads).allMatch(Op::isFinal);
+    assertThat(completions().getLast().type()).isEqualTo(losses < reads ? OpType.OK : OpType.FAIL);
+  }
+
   @Test
   void aFailedReadShowsThatTheHistoryHasKeys() {
     for (String name : List.of("register", "set", "queue", "lock", "counter")) {
@@ -298,6 +312,11 @@ final class WorkerTest {
     @Override
     public Reply cas(String key, String expected, String value) {
       throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Reply call(String function, String key, String value) {
+      return new Reply(script.poll() == null ? ReplyStatus.OK : ReplyStatus.FAILED, null, "");
     }
 
     @Override
