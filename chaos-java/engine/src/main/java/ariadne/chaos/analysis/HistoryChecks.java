@@ -20,6 +20,7 @@ import ariadne.checker.checks.FeedCheck;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.model.Action;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.checker.verdict.Counterexample;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -192,7 +194,7 @@ record HistoryChecks(
     Optional<Counterexample> first =
         analysis.report().counterexample().filter(found -> !isOfChains(found));
     if (first.flatMap(HistoryChecks::doubt).isEmpty()) {
-      return first;
+      return first.flatMap(it -> insteadOfRejectedDelete(it, analysis)).or(() -> first);
     }
     for (KeyFailure failure : analysis.report().failures()) {
       if (failure.verdict() instanceof Verdict.Invalid invalid
@@ -201,6 +203,26 @@ record HistoryChecks(
       }
     }
     return first;
+  }
+
+  /** A rejected delete that took effect looks like a loss. A rejected value proves the cause. */
+  private static Optional<Counterexample> insteadOfRejectedDelete(
+      Counterexample found, TestAnalyzer.Analysis analysis) {
+    boolean mayBeDeleted =
+        found.culprit() != null
+            && found.culprit().action().equals(new Action.Read(null))
+            && analysis.history().ops().stream()
+                .filter(op -> op.type() == OpType.FAIL && Objects.equals(op.key(), found.key()))
+                .anyMatch(op -> op.f().equals("write") && op.value() == null);
+    for (KeyFailure failure : analysis.report().failures()) {
+      if (mayBeDeleted
+          && failure.verdict() instanceof Verdict.Invalid other
+          && doubt(other.counterexample()).isEmpty()
+          && HistoryIncidents.rejectedWrite(other.counterexample()).isPresent()) {
+        return Optional.of(other.counterexample());
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> doubt(Counterexample found) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,8 +42,13 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
     private final List<RecordedWrite> writes = new ArrayList<>();
     private final Set<Object> found = new HashSet<>();
 
-    /** The values of failed writes, except nil: an absent key may just as well be lost. */
+    /** The values of failed writes. Nil needs more evidence: an absent key may also be lost. */
     private final Set<Object> rejected = new HashSet<>();
+
+    private boolean hasRejectedDelete;
+
+    /** The values that any read of a register returned. */
+    private final Set<Object> seen = new HashSet<>();
 
     /** Those that left a queue. */
     private final Set<Object> taken = new HashSet<>();
@@ -83,7 +89,8 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
     }
 
     private boolean isOnlyRejected(Object value) {
-      return rejected.contains(value) && writes.stream().noneMatch(it -> value.equals(it.value));
+      return rejected.contains(value)
+          && writes.stream().noneMatch(it -> Objects.equals(value, it.value));
     }
 
     List<RecordedWrite> acknowledged() {
@@ -97,6 +104,9 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
      */
     void read(Op read, boolean isFinal) {
       boolean isAnswered = read.type() == OpType.OK && read.doubt().isEmpty();
+      if (isAnswered && read.value() instanceof Number) {
+        seen.add(read.value());
+      }
       if (read.f().equals("dequeue")) {
         unansweredDequeues += read.type() == OpType.INFO ? 1 : 0;
         taken.addAll(isAnswered ? single(read.value()) : List.of());
@@ -142,6 +152,8 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
                   op.type() == OpType.OK ? op.timeNanos() : Long.MAX_VALUE));
         } else if (written(invocation) != null) {
           key.rejected.add(written(invocation));
+        } else {
+          key.hasRejectedDelete = true;
         }
       } else if (READS.contains(op.f()) && op.type() == OpType.INVOKE) {
         if (op.timeNanos() >= finalReadsNanos) {
@@ -150,6 +162,12 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
       } else if (READS.contains(op.f())) {
         key.read(op, readsUnderWay.remove(op.process()) == key);
       }
+    }
+    if (keys.values().stream().anyMatch(key -> key.seen.stream().anyMatch(key::isOnlyRejected))) {
+      // This database applies rejected writes, so it presumably applies rejected deletes too.
+      keys.values().stream()
+          .filter(key -> key.hasRejectedDelete)
+          .forEach(key -> key.rejected.add(null));
     }
     return of(keys.values().stream().filter(key -> key.wasRead && !key.isCounter).toList());
   }

@@ -139,6 +139,19 @@ final class LostWritesTest {
     ops.add(answer == null ? call.info("late", 5) : call.ok(answer, 5));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 9, 0", "true, , 1", "false, 9, 1"})
+  void aRejectedDeleteExplainsAnAbsentKeyOnlyIfARejectedWriteWasRead(
+      boolean deletes, Long elsewhere, int lost) {
+    write(3, 1, 2, true);
+    Op update = Op.invoke(3, "write", 7L, deletes ? null : 5L, 30);
+    Op other = Op.invoke(3, "write", 8L, 9L, 40);
+    ops.addAll(List.of(update, update.fail("rejected", 31), other, other.fail("rejected", 41)));
+    read(8, elsewhere, 50);
+    read(7, null, 100);
+    assertThat(LostWrites.of(ops, 100).lostNanos()).hasSize(lost);
+  }
+
   @Test
   void anElementOfALogIsLostIfNobodyReadsItInTheEnd() {
     call("send", 1L, List.of(0L, 1L));

@@ -115,6 +115,22 @@ final class TestSummaryTest {
   }
 
   @Test
+  void aRejectedDeleteIsExplainedByARejectedWriteThatWasRead() {
+    Op delete = Op.invoke(8, "write", 1L, null, 2 * TestFixture.SECOND);
+    Op write = Op.invoke(9, "write", 2L, 6L, 3 * TestFixture.SECOND);
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "5")
+            .with(delete, delete.fail("no", delete.timeNanos() + 1).withNode("n1"))
+            .with(write, write.fail("no", write.timeNanos() + 1).withNode("n1"))
+            .ok(21, "n2", "read", 1, "nil");
+    assertThat(printed(run)).contains("Lost write:");
+    assertThat(printed(run.ok(22, "n2", "read", 2, "6")))
+        .contains("A rejected write took effect: n1 rejected 6")
+        .doesNotContain("gone");
+  }
+
+  @Test
   void aDuplicateIsNamedWithItsAppendAndIsNoLoss() {
     TestFixture run =
         TestFixture.of("register:appends")
