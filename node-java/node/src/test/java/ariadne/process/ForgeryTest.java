@@ -125,7 +125,6 @@ class ForgeryTest {
 
   @Test
   void messagesOfAnUnauthenticatedPeerHaveNoEffect() throws Exception {
-    String promised = status(0).get("promised");
     for (int node = 0; node < cluster.size(); node++) {
       int as = (node + 1) % 3 + 1;
       Block below = new Sha256Hasher().block(tip.height(), tip.parent(), List.of());
@@ -156,7 +155,10 @@ class ForgeryTest {
                   AriadneClient.await(cluster.clientOf(node).get(ALICE)))
               .value();
       assertThat(alice.entry().value()).isEqualTo(FIVE);
-      assertThat(status(node)).containsEntry("promised", promised).containsEntry("alarm", "");
+      Map<String, String> status = status(node);
+      assertThat(status).containsEntry("alarm", "");
+      // The members may hold real elections meanwhile. All forged rounds are 1000 or more.
+      assertThat(status.get("promised")).matches("0\\.\\d{1,3}\\.\\d");
       assertThat(Files.readString(cluster.log(node)))
           .as("the address is logged")
           .containsPattern("WARN +refused .*127\\.0\\.0\\.1.* before the handshake was complete");
