@@ -12,7 +12,7 @@ on:
     inputs:
       tier:
         type: choice
-        options: [nightly, release]
+        options: [nightly, release, all]
 
 permissions:
   contents: read
@@ -32,7 +32,7 @@ jobs:
         env:
           TIER: >-
             ${{ inputs.tier || github.event_name == 'schedule' && 'nightly'
-            || github.ref_type == 'tag' && 'release' || '' }}
+            || github.ref_type == 'tag' && 'all' || '' }}
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
         run: |
           if [[ -n $TIER ]]; then

@@ -7,8 +7,13 @@
 
 (def without-jepsen '[anomalies brief conversions coverage database deployment effects grudge
                       inventory logs operations own-checker page scenarios targets])
-(def with-jepsen '[checker client clock generator knossos last-reads members nemesis options outside
-                   preflight terminal transactions])
+
+(def with-jepsen
+  "All other tests in this folder, so that a new one cannot be forgotten."
+  (->> (io/resource "jepsen/ariadne/run.clj") io/file .getParentFile .list sort
+       (keep #(second (re-matches #"(.+)_test\.clj" %)))
+       (map #(symbol (str/replace % "_" "-")))
+       (remove (set without-jepsen))))
 
 (defn- namespaces [names]
   (map #(symbol (str "jepsen.ariadne." % "-test")) names))
@@ -23,4 +28,4 @@
                  (str/join ", " (namespaces with-jepsen))))
       (println (str pass " passed, " (+ fail error) " failed"))
       (shutdown-agents)
-      (System/exit (if (zero? (+ fail error)) 0 1)))))
+      (System/exit (if (and (pos? pass) (zero? (+ fail error))) 0 1)))))
