@@ -483,13 +483,13 @@ final class NodeProcess {
 
   /**
    * The first line that tells of an error, and the last one that is no place in a program: either
-   * may have the reason.
+   * may have the reason. Only the ends of a long log are searched.
    */
   private String logExcerpt() {
     String error = "";
     String last = "";
-    try (Stream<String> lines = new NodeLog(log()).lines()) {
-      for (String line : (Iterable<String>) lines::iterator) {
+    try {
+      for (String line : new NodeLog(log()).since(0)) {
         if (!line.isBlank() && (last.isEmpty() || !LogReason.FRAME.matcher(line).matches())) {
           last = line.strip();
           error = error.isEmpty() && ERROR.matcher(line).find() ? last : error;
