@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -52,6 +54,10 @@ class GeneratedAuditTest {
 
   private final long seed = Long.getLong("ariadne.seed", 1);
   private final Random random = new Random(seed);
+
+  /** The kinds of case that the generator has produced. */
+  private final Set<Object> shapes = new HashSet<>();
+
   @TempDir private Path dir;
 
   @BeforeEach
@@ -74,6 +80,7 @@ class GeneratedAuditTest {
                   edit == ChainEdit.TRANSACTION ? at : 0)
               .withGaps(random);
       boolean valid = !breaks(chain, edit, at);
+      shapes.add(valid ? ChainEdit.NONE : edit);
       String key = "k" + random.nextInt(GeneratedChain.KEYS);
       String truth = chain.model.get(at).get(key);
       String value = edit != ChainEdit.FORGED_KEY ? truth : random.nextBoolean() ? "forged" : null;
@@ -101,21 +108,29 @@ class GeneratedAuditTest {
         assertThat(heights(ChainAudit.verify(source, anchor, height -> {})))
             .as(name)
             .isEqualTo(chain.blocks.keySet());
-        List<StateFinding> findings = StateAudit.verify(source, anchor, height -> {}).findings();
-        assertThat(findings)
-            .as(name)
-            .extracting(StateFinding::node, StateFinding::verdict)
-            .containsExactly(tuple("n2", verdict));
-        if (verdict == StateVerdict.DIFFERS) {
-          var mismatch = (StateDifference.KeyMismatch) findings.getFirst().difference();
-          assertThat(mismatch.key()).as(name).isEqualTo(bytes(key));
-        }
+        assertFinding(name, StateAudit.verify(source, anchor, height -> {}), verdict, key);
+        shapes.add(verdict);
       } else {
         assertRejected(name, source, anchor);
       }
       if (i % COMMAND_EVERY == 0) {
         assertExitCode(file, anchor, valid, chain.blocks.size() < length, verdict);
       }
+    }
+    assertThat(shapes)
+        .containsAll(EnumSet.complementOf(EnumSet.of(ChainEdit.FORGED_KEY)))
+        .contains(StateVerdict.MATCHES, StateVerdict.DIFFERS, StateVerdict.GAP);
+  }
+
+  private static void assertFinding(
+      String name, StateReport report, StateVerdict verdict, String key) {
+    assertThat(report.findings())
+        .as(name)
+        .extracting(StateFinding::node, StateFinding::verdict)
+        .containsExactly(tuple("n2", verdict));
+    if (verdict == StateVerdict.DIFFERS) {
+      var mismatch = (StateDifference.KeyMismatch) report.findings().getFirst().difference();
+      assertThat(mismatch.key()).as(name).isEqualTo(bytes(key));
     }
   }
 
@@ -201,6 +216,7 @@ class GeneratedAuditTest {
                 height -> {});
       } catch (ChainException e) {
         assertThat(differs.test(Math.min(old.length, next.length))).as("%s: %s", name, e).isTrue();
+        shapes.add("fork");
         continue;
       }
       Set<Integer> union = new TreeSet<>(old.blocks.keySet());
@@ -215,21 +231,21 @@ class GeneratedAuditTest {
           .isEqualTo(longer.images.getLast().stateHash());
       boolean gapAbove =
           IntStream.rangeClosed(old.length + 1, next.length).anyMatch(height -> !next.has(height));
-      boolean looseFilling =
-          IntStream.range(1, old.length)
-              .anyMatch(
-                  height ->
-                      next.has(height)
-                          && !old.has(height)
-                          && !old.bridges.containsKey(height)
-                          && !union.contains(height + 1));
-      assertThat(export.continuous()).as(name).isEqualTo(!gapAbove && !looseFilling);
+      assertThat(export.continuous()).as(name).isEqualTo(!gapAbove && !fillsLoosely(old, next));
       Predicate<Integer> hiddenFork =
           export.continuous()
               ? height -> !old.has(height) && differs.test(Math.min(height, old.length))
               : height -> old.has(height) && next.has(height) && differs.test(height);
       assertThat(union).as(name).noneMatch(hiddenFork);
+      shapes.add(export.continuous() ? "continuous" : "unproved");
     }
+    assertThat(shapes).contains("fork", "continuous", "unproved");
+  }
+
+  private static boolean fillsLoosely(GeneratedChain old, GeneratedChain next) {
+    return IntStream.range(1, old.length)
+        .filter(height -> next.has(height) && !old.has(height) && !old.bridges.containsKey(height))
+        .anyMatch(height -> !old.has(height + 1) && !next.has(height + 1));
   }
 
   @Test

@@ -37,8 +37,11 @@ class SalvagedChainTest {
 
   /** The offset of a block's body. */
   private static int offset(byte[] export, Block block) {
-    return new String(export, StandardCharsets.ISO_8859_1)
-        .indexOf(new String(Sha256Hasher.encode(block), StandardCharsets.ISO_8859_1));
+    int offset =
+        new String(export, StandardCharsets.ISO_8859_1)
+            .indexOf(new String(Sha256Hasher.encode(block), StandardCharsets.ISO_8859_1));
+    assertThat(offset).as("the offset of %s", block).isPositive();
+    return offset;
   }
 
   private StateReport salvage(byte[] export) throws Exception {
@@ -182,6 +185,7 @@ class SalvagedChainTest {
 
   @Test
   void aPrefixHasTheStateOfItsHeightOrFails() throws Exception {
+    int hiddenHeights = 0;
     for (int seed = 0; seed < 30; seed++) {
       GeneratedChain truth =
           new GeneratedChain(seed, 9, seed % 3 == 0, 0, 0).withGaps(new Random(seed));
@@ -196,8 +200,10 @@ class SalvagedChainTest {
           assertThat(prefix.head()).isEqualTo(truth.ids.get(height));
         } else {
           assertThatThrownBy(prefix::head, "seed %d", seed).isInstanceOf(ChainException.class);
+          hiddenHeights += height <= truth.length ? 1 : 0;
         }
       }
     }
+    assertThat(hiddenHeights).as("heights in a gap, of 270").isBetween(30, 240);
   }
 }

@@ -8,8 +8,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +60,7 @@ class SharedExportTest {
 
   @Test
   void anyExportComesBackByteForByte() throws Exception {
+    Set<Integer> snapshotCounts = new HashSet<>();
     for (int seed = 0; seed < 60; seed++) {
       GeneratedChain chain =
           new GeneratedChain(seed, 12, seed % 3 == 0, 0, 0).withGaps(new Random(seed));
@@ -70,7 +73,9 @@ class SharedExportTest {
                   .mapToLong(each -> each.last().height() - each.first() + 1)
                   .sum())
           .isEqualTo(chain.blocks.size());
+      snapshotCounts.add(chain.bridges.size());
     }
+    assertThat(snapshotCounts).contains(0, 1, 2);
   }
 
   @Test

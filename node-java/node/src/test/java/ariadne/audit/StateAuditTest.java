@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Differences other than a value, and nodes that change during an audit. */
 class StateAuditTest {
   @TempDir private Path dir;
-  private final GeneratedChain chain = new GeneratedChain(1, 9, false, 0, 0);
+  private final GeneratedChain chain = new GeneratedChain(10, 9, false, 0, 0);
 
   private static Store after(Command... commands) {
     Store store = new Store(SessionLimits.DEFAULT);
@@ -121,6 +121,8 @@ class StateAuditTest {
 
   @Test
   void eachPageIsComparedAtItsOwnHeight() throws Exception {
+    assertThat(chain.model.subList(6, 10)).as("four pages").allMatch(keys -> keys.size() == 4);
+    assertThat(chain.model.get(6)).isNotEqualTo(chain.model.get(7));
     assertThat(audit(List::of, 6, 7, 8, 9)).containsExactly(StateVerdict.MATCHES);
     assertThat(audit(List::of, 0)).containsExactly(StateVerdict.MATCHES);
     assertThat(audit(List::of, 9, 2)).containsExactly(StateVerdict.UNAVAILABLE);
@@ -129,10 +131,25 @@ class StateAuditTest {
     chain.bridges.put(5, ForgedState.encode(chain.images.get(5)));
     assertThat(audit(List::of, 4, 4)).containsExactly(StateVerdict.GAP);
     assertThat(audit(List::of, 4, 9, 9, 9, 9)).containsExactly(StateVerdict.MATCHES);
+  }
+
+  @Test
+  void aMissingChangedOrExtraKeyIsFoundOnEveryPage() throws Exception {
+    assertThat(chain.model.get(9))
+        .as("a first, a middle and a last page even without one key")
+        .hasSize(4);
+    assertThat(audit(List::of, 9, 9, 9, 9)).containsExactly(StateVerdict.MATCHES);
     StateImage whole = chain.images.get(9);
     for (String key : chain.model.get(9).keySet()) {
-      chain.images.set(9, ForgedState.with(whole, key, null));
-      assertThat(audit(List::of, 9, 9, 9, 9)).containsExactly(StateVerdict.DIFFERS);
+      for (StateImage forged :
+          List.of(
+              ForgedState.with(whole, key, null),
+              ForgedState.with(whole, key, "changed"),
+              ForgedState.with(whole, key + "x", "extra"),
+              ForgedState.with(whole, "a" + key, "extra"))) {
+        chain.images.set(9, forged);
+        assertThat(audit(List::of, 9, 9, 9, 9, 9)).as(key).containsExactly(StateVerdict.DIFFERS);
+      }
     }
   }
 
