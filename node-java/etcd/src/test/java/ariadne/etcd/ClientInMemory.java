@@ -3,10 +3,15 @@ package ariadne.etcd;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A client that is always ready, keeps what it gets, and may cancel its call. */
 final class ClientInMemory<T> extends ServerCallStreamObserver<T> {
   final List<T> responses = new ArrayList<>();
+
+  /** Completes when the call ends, with an empty string if it succeeded. */
+  final CompletableFuture<String> error = new CompletableFuture<>();
+
   Runnable cancel;
 
   @Override
@@ -30,10 +35,14 @@ final class ClientInMemory<T> extends ServerCallStreamObserver<T> {
   }
 
   @Override
-  public void onError(Throwable failure) {}
+  public void onError(Throwable failure) {
+    error.complete(failure.getMessage());
+  }
 
   @Override
-  public void onCompleted() {}
+  public void onCompleted() {
+    error.complete("");
+  }
 
   @Override
   public void setOnReadyHandler(Runnable handler) {}

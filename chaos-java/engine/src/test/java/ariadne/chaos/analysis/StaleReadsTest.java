@@ -11,6 +11,7 @@ import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -66,6 +67,88 @@ final class StaleReadsTest {
     assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isTrue();
     read(List.of(1L, 1L), 0);
     assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OK", "FAIL", "INFO"})
+  void aMismatchIsExcusedLikeARead(OpType outcome) {
+    update("write", 1, outcome);
+    if (outcome == OpType.INFO) {
+      read(1L, 0); // Otherwise the write could take effect after the next one.
+    }
+    update("write", 2, OpType.OK);
+    Op cas = Op.invoke(ops.size(), "cas", 7L, List.of(2L, 3L), ops.size());
+    ops.addAll(List.of(cas, cas.failedCas(1L, cas.timeNanos() + 1)));
+    assertThat(isValid(SequentialModel.CAS_REGISTER, 0)).isFalse();
+    assertThat(isValid(SequentialModel.CAS_REGISTER, FINAL_NANOS))
+        .isEqualTo(outcome != OpType.FAIL);
+    ops.set(ops.size() - 1, cas.failedCas(cas.timeNanos() + 1));
+    assertThat(isValid(SequentialModel.CAS_REGISTER, 0)).isFalse();
+    assertThat(isValid(SequentialModel.CAS_REGISTER, FINAL_NANOS)).isTrue();
+  }
+
+  @ParameterizedTest
+  @MethodSource("updates")
+  void anUpdateKeepsItsOutcomeAndExcusesNoOtherKey(
+      SequentialModel model, String f, OpType outcome) {
+    update(f, 1, outcome);
+    Op other = Op.invoke(9, "read", 8L, null, 9);
+    ops.addAll(List.of(other, other.ok(state(f, 1L), 10)));
+    assertThat(StaleReads.excused(ops, model, FINAL_NANOS)).isEqualTo(ops);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OK", "FAIL", "INFO"})
+  void onlyTheFinalCountMustBeCurrent(OpType outcome) {
+    update("increment", 1, OpType.OK);
+    update("increment", 1, outcome);
+    Op stale = Op.invoke(8, "count", 7L, null, 8);
+    ops.addAll(List.of(stale, stale.ok(0L, 9)));
+    assertThat(isValid(SequentialModel.COUNTER, 0)).isFalse();
+    Op last = Op.invoke(9, "count", 7L, null, FINAL_NANOS);
+    ops.add(last);
+    for (long count = 0; count <= 3; count++) {
+      ops.add(last.ok(count, FINAL_NANOS));
+      assertThat(isValid(SequentialModel.COUNTER, FINAL_NANOS))
+          .as("final count %d", count)
+          .isEqualTo(
+              (count == 1 && outcome != OpType.OK) || (count == 2 && outcome != OpType.FAIL));
+      ops.removeLast();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("updates")
+  void theLagHasEndedOnlyIfAllReadsSucceedAndAreCurrent(
+      SequentialModel model, String f, OpType outcome) {
+    update(f, 1, outcome);
+    Op read = Op.invoke(9, "read", 7L, null, FINAL_NANOS);
+    ops.add(read);
+    Map.of(
+            read.ok(state(f, 1L), FINAL_NANOS + 1),
+            outcome != OpType.FAIL,
+            read.ok(f.equals("add") ? Set.of() : null, FINAL_NANOS + 1),
+            outcome != OpType.OK,
+            read.fail("rejected", FINAL_NANOS + 1),
+            false,
+            read.info("timed out", FINAL_NANOS + 1),
+            false)
+        .forEach(
+            (completion, expected) -> {
+              ops.add(completion);
+              assertThat(StaleReads.haveEnded(ops, model, FINAL_NANOS))
+                  .as("%s", completion)
+                  .isEqualTo(expected);
+              ops.removeLast();
+            });
+  }
+
+  @ParameterizedTest
+  @EnumSource(SequentialModel.class)
+  void otherModelsExcuseNothing(SequentialModel model) {
+    read(null, 0);
+    assertThat(StaleReads.excused(ops, model, FINAL_NANOS).getLast().type())
+        .isEqualTo(StaleReads.areExcusedIn(model) ? OpType.FAIL : OpType.OK);
   }
 
   private static Object state(String f, Long... updates) {

@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class CopyComparisonTest {
   private static final long SECOND = 1_000_000_000L;
@@ -76,6 +78,42 @@ final class CopyComparisonTest {
     assertThat(nowNanos).isLessThan(21 * SECOND);
   }
 
+  /** The copy has a lost, a changed or a deleted key, and one kind of request has this outcome. */
+  @ParameterizedTest
+  @EnumSource(names = {"OK", "FAILED", "INDETERMINATE"})
+  void aDifferenceCountsOnlyIfEveryRequestSucceeds(ReplyStatus outcome)
+      throws InterruptedException {
+    for (String wrongKey : List.of("r0", "r1", "r2")) {
+      for (String affected :
+          List.of(
+              "cluster lab-marker",
+              "local lab-marker",
+              "cluster " + wrongKey,
+              "local " + wrongKey)) {
+        data.remove("lab-marker");
+        BiFunction<String, Reply, Reply> respond =
+            (request, reply) ->
+                request.equals(affected) && outcome != ReplyStatus.OK
+                    ? new Reply(outcome, null, "error")
+                    : reply;
+        Reply wrong = value(wrongKey.equals("r0") ? null : "4");
+        Database client =
+            new CopyClient(
+                "n1",
+                key -> respond.apply("cluster " + key, read(key)),
+                key -> respond.apply("local " + key, key.equals(wrongKey) ? wrong : read(key)),
+                data);
+        var results =
+            new CopyComparison(
+                    Workloads.named("register", 1), List.of(client), clock, SECOND, () -> false)
+                .run();
+        assertThat(results.getFirst().state())
+            .as(affected)
+            .isEqualTo(outcome == ReplyStatus.OK ? CopyState.DIVERGED : CopyState.UNCHECKED);
+      }
+    }
+  }
+
   private Reply read(String key) {
     return value(data.get(key));
   }
@@ -101,7 +139,7 @@ final class CopyComparisonTest {
 
     @Override
     public Reply put(String key, String text) {
-      return get(key).status() == ReplyStatus.OK ? value(data.put(key, text)) : refusal();
+      return get(key).status() == ReplyStatus.OK ? value(data.put(key, text)) : get(key);
     }
 
     @Override
