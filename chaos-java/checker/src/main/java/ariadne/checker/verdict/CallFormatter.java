@@ -122,7 +122,9 @@ public final class CallFormatter {
     if (nanos < 10_000_000) {
       return rounded(nanos / 1e6) + " ms ";
     }
-    return nanos < 10_000_000_000L ? nanos / 1_000_000 + " ms " : rounded(nanos / 1e9) + " s ";
+    return nanos < 10_000_000_000L
+        ? (nanos + 500_000) / 1_000_000 + " ms "
+        : rounded(nanos / 1e9) + " s ";
   }
 
   /** The time from the completion of {@code earlier} to the invocation of {@code later}. */

@@ -33,7 +33,7 @@ final class FailureLeadTest {
   void aStaleReadNamesTheNodeThatAnswered() {
     assertThat(lines(stale().ok(21, "n3", "read", 1, "2")))
         .containsExactly(
-            "Stale read: n3 returned 1, 999 ms after n1 had acknowledged 2.",
+            "Stale read: n3 returned 1, 1000 ms after n1 had acknowledged 2.",
             "n3 had clock skew at that time.");
   }
 
@@ -70,7 +70,7 @@ final class FailureLeadTest {
     TestFixture run =
         TestFixture.of("set").ok(1, "n1", "add", 1, "5").ok(3, "n1", "read", 1, "#{}");
     assertThat(lines(run))
-        .startsWith("Missing element: n1 lacked 5, 1999 ms after it had acknowledged it.");
+        .startsWith("Missing element: n1 lacked 5, 2000 ms after it had acknowledged it.");
     assertThat(lines(run.ok(21, "n1", "read", 1, "#{}")).getFirst())
         .startsWith("Lost write: n1 acknowledged 5 ");
   }
@@ -84,7 +84,7 @@ final class FailureLeadTest {
             .ok(8, "n2", "dequeue", 1, "5");
     assertThat(lines(twice))
         .containsExactly(
-            "Duplicate: n2 returned 5, 5999 ms after n1 had returned the same.",
+            "Duplicate: n2 returned 5, 6000 ms after n1 had returned the same.",
             "n2 was killed 2 s earlier.");
     TestFixture lost =
         TestFixture.of("queue").ok(1, "n1", "enqueue", 1, "5").ok(21, "n2", "dequeue", 1, "nil");

@@ -55,7 +55,7 @@ const Counterexample = (() => {
       ? drawCycle(svg, found, width, open)
       : drawLanes(svg, found, width, open);
     document.getElementById("counterexample-scale").textContent = scale.uneven
-      ? "The time axis is not to scale, so that the order is visible; the numbers are exact."
+      ? "The time axis is not to scale, so that the order is visible. Its labels give the times."
       : "The time axis is to scale.";
   }
 
