@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.client.AriadneClient;
 import ariadne.paxos.Block;
 import java.io.File;
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,11 +21,24 @@ class ClientExampleTest {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 
+  /** Returns the page's program, with all later snippets appended to its try block. */
+  private static String program() throws IOException {
+    List<String> snippets =
+        Pattern.compile("(?s)```java\n(.*?)```")
+            .matcher(Files.readString(Path.of("../../docs/java-client.md")))
+            .results()
+            .map(snippet -> snippet.group(1))
+            .toList();
+    String end = "    }\n  }\n}\n";
+    assertThat(snippets.getFirst()).endsWith(end);
+    String later = String.join("", snippets.subList(1, snippets.size()));
+    return "import ariadne.kv.*;\n" + snippets.getFirst().replace(end, later + end);
+  }
+
   @Test
   void theManualsExampleRunsWithoutTheServerAndItsLibraries(@TempDir Path dir) throws Exception {
     assertThat(artifactOf(AriadneClient.class)).isNotEqualTo(artifactOf(UpCommand.class));
-    String example =
-        Files.readString(Path.of("../../docs/java-client.md")).split("```(java)?", -1)[1];
+    String example = program();
     assertThat(example).contains("127.0.0.1:7001");
     example = example.replace("play", FakeNode.CLUSTER);
     try (FakeNode node = new FakeNode()) {
@@ -46,7 +62,10 @@ class ClientExampleTest {
       } finally {
         java.destroyForcibly();
       }
-      assertThat(Files.readAllLines(output)).endsWith("5");
+      List<String> lines = Files.readAllLines(output);
+      assertThat(lines).containsSequence("5", "moved");
+      assertThat(lines.getLast()).contains("Committed[succeeded=true");
+      assertThat(node.valueOf("bob")).isEqualTo("5");
       assertThat(node.valueOf("alice")).isEqualTo("5");
     }
   }
