@@ -16,4 +16,37 @@
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- Attaches the sources and Javadoc jars. The script that writes them needs bash. -->
+      <id>sources-and-javadoc</id>
+      <activation>
+        <os><family>unix</family></os>
+        <property><name>!launcher</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution><id>lib</id><phase>none</phase></execution>
+              <execution>
+                <id>attach</id>
+                <phase>${archive.phase}</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <exec executable="${project.basedir}/../archive/client-jars" failonerror="true"/>
+                    <attachartifact file="${project.build.directory}/attached/sources.jar" classifier="sources" type="jar"/>
+                    <attachartifact file="${project.build.directory}/attached/javadoc.jar" classifier="javadoc" type="jar"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
