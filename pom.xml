@@ -28,6 +28,7 @@
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSX</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <log4j.version>2.26.1</log4j.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <jmh.version>1.37</jmh.version>
     <!-- The bench's peers are made for 4.1; etcd's front end has 4.2. -->
     <netty.version>4.1.141.Final</netty.version>
@@ -122,6 +123,8 @@
       <!-- 2.0.0 would reformat every tenth file. -->
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>1.37.0</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

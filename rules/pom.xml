@@ -15,6 +15,8 @@
   <description>How the code of all modules is written. Tests only.</description>
   <dependencies>
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
