@@ -11,6 +11,7 @@ import ariadne.kv.SingleKeyWrite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -196,5 +197,25 @@ class ReceiptTest {
       keys.add(SigningKey.generate("c/n1/1", random).secretText());
     }
     assertThat(keys).hasSize(2);
+  }
+
+  @Test
+  void aTrustFileNeedsEnoughDistinctMembersAndKeys() {
+    VerifierKey key = SigningKey.generate("c/n1/1").verifier();
+    for (VerifierKey twin :
+        List.of(
+            SigningKey.generate(key.name()).verifier(), new VerifierKey("c/n2/2", key.encoded()))) {
+      assertThatThrownBy(() -> new TrustedKeys("c", 0, 2, List.of(key, twin)))
+          .hasMessageContaining("twice");
+    }
+    assertThatThrownBy(() -> new TrustedKeys("c", 0, 2, List.of(key)))
+        .hasMessageContaining("not a majority");
+  }
+
+  @Test
+  void aPaddedSignatureIsRejected() {
+    SigningKey key = SigningKey.generate("c/n1/1");
+    byte[] padded = Arrays.copyOf(key.sign("text").array(), 65);
+    assertThat(key.verifier().verifies("text", Bytes.of(padded))).isFalse();
   }
 }

@@ -15,7 +15,9 @@ import ariadne.client.AriadneClient;
 import ariadne.client.ClientLoop;
 import ariadne.client.ClientSettings;
 import ariadne.kv.ExecutedRequest;
+import ariadne.kv.OperationResult;
 import ariadne.kv.Position;
+import ariadne.kv.Result;
 import ariadne.kv.SessionLimits;
 import ariadne.kv.Store;
 import ariadne.process.ServerProcess;
@@ -325,11 +327,59 @@ class ClusterChainTest {
     assertThat(coverage().gaps()).containsExactly(new HeightRange(1, 1));
   }
 
+  @Test
+  void aNodeWithAnUnusableResponseIsUnavailable() throws Exception {
+    var nested = new OperationResult.TxnResult(true, List.of());
+    for (Result result :
+        List.of(
+            new Result.Aborted(Result.AbortReason.TOO_MUCH_WORK),
+            new Result.Committed(true, false, 1, null),
+            new Result.Committed(
+                true, false, 1, new OperationResult.TxnResult(true, List.of(nested))))) {
+      first.queryResult = result;
+      assertThat(findings()).containsExactly("n1 0 UNAVAILABLE", "n2 9 MATCHES");
+    }
+    first.queryResult = null;
+    first.status.put("log-start", null);
+    assertThat(findings()).containsExactly("n1 0 UNAVAILABLE", "n2 9 MATCHES");
+  }
+
+  @Test
+  void aNodeWithAnAlarmIsReadIfItServesBlocks() throws Exception {
+    first.status.put("alarm", "its state differs");
+    second.refused = ClientRequest.class;
+    assertThat(findings()).contains("n1 0 ALARM", "n1 9 MATCHES");
+  }
+
+  @Test
+  void aSnapshotThatDoesNotExistIsNotUnavailable() throws Exception {
+    first.status.put("snapshots", null);
+    second.snapshot(6);
+    second.beforeFetch = second.snapshots::clear;
+    assertThat(findings())
+        .containsExactly("n1 0 UNLISTED", "n1 9 MATCHES", "n2 6 DELETED", "n2 9 MATCHES");
+  }
+
+  @Test
+  void anIntactDirectoryNeedsNoSalvage() throws Exception {
+    first.snapshot(3);
+    SalvagedChain.open(dir.resolve("data3"), warnings::add).close();
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aSnapshotThatEndsEarlyIsNotRequestedForever() throws Exception {
+    first.snapshot(3);
+    first.partBytes = 0;
+    assertThat(findings()).anyMatch(line -> line.matches("n1 3 (UNAVAILABLE|DAMAGED)"));
+    assertThat(first.snapshotRequests).isLessThan(10);
+  }
+
   private record StoredSnapshot(Snapshot snapshot, byte[] file) {
     /** Parts are short, so that each read needs several. */
-    ClientResponse part(ClientRequest.FetchSnapshot fetch) {
+    ClientResponse part(ClientRequest.FetchSnapshot fetch, int partBytes) {
       int from = (int) fetch.offset();
-      int to = Math.min(file.length, from + Math.min(fetch.maxBytes(), 50));
+      int to = Math.min(file.length, from + Math.min(fetch.maxBytes(), partBytes));
       return new ClientResponse.SnapshotPart(
           snapshot.height(),
           snapshot.hash(),
@@ -350,6 +400,9 @@ class ClusterChainTest {
     int applied = chain.length;
     Class<?> refused = Void.class;
     int snapshotRequests;
+    int partBytes = 50;
+    Runnable beforeFetch = () -> {};
+    Result queryResult;
     private int requests;
 
     void snapshot(int height) throws Exception {
@@ -394,15 +447,20 @@ class ClusterChainTest {
                     .toList());
       } else if (request instanceof ClientRequest.FetchSnapshot fetch) {
         snapshotRequests++;
+        beforeFetch.run();
         long height =
             fetch.height() == 0 && !snapshots.isEmpty() ? snapshots.lastKey() : fetch.height();
-        return snapshots.containsKey(height) ? snapshots.get(height).part(fetch) : refusal;
+        return snapshots.containsKey(height)
+            ? snapshots.get(height).part(fetch, partBytes)
+            : refusal;
       } else if (request instanceof ClientRequest.Query query) {
         Store store = new Store(SessionLimits.DEFAULT);
         store.restore(chain.images.get(applied));
         return new ClientResponse.Executed(
             new ExecutedRequest(
-                store.query(query.txn(), 1 << 16), new Position(applied, 0), false));
+                queryResult != null ? queryResult : store.query(query.txn(), 1 << 16),
+                new Position(applied, 0),
+                false));
       }
       Map<String, String> entries = new HashMap<>();
       StatusField.CLUSTER.put(entries, GeneratedChain.CLUSTER);

@@ -2,8 +2,11 @@ package ariadne.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chain.Sha256Hasher;
+import ariadne.paxos.Hash;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,5 +53,13 @@ class ExportRecordsTest {
   void aBlockMayFillAFrame() throws Exception {
     aLengthMustFitItsType('B', ExportedChain.MAX_RECORD_BYTES, true);
     aLengthMustFitItsType('B', ExportedChain.MAX_RECORD_BYTES + 1, false);
+  }
+
+  @Test
+  void aRecordCountsOnlyAsItsOwnType() throws Exception {
+    byte[] block = Sha256Hasher.encode(new Sha256Hasher().block(1, Hash.ZERO, List.of()));
+    assertThat(new ExportRecords.ExportRecord('D', ByteBuffer.wrap(block), 0).block()).isNull();
+    Path file = SharedExportTest.rewrite(dir.resolve("file"), new byte[] {'B', 0, 0, 0, 0});
+    assertThat(new ExportRecords(file).endOfState(0)).isEmpty();
   }
 }

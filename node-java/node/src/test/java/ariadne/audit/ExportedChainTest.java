@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.audit.StateFinding.StateVerdict;
 import ariadne.chain.ChainException;
 import ariadne.chain.HeightRange;
+import ariadne.chain.NewerStateException;
 import ariadne.chain.Sha256Hasher;
 import ariadne.kv.Bytes;
 import ariadne.kv.ClusterConfig;
@@ -238,6 +239,8 @@ class ExportedChainTest {
   @CsvSource({
     "E, 41, 41, wrong length",
     "X, 40, 40, unknown type",
+    "C, 41, 41, unknown type",
+    "R, 48, 48, unknown type",
     "S, 40, 45, snapshot is incomplete",
     "E, 40, 39, truncated"
   })
@@ -269,7 +272,7 @@ class ExportedChainTest {
   }
 
   @Test
-  void aFailureOfTheReaderIsNoDamageOfTheExport() throws Exception {
+  void aFailureOfTheReaderIsNoDamageOfTheExportButANewerStateIsRejected() throws Exception {
     ChainSource source = new ExportedChain(Files.write(dir.resolve("export"), recording(1)));
     var failing =
         new ChainReplay.ReplayObserver() {
@@ -282,10 +285,25 @@ class ExportedChainTest {
         };
     assertThatThrownBy(() -> ChainReplay.of(source, 9, null, failing, height -> {}))
         .hasMessage("disk full");
+    var outdated =
+        new ChainReplay.ReplayObserver() {
+          @Override
+          public void onState(BlockId after, Store state) throws IOException {
+            if (after.height() > 0) {
+              throw new NewerStateException(9, 8);
+            }
+          }
+        };
+    assertThatThrownBy(() -> ChainReplay.of(source, 9, null, outdated, height -> {}))
+        .isInstanceOf(ChainException.class);
   }
 
-  @Test
-  void noEpochMayBeSkipped() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anEpochMayBeSkippedOnlyInAGap(boolean gap) throws Exception {
+    if (gap) {
+      nextBlock();
+    }
     ClusterConfig third =
         ClusterConfig.first(List.of(new Member(1, "n1", "a:1")))
             .withNewId("n1", "")
@@ -293,9 +311,26 @@ class ExportedChainTest {
     byte[] change =
         new TransactionCodec(WireLimits.STANDARD)
             .encode(new Transaction(0, 7, 0, new Command.Reconfigure(7, third)));
-    Block block = new Sha256Hasher().block(1, head.hash(), List.of(change));
+    Block block = new Sha256Hasher().block(head.height() + 1, head.hash(), List.of(change));
     writer.onBlock(block);
     head = BlockId.of(block);
-    assertRejected("out of order");
+    if (gap) {
+      writeSnapshot();
+      writer.finish(head);
+      assertThat(replay(bytes.toByteArray()).head()).isEqualTo(head);
+    } else {
+      assertRejected("out of order");
+    }
+  }
+
+  @Test
+  void onlyAFileInAKnownFormatIsOpened() {
+    assertThatThrownBy(() -> new ExportedChain(dir)).hasMessageContaining("not a regular file");
+    assertThatThrownBy(() -> new ExportedChain(dir.resolve("none")))
+        .hasMessageContaining("does not exist");
+    for (int format : List.of(0, ExportWriter.FORMAT_SHARED + 1)) {
+      byte[] header = (ExportWriter.MAGIC + format + "\n" + CLUSTER + "\n").getBytes(UTF_8);
+      assertThatThrownBy(() -> replay(header)).hasMessageContaining("has export format " + format);
+    }
   }
 }

@@ -311,6 +311,25 @@ class GeneratedAuditTest {
     assertThat(progress).containsExactly(3L, 4L);
   }
 
+  @Test
+  void aGapInTheAdditionsIsHarmlessOnlyIfTheExportWasEmpty() throws Exception {
+    assertThat(extend("----s", "s-bs", 0).continuous()).isFalse();
+    var empty =
+        new ExportedChain(new GeneratedChain(1, 0, false, 0, 0).export(dir.resolve("empty")));
+    var export =
+        ChainExport.write(
+            empty, restored("--s", 0), List.of(), new ByteArrayOutputStream(), height -> {});
+    assertThat(export.continuous()).isTrue();
+  }
+
+  @Test
+  void aReplayUpToAHeightIgnoresLaterSnapshots() throws Exception {
+    ChainSource source = restored("sbb-s", 0);
+    var replay = ChainReplay.of(source, 3, null, new ChainReplay.ReplayObserver() {}, height -> {});
+    assertThat(replay.store().image().last().height()).isEqualTo(3);
+    assertThat(ReplayedBlock.read(source, 3, height -> {}).transactions()).hasSize(1);
+  }
+
   private static Set<Integer> heights(ChainCoverage coverage) {
     return coverage.ranges().stream()
         .flatMap(range -> IntStream.rangeClosed((int) range.first(), (int) range.last()).boxed())

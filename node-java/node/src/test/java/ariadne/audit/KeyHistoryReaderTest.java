@@ -4,6 +4,7 @@ import static ariadne.server.StateMachineCluster.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chain.Sha256Hasher;
+import ariadne.kv.Bytes;
 import ariadne.kv.Command;
 import ariadne.kv.KeyRange;
 import ariadne.kv.Position;
@@ -21,8 +22,10 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,5 +89,28 @@ class KeyHistoryReaderTest {
         },
         height -> {});
     assertThat(history).hasToString(expected);
+  }
+
+  @Test
+  void aSnapshotShowsThatASingleKeyIsAbsent() throws Exception {
+    List<Bytes> keys = new ArrayList<>();
+    KeyHistoryReader.read(
+        export(true, Txn.of(put("a"))),
+        KeyRange.of(bytes("b")),
+        entry -> keys.add(entry.key()),
+        height -> {});
+    assertThat(keys).containsExactly(bytes("b"));
+  }
+
+  @Test
+  void aRetriedTransactionChangesItsKeysOnce() {
+    Store store = new Store(SessionLimits.DEFAULT);
+    var write =
+        new Transaction(7, 1, 1, new Command.Transact(Txn.of(put("a"))), new SessionOpening(0));
+    for (int height = 1; height <= 2; height++) {
+      Position at = new Position(height, 0);
+      var replayed = new ReplayedTransaction(at, write, store.apply(at, write));
+      assertThat(replayed.changes(store, KeyRange.ALL)).hasSize(height == 1 ? 1 : 0);
+    }
   }
 }

@@ -206,4 +206,20 @@ class SalvagedChainTest {
     }
     assertThat(hiddenHeights).as("heights in a gap, of 270").isBetween(30, 240);
   }
+
+  @Test
+  void aSourceWithoutAnyStateIsRejected() {
+    assertThatThrownBy(() -> SalvagedChain.open(dir.resolve("none"), warnings::add))
+        .isInstanceOf(ChainException.class);
+    assertThat(warnings).isEmpty();
+    assertThatThrownBy(() -> salvage(new byte[100])).hasMessageContaining("neither block 1");
+  }
+
+  @Test
+  void theRecordedHeadShowsTheLossOfTheLastBlock() throws Exception {
+    byte[] export = export(chain);
+    export[offset(export, chain.blocks.get(9))] = 0;
+    salvageCorrectly(chain, export);
+    assertThat(warnings.getLast()).contains("lacks the writes").endsWith(" 9");
+  }
 }

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chain.ChainException;
+import ariadne.chain.Sha256Hasher;
+import ariadne.kv.Bytes;
+import ariadne.kv.Command;
+import ariadne.kv.Transaction;
+import ariadne.paxos.Block;
+import ariadne.wire.TransactionCodec;
+import ariadne.wire.WireLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,5 +112,26 @@ class SharedExportTest {
     assertThatThrownBy(shared::head).hasMessageContaining("is not a block file");
     Files.delete(blocks);
     assertThatThrownBy(shared::head).hasMessageContaining("which is missing");
+  }
+
+  @Test
+  void aFileWithAnotherNameIsNoBlockFile() {
+    assertThat(BlockFile.of(dir.resolve("notes.txt"))).isEmpty();
+  }
+
+  @Test
+  void aBlockFileEndsAfterFourMebibytes() throws Exception {
+    GeneratedChain chain = new GeneratedChain(1, 5, false, 0, 0);
+    Command put = new Command.Put(Bytes.of(new byte[1]), Bytes.of(new byte[1 << 20]));
+    byte[] large = new TransactionCodec(WireLimits.STANDARD).encode(new Transaction(7, 1, 1, put));
+    for (int height = 1; height <= chain.length; height++) {
+      Block block =
+          new Sha256Hasher().block(height, chain.ids.get(height - 1).hash(), List.of(large));
+      chain.blocks.put(height, block);
+      chain.ids.set(height, BlockId.of(block));
+    }
+    assertThat(new ExportedChain(share(chain.export(dir.resolve("whole")), List.of())).blockFiles())
+        .extracting(BlockFile::first)
+        .containsExactly(1L, 5L);
   }
 }

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Differences other than a value, and nodes that change during an audit. */
 class StateAuditTest {
   @TempDir private Path dir;
+  private int keysPerPage = 1;
   private final GeneratedChain chain = new GeneratedChain(10, 9, false, 0, 0);
 
   private static Store after(Command... commands) {
@@ -103,7 +104,7 @@ class StateAuditTest {
                 StateComparison.keys(
                         chain.images.get(height).entries(), new KeyRange(first, KeyRange.NO_END))
                     .toList();
-            return new KeyPage(height, keys.stream().limit(1).toList(), keys.size() > 1);
+            return new KeyPage(height, keys.stream().limit(keysPerPage).toList(), keys.size() > 1);
           }
         };
     return StateAudit.verify(
@@ -213,6 +214,52 @@ class StateAuditTest {
     String prefix = "a".repeat(WireLimits.STANDARD.keyBytes() - 1);
     assertThat(StateAudit.keyAfter(bytes(prefix))).isEqualTo(bytes(prefix + "\0"));
     assertThat(StateAudit.keyAfter(bytes(prefix + "a"))).isEqualTo(bytes(prefix + "b"));
+  }
+
+  @Test
+  void aMemberCannotEvadeTheComparison() throws Exception {
+    chain.images.add(chain.images.getLast());
+    assertThatThrownBy(() -> audit(List::of, 10)).hasMessageContaining("n1 has a later state");
+    keysPerPage = 0;
+    assertThat(audit(List::of, 9)).containsExactly(StateVerdict.DIFFERS);
+  }
+
+  @Test
+  void aMissingKeyIsNotComparedWithTheNextOne() {
+    Command first = new Command.Put(bytes("a"), bytes("1"));
+    Command second = new Command.Put(bytes("b"), bytes("2"));
+    var mismatch =
+        (StateDifference.KeyMismatch)
+            StateComparison.ofSnapshot(after(first), after(second).image()).orElseThrow();
+    assertThat(mismatch.key()).isEqualTo(bytes("a"));
+    assertThat(mismatch.found()).isNull();
+  }
+
+  @Test
+  void damageCountsEvenIfTheSnapshotIsDeletedAfterwards() throws Exception {
+    SnapshotCopy damaged = new SnapshotCopy("n1", chain.ids.get(3), InputStream::nullInputStream);
+    SnapshotCopy newer = chain.copy("n1", 8, chain.images.get(8));
+    assertThat(audit(List.of(List.of(damaged), List.of(newer)).iterator()::next))
+        .containsExactly(StateVerdict.DAMAGED);
+    assertThat(
+            StateFinding.unreadable(newer, new ChainException("can't open it", new IOException()))
+                .verdict())
+        .isEqualTo(StateVerdict.UNAVAILABLE);
+  }
+
+  @Test
+  void aSnapshotAfterALostFirstBlockIsNoRestoredState() throws Exception {
+    chain.blocks.remove(1);
+    chain.bridges.put(1, ForgedState.encode(chain.images.get(1)));
+    assertThat(audit(() -> List.of(chain.copy("n1", 1, chain.images.get(1)))))
+        .containsExactly(StateVerdict.GAP);
+  }
+
+  @Test
+  void aDifferenceDamageOrAnAlarmFailsTheAudit() {
+    assertThat(StateVerdict.values())
+        .filteredOn(StateVerdict::isFailure)
+        .containsExactlyInAnyOrder(StateVerdict.DIFFERS, StateVerdict.DAMAGED, StateVerdict.ALARM);
   }
 
   private record ScriptedSource(

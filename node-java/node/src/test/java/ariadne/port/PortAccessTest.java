@@ -13,6 +13,7 @@ import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import ariadne.transport.Connection;
 import ariadne.transport.ConnectionHandler;
+import ariadne.transport.LocalConnection;
 import ariadne.transport.Transport;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
@@ -56,6 +57,7 @@ class PortAccessTest {
   private final List<Connection> probes = new ArrayList<>();
   private boolean peerChallenges;
   private int proofs;
+  private Frame greeting = hello.responseFrom(MemoryCluster.NAME, 2, 0);
 
   private static NodeConfig config(String node, String... emptySettings) {
     Properties lines = new Properties();
@@ -163,6 +165,50 @@ class PortAccessTest {
     assertThatThrownBy(() -> own.verify(null, proof)).isInstanceOf(WireException.class);
   }
 
+  @Test
+  void aChallengeMustComeFromTheDialedNode() {
+    Frame.Challenge challenge = peer.challenge(null, own.hello(3, hello));
+    assertThatThrownBy(() -> own.proofFor(3, challenge)).hasMessageContaining("node 2 responded");
+  }
+
+  @Test
+  void aClientInTheSameProcessNeedsNoProof() throws IOException {
+    PortAccess access = access(config("n1", "administrators").withRestricted(true));
+    Connection local = LocalConnection.dial(new PeerPort(), new PeerPort(), task -> {}, () -> 0);
+    assertThat(List.of(READ, CHANGE)).allMatch(request -> access.allows(local, request));
+  }
+
+  @Test
+  void aClientWithoutTheClusterIdIsNotTakenForANode() throws IOException {
+    PortAccess access = access(config("n1").withRestricted(true));
+    run(access, 2, true);
+    var stranger = new Frame.Hello(FrameCodec.VERSION, "", Frame.DialerKind.CLIENT, 0, "client");
+    for (Frame.Hello first : List.of(hello, stranger, peer.offer(stranger))) {
+      Connection client = client();
+      access.onHello(client, first);
+      assertThat(access.isNode(client)).isFalse();
+      assertThat(access.allows(client, READ)).isEqualTo(first.equals(hello));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPeerThatDoesNotAcceptTheProbeOpensNothing(boolean rejects) throws IOException {
+    greeting = rejects ? hello.responseFrom("other", 2, 0) : new Frame.Proof(Hash.ZERO);
+    PortAccess access = access(config("n1").withRestricted(true));
+    Connection oldNode = client();
+    access.onHello(oldNode, hello);
+    run(access, 2, true);
+    assertThat(probes).isNotEmpty();
+    assertThat(access.allows(oldNode, READ)).isFalse();
+  }
+
+  @Test
+  void anOpenPortProbesNobody() throws IOException {
+    run(access(config("n1")), 2, true);
+    assertThat(probes).isEmpty();
+  }
+
   private final class PeerPort implements ConnectionHandler {
     @Override
     public void onAccepted(Connection connection) {
@@ -173,7 +219,7 @@ class PortAccessTest {
     public void onFrame(Connection from, ByteBuffer payload) {
       try {
         Frame frame = codec.decode(payload);
-        Frame response = hello.responseFrom(MemoryCluster.NAME, 2, 0);
+        Frame response = greeting;
         if (frame instanceof Frame.Proof proof) {
           peer.verify(from, proof);
           proofs++;

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -43,7 +44,7 @@ class ConsoleAccessTest {
             "data",
             parent.resolve("data").toString(),
             "listen",
-            "10.0.0.1:1",
+            "peer1.example:1",
             "admin",
             "db1.example:2",
             "member.n1",
@@ -111,6 +112,7 @@ class ConsoleAccessTest {
   @CsvSource({
     "Host, LOCALHOST:2, 200",
     "Host, 10.0.0.1, 200",
+    "Host, peer1.example, 200",
     "Host, localhost.example, 403",
     "Host, , 403",
     "Origin, null, 403",
@@ -147,6 +149,27 @@ class ConsoleAccessTest {
     ClusterSecret own = ClusterSecret.readOrCreate(dir.resolve(ConsoleAccess.SECRET_FILE));
     assertThat(status(proven(own, "GET", "/status"))).isEqualTo(200);
     assertThat(status(proven(SECRET, "GET", "/status"))).isEqualTo(401);
+  }
+
+  @Test
+  void aGetNeedsNoCustomHeader() {
+    Request request = from("127.0.0.1", "GET", "/status");
+    request.asked.remove(ConsoleAccess.CONSOLE_HEADER);
+    assertThat(status(request)).isEqualTo(200);
+  }
+
+  @Test
+  void aConsoleThatCannotStoreItsSecretAcceptsNoProof(@TempDir Path dir) throws Exception {
+    Files.createDirectories(dir.resolve(ConsoleAccess.SECRET_FILE).resolve("obstacle"));
+    access = new ConsoleAccess(config.withData(dir.resolve("data")).withRestricted(true));
+    assertThat(status(proven(SECRET, "GET", "/status"))).isEqualTo(401);
+  }
+
+  @Test
+  void anUnrestrictedConsoleNamesNoDirectory() {
+    Request request = from("10.0.0.9", "GET", "/status");
+    assertThat(status(request)).isEqualTo(401);
+    assertThat(request.answered.getFirst(ConsoleAccess.DIRECTORY_HEADER)).isNull();
   }
 
   /** A request without a socket, so that it can have any address. */

@@ -287,9 +287,12 @@ class ReceiptSignerTest extends ThreeNodeFixture {
     assertThat(stalled.ask(attestation(new Command.GrantLease(5, 10)), 1))
         .asString()
         .contains("only put");
-    stalled.ask(attestation(PUT), 1);
-    stalled.finishJobs();
-    assertThat(stalled.responses).asString().contains("signing failed");
+    ClientRequest attest = attestation(PUT);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      stalled.ask(attest, 1);
+      assertThat(stalled.finishJobs()).as("a failure is not remembered").isOne();
+      assertThat(stalled.responses).asString().contains("signing failed");
+    }
   }
 
   @Test

@@ -1,5 +1,8 @@
 package ariadne.paxos;
 
+import static ariadne.paxos.ReplicaTestbed.B1;
+import static ariadne.paxos.ReplicaTestbed.B2;
+import static ariadne.paxos.ReplicaTestbed.B3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -156,6 +159,39 @@ class ElectionTest {
         ReplicaTestbed.stateOf(ReplicaTestbed.disk(ReplicaTestbed.B1, ReplicaTestbed.X, 0));
     testbed.receive(3, new Message.HeartbeatResponse(0, 0, better, Ballot.ZERO, false, true));
     assertThat(campaignTicks(testbed, 0, 10)).containsExactly(6);
+  }
+
+  /** Node 1 is connected to node 2, which has reported this about itself. */
+  private static Election withPeer(Ballot promised, Ballot leading, boolean seesHealthyLeader) {
+    Election election = new ReplicaTestbed(1, ModelDisk.EMPTY).replica.election;
+    election.onReport(2, promised, leading, seesHealthyLeader);
+    election.onHeartbeatResponse(2, 0, false);
+    return election;
+  }
+
+  @Test
+  void aLeaderCountsOnlyIfItIsHealthyButEvenIfOnlyAPeerSeesIt() {
+    assertThat(withPeer(B2, B2, false).healthyLeader()).isZero();
+    assertThat(withPeer(B3, Ballot.ZERO, true).campaignsNow(Ballot.ZERO)).isFalse();
+    assertThat(withPeer(B3, Ballot.ZERO, false).campaignsNow(Ballot.ZERO)).isTrue();
+  }
+
+  @Test
+  void anOutbidLeaderStaysOnlyWithAnAnswerToItsOwnHeartbeat() {
+    Election election = withPeer(B2, Ballot.ZERO, true);
+    election.onHeartbeatResponse(3, 99, false); // This tick is from before a restart.
+    assertThat(election.mustStepDown(B1)).isTrue();
+    election.onHeartbeatResponse(3, 0, false);
+    assertThat(election.mustStepDown(B1)).isFalse();
+  }
+
+  @Test
+  void aPeerWithABetterChainIsWaitedForOnlyOnce() {
+    Election election = withPeer(B2, Ballot.ZERO, false);
+    election.onHeartbeatResponse(2, 0, true);
+    for (int tick = 0; tick <= 5; tick++) {
+      assertThat(election.campaignsNow(Ballot.ZERO)).isEqualTo(tick == 5);
+    }
   }
 
   /**

@@ -286,4 +286,12 @@ class EpochRulesTest {
         .reports(new ReplicaEvent.NewEpoch(next), new ReplicaEvent.SteppedDown(B1, B1));
     testbed.step(new Input.Campaign()).persists();
   }
+
+  @Test
+  void aLateNoticeOfAStaleEpochIsNotAnswered() {
+    var base = new ModelDisk.Base(2, Hash.ZERO, new VoterSet(2, List.of(1, 2, 3), 2));
+    new ReplicaTestbed(3, new ModelDisk(B1, B1, base, List.of(), 2, 2, 0))
+        .receive(2, new Message.StaleEpoch(1, 1))
+        .sends();
+  }
 }

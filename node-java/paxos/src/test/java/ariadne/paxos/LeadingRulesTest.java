@@ -213,7 +213,12 @@ class LeadingRulesTest {
     assertThat(
             List.<Message>of(
                 new Message.Sync(B1, 0, Hash.ZERO, List.of(), true, 0, 0),
-                new Message.Accept(B1, 0, Hash.ZERO, List.of(), 0)))
+                new Message.Accept(B1, 0, Hash.ZERO, List.of(), 0),
+                new Message.Nack(B1, B2),
+                new Message.ReadIndexProbe(B1, 1),
+                new Message.ReadIndexRequest(1),
+                new Message.Decided(B1, 1),
+                new Message.StaleEpoch(1, 1)))
         .noneMatch(Message::requiresForce);
   }
 
@@ -321,5 +326,13 @@ class LeadingRulesTest {
     ReplicaTestbed testbed = ReplicaTestbed.leader().step(new Input.Tick()).step(new Input.Tick());
     testbed.receive(follower, new Message.SyncRequest(B1, state, 2, 0)).conflicts();
     testbed.receive(follower, new Message.SyncRequest(B1, state, 1, 0)).reports();
+  }
+
+  @Test
+  void aLeaderDoesNotCampaignOnRequestAndAFollowerHasNoWindowOrSuccessor() {
+    ReplicaTestbed.leader().step(new Input.Campaign()).sends().changesNothing();
+    Replica follower = new ReplicaTestbed(3, ModelDisk.EMPTY).replica;
+    assertThat(follower.freeWindow()).isZero();
+    assertThat(follower.successor()).isZero();
   }
 }

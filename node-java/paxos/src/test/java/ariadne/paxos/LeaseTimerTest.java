@@ -60,4 +60,15 @@ class LeaseTimerTest {
     }
     assertThat(timer.remainingMillis("a")).isEqualTo(70);
   }
+
+  @Test
+  void aRestartedMembersAnswerToAnOldProbeCountsNoTime() {
+    long old = timer.nextProbe();
+    timer.renew("a", 100);
+    probe(1, 1000, 1, 2);
+    for (int member : List.of(1, 2)) {
+      timer.onClock(member, B1, old, new Incarnation(2, 0), 9000);
+    }
+    assertThat(timer.remainingMillis("a")).isEqualTo(100);
+  }
 }

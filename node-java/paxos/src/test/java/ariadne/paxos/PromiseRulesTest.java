@@ -328,4 +328,23 @@ class PromiseRulesTest {
       testbed.step(new Input.Campaign()).persists(promised(new Ballot(0, 9, 1)));
     }
   }
+
+  @Test
+  void aCandidateBelowTheLogGetsAPromiseWithoutBlocks() {
+    var base = new ModelDisk.Base(2, X.get(1).hash(), ReplicaTestbed.FIRST);
+    var testbed = new ReplicaTestbed(3, new ModelDisk(B1, B1, base, X.subList(2, 4), 2, 2, 0));
+    testbed
+        .receive(2, new Message.Prepare(B2, 0))
+        .answers(2, new Message.Promise(B2, testbed.replica.acceptorState(), List.of()));
+  }
+
+  @Test
+  void aNackOfAnotherBallotOrALaterEpochEndsNoCampaign() {
+    ReplicaTestbed testbed = new ReplicaTestbed(1, disk(B2, X, 0));
+    testbed.campaign();
+    testbed.receive(2, new Message.Nack(B1, B2)).changesNothing();
+    Ballot own = testbed.replica.candidateBallot();
+    testbed.receive(2, new Message.Nack(own, new Ballot(1, 9, 2))).changesNothing();
+    assertThat(testbed.replica.nextBallot()).isEqualTo(new Ballot(0, own.round() + 1, 1));
+  }
 }

@@ -129,4 +129,34 @@ class RememberedStateTest {
         .isEqualTo(replica.staleReason(longer, SECOND, started))
         .isEqualTo(stale ? "its accepted block 4, here is 2" : "");
   }
+
+  @Test
+  void anUnconfirmedNodeExchangesHeartbeatsButCannotVote() {
+    ReplicaTestbed testbed = new ReplicaTestbed(3, ModelDisk.EMPTY);
+    AcceptorState empty = stateOf(ModelDisk.EMPTY);
+    testbed
+        .step(new Input.DirectoryConfirmed(false))
+        .receive(1, new Message.Heartbeat(0, 0, B1, B1, true, 0))
+        .answers(1, new Message.HeartbeatResponse(0, 0, empty, Ballot.ZERO, false, false));
+    testbed.receive(1, new Message.HeartbeatResponse(0, 0, empty, B1, true, true));
+    assertThat(testbed.replica.isConnected(1)).isTrue();
+  }
+
+  @Test
+  void aSyncUnderThePromisedBallotMayShortenTheChain() {
+    RememberedState before = remembered(stateOf(new ModelDisk(B2, B1, X, 1)));
+    AcceptorState halfSynced = stateOf(new ModelDisk(B2, B1, X.subList(0, 2), 1));
+    assertThat(before.staleReason(FIRST, halfSynced, false, false)).isEmpty();
+    assertThat(before.merge(new Message.Accepted(B2, 2, X.get(1).hash())))
+        .isEqualTo(new RememberedState(FIRST, B2, B2, 2, 1));
+  }
+
+  @Test
+  void anOldCopyStaysStaleAfterItHasCaughtUp() {
+    ModelDisk current = disk(B1, X, 4);
+    var started = disk(B1, X.subList(0, 2), 2).persistedState(ReplicaTestbed.FIRST).summary();
+    Replica replica = new ReplicaTestbed(3, current).replica;
+    assertThat(replica.staleReason(remembered(stateOf(current)), SECOND, started))
+        .isEqualTo("its decided block 4, here is 2");
+  }
 }

@@ -218,4 +218,19 @@ class SyncRulesTest {
         .reports();
     new ReplicaTestbed(3, new ModelDisk(B1, B1, null, X, 2, 2, 0)).receive(2, sync).conflicts();
   }
+
+  @Test
+  void theIdOfAnEarlierRecoveryDoesNotBlockASync() {
+    new ReplicaTestbed(3, disk(B2, X.subList(0, 1), 0))
+        .receive(2, new Message.Sync(B2, 0, Hash.ZERO, X, true, 0, 7))
+        .answers(2, new Message.Accepted(B2, 4, X.get(3).hash()));
+  }
+
+  @Test
+  void aPartBelowTheLearnedBlocksIsAcknowledgedAtItsEnd() {
+    ReplicaTestbed testbed = new ReplicaTestbed(3, disk(B1, X, 3));
+    testbed
+        .receive(2, new Message.Sync(B2, 0, Hash.ZERO, X.subList(0, 1), false, 1, 0))
+        .answers(2, new Message.SyncRequest(B2, testbed.replica.acceptorState(), 1, 0));
+  }
 }

@@ -131,7 +131,17 @@ final class FeedCheckTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"7", "[7]", "[[0]]", "[[0 :event 1]]", "[[1 :progress 1]]", "[[0 :progress nil]]"})
+      strings = {
+        "7",
+        "[7]",
+        "[[0]]",
+        "[[0 :event 1]]",
+        "[[1 :progress 1]]",
+        "[[0 :progress nil]]",
+        "[[0 7 1]]",
+        "[[0 :progress 1 0 10]]",
+        "[[-1 :progress 1]]"
+      })
   void rejectsMalformedMessages(String messages) {
     call("receive", "{:stream 1 :from [1]}", messages);
     assertThatThrownBy(this::anomalies).isInstanceOf(BadHistoryException.class);
@@ -183,5 +193,31 @@ final class FeedCheckTest {
   void theHighestProgressCounts(String messages) {
     call("receive", "{:stream 1 :from [1]}", messages);
     assertThat(new FeedCheck().check(null, History.of(ops).ops())).isPresent();
+  }
+
+  @Test
+  void rejectsAChangeThatIsNotAMap() {
+    call("change", "7", "{:revision 4}");
+    assertThatThrownBy(this::anomalies).isInstanceOf(BadHistoryException.class);
+  }
+
+  @Test
+  void operationsWithoutAnEffectAreIgnored() {
+    ops.clear();
+    ops.add(Op.nemesis("kill", "n1", 0));
+    ops.add(begin("revision", "nil").info("timeout", ops.size()));
+    ops.add(begin("revision", "nil").fail("rejected", ops.size()));
+    call("change", "{:key 0 :value nil}", "{:revision nil}");
+    call("final-receive", "{:stream 1 :from [1]}", "[]");
+    assertThat(anomalies()).isEmpty();
+  }
+
+  @Test
+  void progressPastATimedOutWriteIsEarlyOnceAnotherWatchDeliversIt() {
+    ops.add(begin("change", "{:key 0 :value 40}").info("timeout", 9));
+    call("final-receive", "{:stream 1 :from [4]}", "[[0 :progress 4]]");
+    assertThat(anomalies()).isEmpty();
+    receive("receive", 4, "4");
+    assertThat(anomalies()).isEqualTo("early progress");
   }
 }

@@ -330,4 +330,75 @@ class CrashJudgeTest {
     CrashEvidence loss = crash(stage, CrashKind.UNSYNCED_LOST, "log", LOST).explainedBy(unseen);
     assertThat(RunFinding.verdict(judged(loss), true)).isEqualTo(verdict);
   }
+
+  @Test
+  void onlyAProofOfTheSameFailureReplacesARecordedOne() {
+    CrashEvidence state = crash("log", exits("bye"));
+    var unseen =
+        new CrashExplanation(false, 1, 1, "", false, List.of(), List.of(), Optional.of("no perl"));
+    assertThat(judged(recorded(state), state)).hasSize(1);
+    assertThat(judged(recorded(state), recorded(state))).hasSize(1);
+    assertThat(
+            List.of(
+                state.explainedBy(unseen),
+                failed(CallKind.APPEND, false, exits("bye")),
+                crash("log", exits("torn")),
+                crash("log", new CrashSymptom(SymptomKind.EXITS, "bye", 0, Optional.of(139)))))
+        .allSatisfy(other -> assertThat(judged(recorded(state), other)).hasSize(2));
+  }
+
+  @Test
+  void symptomsAreComparedByKindExceptForTheNumberOfTheStart() {
+    CrashSymptom later = new CrashSymptom(SymptomKind.EXITS_AFTER_RECOVERY, "", 0, Optional.of(1));
+    assertThat(judged(crash("log", exits("")), crash("meta", later))).hasSize(1);
+    assertThat(judged(crash("log", exits("")), crash("meta", LOST))).hasSize(2);
+  }
+
+  @Test
+  void aKillExplainsNoOtherKindOfFailureInAnotherFile() {
+    CrashEvidence kill = crash(RunStage.WRITING, CrashKind.KILL, "meta", LOST);
+    assertThat(judged(kill, failed(CallKind.APPEND, false, LOST))).hasSize(2);
+    assertThat(judged(kill, crash(RunStage.RECOVERY, CrashKind.KILL, "log", LOST))).hasSize(2);
+    assertThat(
+            judged(
+                crash(RunStage.WRITING, CrashKind.KILL, "meta", exits("torn")),
+                failed(RunStage.WRITING, CallKind.APPEND, "log", false, exits("empty"))))
+        .hasSize(2);
+    assertThat(
+            judged(
+                crash(RunStage.RECOVERY, CrashKind.KILL, "meta", LOST),
+                failed(RunStage.RESTART, CallKind.READ, "log", false, exits(""))))
+        .hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, FSYNC, torn, true",
+    "true, FSYNC, '', true",
+    "false, FSYNC, torn, false",
+    "true, CREATE, torn, false"
+  })
+  void bothErrorsMustBeIgnoredErrorsOfWriting(
+      boolean ignored, CallKind call, String reason, boolean same) {
+    CrashEvidence append =
+        failed(
+            RunStage.WRITING,
+            CallKind.APPEND,
+            "log",
+            true,
+            new CrashSymptom(SymptomKind.EXITS, "torn", 0, Optional.of(139)));
+    CrashEvidence other = failed(RunStage.WRITING, call, "meta", ignored, exits(reason));
+    assertThat(CrashJudge.sameCause(append, other)).isEqualTo(same);
+    assertThat(CrashJudge.sameCause(other, append)).isEqualTo(same);
+  }
+
+  @Test
+  void differentTriggersNeedMoreThanASymptomInCommon() {
+    CrashEvidence start = failed(RunStage.RECOVERY, CallKind.READ, "log", false, LOST);
+    CrashEvidence write = failed(RunStage.WRITING, CallKind.APPEND, "meta", false, LOST);
+    assertThat(CrashJudge.sameCause(start, write)).isFalse();
+    assertThat(CrashJudge.sameCause(write, start)).isFalse();
+    assertThat(CrashJudge.sameCause(crash("log", LOST), start)).isFalse();
+    assertThat(judged(crash("meta", LOST), failed(CallKind.FSYNC, false, LOST))).hasSize(2);
+  }
 }

@@ -212,4 +212,30 @@ final class ExitRulesTest {
         .startsWith("unknown");
     assertThat(new Scenario().peerDown(10, 10).exit(75, 24).verdict()).startsWith("unknown");
   }
+
+  @Test
+  void theContractDecidesAnExitWithoutAPeerAndAnAbort() {
+    Scenario alone = new Scenario().peerDown(10, 20).exit(75, 22);
+    assertThat(alone.declaring("may-exit", "kill").verdict())
+        .contains("allowed exit-under-fault n1");
+    assertThat(alone.declaring("may-exit", "never").verdict())
+        .contains("proved unexplained-exit n1");
+    Scenario aborted = new Scenario().fault(FaultKind.PAUSE, "n1", 10, 15).exit(SIGABRT, 12);
+    assertThat(aborted.declaring("may-exit", "never").verdict())
+        .isEqualTo("invalid; proved fatal-signal n1");
+  }
+
+  @Test
+  void aPeerThatRanToTheEndWasNeverDown() {
+    assertThat(new Scenario().running("n2", 99).exit(1, 201).verdict())
+        .isEqualTo("invalid; proved unexplained-exit n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KILL, n1, -1, 90", "KILL, n2, 12, 12.1", "PARTITION, n1, 12, 12.1"})
+  void aFaultExplainsAnExitUntilItsOwnRestartHasWorked(
+      FaultKind kind, String node, double lastWrite, double at) {
+    assertThat(new Scenario().fault(kind, node, 10, 11).exit(1, 11, lastWrite, at).verdict())
+        .startsWith("unknown; suspected exit-under-fault n1");
+  }
 }

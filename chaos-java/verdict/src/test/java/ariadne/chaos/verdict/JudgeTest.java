@@ -105,4 +105,37 @@ final class JudgeTest {
     RunFinding finding = () -> standing;
     assertThat(finding.affectsVerdict()).isEqualTo(standing == Standing.PROVED);
   }
+
+  @Test
+  void onlyANodeThatStaysDownCoversItsFailedStarts() {
+    Scenario crashed = new Scenario().exit(139, 11, -1, 12);
+    assertThat(crashed.probed("++ ++ ++", "down ++ ++").verdict())
+        .isEqualTo("invalid; proved fails-to-start n1");
+    assertThat(new Scenario().exit(1, 11, -1, 12).probed("++ ++ ++", "busy ++ ++").verdict())
+        .startsWith("invalid; proved unexplained-exit n1");
+  }
+
+  @Test
+  void aBrokenLabNeverPasses() {
+    assertThat(new Scenario().on(new HostState(1, 2, 0, "", true)).verdict()).isEqualTo("unknown");
+  }
+
+  @Test
+  void clockSkewAndUnseenSyncsWeakenOnlyAProof() {
+    Scenario skewed =
+        new Scenario().declaring("may-break", "clock").fault(FaultKind.CLOCK, "n1", 10, 11);
+    assertThat(skewed.exit(137, 50).verdict()).isEqualTo("unknown; suspected outside-kill n1");
+    Scenario cut =
+        new Scenario().declaring("may-exit", "power").fault(FaultKind.POWER, "n2", 10, 15);
+    HostState host = new HostState(1, 2, 0, "", false, Optional.of("no perl"));
+    assertThat(cut.exit(1, 12).on(host).verdict()).startsWith("valid; allowed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"139, true", "137, true", "1, false"})
+  void aProofOrASuspicionAffectsTheVerdictOfATest(int exitCode, boolean affects) {
+    EvidenceFile file = new Scenario().diskError(10, 10.5, 12).exit(exitCode, 10.6).file();
+    assertThat(Judge.findings(file.evidence(), file.contract()).getFirst().affectsVerdict())
+        .isEqualTo(affects);
+  }
 }

@@ -140,4 +140,21 @@ final class LossAllowanceTest {
         .isEqualTo(
             new TestFinding.HistoryBasis(file.evidence().history().whole(), Optional.of(1L)));
   }
+
+  @Test
+  void aloneCoversASingleNode() {
+    LossAllowance alone = LossAllowance.parse("all alone");
+    assertThat(alone.forCut(1, 1)).isEqualTo(alone);
+    assertThat(alone.givesUpEverything()).isTrue();
+  }
+
+  @Test
+  void anAllowedAnomalyIsReportedAsItWasFound() {
+    EvidenceFile file = cut("all", "n1").anomaly(Validity.INVALID, 20).file();
+    assertThat(Judge.findings(file.evidence(), file.contract()).getFirst().basis())
+        .isEqualTo(
+            new TestFinding.HistoryBasis(file.evidence().history().whole(), Optional.of(0L)));
+    assertThat(cut("3", "n1").anomaly(Validity.VALID).verdict())
+        .isEqualTo("invalid; allowed invalid-history may-lose=3");
+  }
 }

@@ -3,7 +3,10 @@ package ariadne.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.evidence.NodeActivity;
+import ariadne.chaos.evidence.NodeObservation;
 import ariadne.faults.FaultKind;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -197,5 +200,45 @@ final class RecoveryRulesTest {
     assertThat(windows.lastBlow(evidence.runs()).orElseThrow().kind()).isEqualTo(forRecovery);
     assertThat(windows.ofStall(evidence.runs().getFirst(), Scenario.nanos(99)).getFirst().kind())
         .isEqualTo(forStall);
+  }
+
+  @Test
+  void aRemovedNodeAndOneThatMayLoseEverythingNeedNotRecover() {
+    Scenario removed = new Scenario().fault(FaultKind.MEMBERSHIP, "n1", 10, 11);
+    assertThat(removed.probed("++ ++ ++", "down ++ ++").verdict()).startsWith("valid; allowed");
+    Scenario cut = new Scenario().fault(FaultKind.POWER, "n1", 10, 11).declaring("may-lose", "all");
+    assertThat(cut.probed("++ ++ ++", "-- ++ ++").verdict())
+        .isEqualTo("valid; allowed no-recovery n1 may-lose=all");
+  }
+
+  @Test
+  void theLabsOwnKillDoesNotExplainANodeThatStaysDown() {
+    assertThat(new Scenario().killedByTheLab().probed("++ ++ ++", "down ++ ++").verdict())
+        .isEqualTo("invalid; proved fails-to-start n1");
+  }
+
+  @Test
+  void anOperationThatWasNeverProbedBeforeIsNotExpected() {
+    assertThat(new Scenario().probed("deaf deaf deaf", "-- -- --").verdict()).isEqualTo("valid");
+  }
+
+  @Test
+  void aNodeWithoutAProcessIsDownWhateverElseWasObserved() {
+    var gone = new NodeObservation("n1", 0, false, true, List.of(), new NodeActivity(0.9, 0, ""));
+    var health =
+        new ClusterHealth(new Baseline(List.of()), List.of(gone), List.of(), Contract.NONE);
+    assertThat(health.down()).hasSize(1);
+    assertThat(health.inconclusive()).isEmpty();
+    assertThat(health.stuck()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"++ -- ++, 1", "down -- ++, 0", "busy -- --, 0"})
+  void aRestartIsTriedOnlyIfNoOtherNodeExplainsTheStall(String probes, int restarts) {
+    var recovery = new Scenario().probed("++ ++ ++", probes).file().evidence().recovery();
+    var health =
+        new ClusterHealth(
+            new Baseline(recovery.baseline()), recovery.last(), List.of(), Contract.NONE);
+    assertThat(health.worthRestarting()).hasSize(restarts);
   }
 }

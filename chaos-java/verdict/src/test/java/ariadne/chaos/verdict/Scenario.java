@@ -191,6 +191,11 @@ final class Scenario {
     return this;
   }
 
+  Scenario killedByTheLab() {
+    runs.add(run("n1", -1, 10, 11, RunEnd.KILLED_BY_LAB, Optional.of(137)));
+    return this;
+  }
+
   Scenario restartedByOthers() {
     runs.add(run("n1", -1, 10, 11, RunEnd.RESTARTED_BY_OTHERS, Optional.empty()));
     return this;
