@@ -4,13 +4,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.pitest.bytecode.analysis.ClassTree;
 import org.pitest.mutationtest.ClassMutationResults;
@@ -30,75 +34,32 @@ import org.pitest.plugin.Feature;
 public final class MutantSelection implements MutationInterceptorFactory, MutationInterceptor {
   private static final String MODE = System.getProperty("pit.mode");
   private static final Path RESULTS = Path.of(System.getProperty("pit.results"));
-  private static final List<MutantName> ACCEPTED = accepted();
+  private static final AcceptedMutants ACCEPTED =
+      new AcceptedMutants(read(Path.of(System.getProperty("pit.accepted"))));
+  private static final String DETECTED = "(KILLED|TIMED_OUT|MEMORY_ERROR|NON_VIABLE)";
   private static final Map<MutationIdentifier, String> rows = new TreeMap<>();
-  private static final Set<MutantName> seen = new HashSet<>();
-
-  /** Identifies mutants without a line number. A lambda belongs to the method around it. */
-  private record MutantName(String file, String method, String mutator, String code) {
-    static MutantName of(MutationDetails mutant) {
-      return new MutantName(
-          mutant.getFilename().replace(".java", ""),
-          mutant.getMethod().replaceAll("^lambda\\$|\\$\\d+$", "").replace("<init>", "new"),
-          mutant
-              .getMutator()
-              .replaceAll(".*\\.|Conditionals|Boolean|Object|Method|Vals|Mutator", ""),
-          read(source(mutant)).get(mutant.getLineNumber() - 1).strip());
-    }
-
-    boolean covers(MutantName other) {
-      return file.equals(other.file)
-          && method.equals(other.method)
-          && (mutator.equals("*") || mutator.equals(other.mutator))
-          && other.code.contains(code);
-    }
-
-    @Override
-    public String toString() {
-      return file + "." + method + " " + mutator + " " + code;
-    }
-  }
+  private static final Map<MutationIdentifier, MutantName> names = new HashMap<>();
 
   private final List<String> changes =
       MODE.equals("base") ? read(Path.of(System.getProperty("pit.changes"))) : List.of();
   private final List<String> earlier = MODE.equals("survivors") ? read(RESULTS) : List.of();
   private ClassTree current;
 
-  private static List<MutantName> accepted() {
-    List<MutantName> names = new ArrayList<>();
-    boolean hasReason = false;
-    for (String line : read(Path.of(System.getProperty("pit.accepted")))) {
-      if (line.isBlank() || line.startsWith("#")) {
-        hasReason = !line.isBlank();
-        continue;
-      }
-      String[] words = line.split(" ", 3);
-      String[] place = words[0].split("[.,]");
-      if (!hasReason || place.length < 2) {
-        throw new IllegalArgumentException("expected CLASS.METHOD below a reason: " + line);
-      }
-      for (int i = 1; i < place.length; i++) {
-        names.add(
-            new MutantName(
-                place[0],
-                place[i],
-                words.length > 1 ? words[1] : "*",
-                words.length > 2 ? words[2] : ""));
-      }
-    }
-    return names;
-  }
-
   @Override
   public Collection<MutationDetails> intercept(
       Collection<MutationDetails> mutants, Mutater unused) {
+    List<MutationDetails> useful = mutants.stream().filter(m -> !removesLoopCondition(m)).toList();
+    assignNames(useful);
     List<MutationDetails> selected = new ArrayList<>();
-    for (MutationDetails mutant : mutants) {
-      MutantName name = MutantName.of(mutant);
-      seen.add(name);
-      if (ACCEPTED.stream().anyMatch(entry -> entry.covers(name))) {
+    for (MutationDetails mutant : useful) {
+      MutantName name = names.get(mutant.getId());
+      boolean accepted = ACCEPTED.covers(name);
+      if (ACCEPTED.isEndlessLoop(name) || (accepted && MODE.equals("base"))) {
         setStatus(mutant, "ACCEPTED");
-      } else if (MODE.equals("all") || isInChangedMethod(mutant) || survivedEarlier(name)) {
+      } else if (accepted
+          || MODE.equals("all")
+          || isInChangedMethod(mutant)
+          || survivedEarlier(name)) {
         setStatus(mutant, "NOT_STARTED");
         selected.add(mutant);
       } else {
@@ -108,9 +69,53 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
     return selected;
   }
 
+  private static void assignNames(List<MutationDetails> mutants) {
+    mutants.stream()
+        .sorted(Comparator.comparingInt(MutationDetails::getLineNumber))
+        .collect(Collectors.groupingBy(MutantSelection::nameOf))
+        .forEach(
+            (name, alike) -> {
+              for (int i = 0; i < alike.size(); i++) {
+                names.put(alike.get(i).getId(), alike.size() == 1 ? name : name.numbered(i + 1));
+              }
+            });
+  }
+
+  private static MutantName nameOf(MutationDetails mutant) {
+    return new MutantName(
+        mutant.getFilename().replace(".java", ""),
+        mutant.getMethod().replaceAll("^lambda\\$|\\$\\d+$", "").replace("<init>", "new"),
+        mutant
+            .getMutator()
+            .replaceAll(".*_IF$", "NoJump")
+            .replaceAll(".*_ELSE$", "Jump")
+            .replaceAll(".*\\.|Conditionals|Boolean|Object|Method|Vals|Mutator", ""),
+        read(source(mutant)).get(mutant.getLineNumber() - 1).strip());
+  }
+
+  /** A loop without its only condition throws or runs until the timeout, whatever a test checks. */
+  private boolean removesLoopCondition(MutationDetails mutant) {
+    List<AbstractInsnNode> code = instructions(mutant);
+    int index = mutant.getInstructionIndex();
+    if (mutant.getMutator().endsWith("_IF")
+        && code.get(index) instanceof JumpInsnNode exit
+        && exit.label.getPrevious() instanceof JumpInsnNode repeat
+        && code.indexOf(repeat.label) < index
+        && index < code.indexOf(repeat)) {
+      return code.subList(code.indexOf(repeat.label), code.indexOf(repeat)).stream()
+          .filter(node -> node != exit && node.getOpcode() != Opcodes.GOTO)
+          .noneMatch(node -> node instanceof JumpInsnNode other && other.label == exit.label);
+    }
+    return false;
+  }
+
+  private List<AbstractInsnNode> instructions(MutationDetails mutant) {
+    return current.method(mutant.getId().getLocation()).orElseThrow().instructions();
+  }
+
   private boolean isInChangedMethod(MutationDetails mutant) {
     IntSummaryStatistics lines =
-        current.method(mutant.getId().getLocation()).orElseThrow().instructions().stream()
+        instructions(mutant).stream()
             .filter(LineNumberNode.class::isInstance)
             .mapToInt(node -> ((LineNumberNode) node).line)
             .summaryStatistics();
@@ -128,9 +133,7 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
     String column = "\t" + name + "\t";
     return earlier.stream()
         .anyMatch(
-            row ->
-                row.contains(column)
-                    && !row.matches("(KILLED|TIMED_OUT|MEMORY_ERROR|NOT_SELECTED)\t.*"));
+            row -> row.contains(column) && !row.matches("(" + DETECTED + "|NOT_SELECTED)\t.*"));
   }
 
   private static void setStatus(MutationDetails mutant, String status) {
@@ -138,7 +141,7 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
     rows.put(
         mutant.getId(),
         String.join(
-            "\t", status, MutantName.of(mutant).toString(), place, mutant.getDescription()));
+            "\t", status, names.get(mutant.getId()).toString(), place, mutant.getDescription()));
   }
 
   private static Path source(MutationDetails mutant) {
@@ -180,7 +183,7 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
 
   @Override
   public String description() {
-    return "Omits accepted and unchanged mutants";
+    return "Selects the mutants to run";
   }
 
   /** Writes the rows, and one for each accepted mutant that no longer exists. */
@@ -192,7 +195,14 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
     @Override
     public void handleMutationResult(ClassMutationResults results) {
       for (var result : results.getMutations()) {
-        setStatus(result.getDetails(), result.getStatus().name());
+        String status = result.getStatus().name();
+        if (ACCEPTED.covers(names.get(result.getDetails().getId()))) {
+          status =
+              status
+                  .replaceAll("SURVIVED|NO_COVERAGE", "ACCEPTED")
+                  .replaceAll(DETECTED, "ACCEPTED_BUT_$1");
+        }
+        setStatus(result.getDetails(), status);
         String tests =
             "\t" + result.getNumberOfTestsRun() + "\t" + result.getKillingTest().orElse("");
         rows.merge(result.getDetails().getId(), tests, String::concat);
@@ -203,10 +213,10 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
     @Override
     public void runEnd() {
       List<String> lines = new ArrayList<>(rows.values());
-      for (MutantName entry : ACCEPTED) {
+      for (MutantName entry : ACCEPTED.entries()) {
         if (!MODE.equals("base")
-            && seen.stream().anyMatch(name -> name.file.equals(entry.file))
-            && seen.stream().noneMatch(entry::covers)) {
+            && names.values().stream().anyMatch(name -> name.file().equals(entry.file()))
+            && names.values().stream().noneMatch(entry::covers)) {
           lines.add("STALE\t" + entry + "\t.ci/mutation/accepted\tno such mutant; remove it");
         }
       }
