@@ -71,7 +71,10 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
 
   private static void assignNames(List<MutationDetails> mutants) {
     mutants.stream()
-        .sorted(Comparator.comparingInt(MutationDetails::getLineNumber))
+        .sorted(
+            Comparator.comparingInt(MutationDetails::getLineNumber)
+                .thenComparing(MutationDetails::getMethod)
+                .thenComparingInt(MutationDetails::getInstructionIndex))
         .collect(Collectors.groupingBy(MutantSelection::nameOf))
         .forEach(
             (name, alike) -> {

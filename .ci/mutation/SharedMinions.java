@@ -1,5 +1,7 @@
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,11 +71,19 @@ public final class SharedMinions extends DefaultMutationGrouperFactory {
     public ResetEnvironment make() {
       return next -> {
         forgetClassLoaders();
+        disableMemoryWatchdog();
         if (mutated != null && !mutated.equals(next.getDetails().getClassName())) {
           restore();
         }
         mutated = next.getDetails().getClassName();
       };
+    }
+
+    /** PIT takes a nearly full heap for a detection, even if it holds earlier mutants' garbage. */
+    private static void disableMemoryWatchdog() {
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+          .filter(MemoryPoolMXBean::isUsageThresholdSupported)
+          .forEach(pool -> pool.setUsageThreshold(0));
     }
 
     /** PIT would redefine each class twice, for the sake of tests with their own class loaders. */

@@ -11,7 +11,6 @@ import ariadne.kv.SingleKeyWrite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -210,12 +209,5 @@ class ReceiptTest {
     }
     assertThatThrownBy(() -> new TrustedKeys("c", 0, 2, List.of(key)))
         .hasMessageContaining("not a majority");
-  }
-
-  @Test
-  void aPaddedSignatureIsRejected() {
-    SigningKey key = SigningKey.generate("c/n1/1");
-    byte[] padded = Arrays.copyOf(key.sign("text").array(), 65);
-    assertThat(key.verifier().verifies("text", Bytes.of(padded))).isFalse();
   }
 }

@@ -400,5 +400,7 @@ class CrashJudgeTest {
     assertThat(CrashJudge.sameCause(write, start)).isFalse();
     assertThat(CrashJudge.sameCause(crash("log", LOST), start)).isFalse();
     assertThat(judged(crash("meta", LOST), failed(CallKind.FSYNC, false, LOST))).hasSize(2);
+    assertThat(judged(crash("meta", exits("torn")), failed(CallKind.FSYNC, false, exits("torn"))))
+        .hasSize(1);
   }
 }
