@@ -16,8 +16,11 @@ record TraceText(String message, String source) {
   private static final Pattern FRAME =
       Pattern.compile("\\s++at (?:[^\\s(]++\\(|.*(?:[a-z>\\]]:\\d+:\\d+|<anonymous>))");
   private static final Pattern PYTHON_FRAME = Pattern.compile("File \"([^\"]+)\", line (\\d+)");
+
+  /** C++ programs may name the function between the file and the line. */
   private static final Pattern PLACE =
-      Pattern.compile("(?<![^\\s(])([^\\s(]+?):(\\d+)(?::\\d+)?(?:[)\\s]|:?$)");
+      Pattern.compile("(?<![^\\s(])([^\\s(]+?)(?::~?\\w++\\(\\))?:(\\d+)(?::\\d+)?(?:[)\\s]|:?$)");
+
   private static final Pattern RUST_PLACE = Pattern.compile(" (\\S+):(\\d+):\\d+:?$");
   private static final Pattern RUNTIME =
       Pattern.compile(

@@ -77,6 +77,7 @@ final class StackTracesTest {
             GO.replace("goroutine 7 [running]:", "runtime stack:"),
             "log.go:52: panic: index out of range [0]"),
         Arguments.of("Error: gap %d\n    at [eval]:1:19", "[eval]:1: Error: gap 0"),
+        Arguments.of("gap %d\n\t at ./src/core.cpp:~core():14", "core.cpp:14: gap 0"),
         Arguments.of(NODE, "raft.js:88: TypeError: entry 0 is undefined"),
         Arguments.of(
             "thread 'w' (7) panicked at src/log.rs:3:5:\nno entry %d\nnote: run with",
