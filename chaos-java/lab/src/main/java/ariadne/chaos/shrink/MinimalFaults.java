@@ -30,7 +30,9 @@ public record MinimalFaults(
     if (with == 0 && without == 0) {
       return "The failure did not reproduce in " + of + (of == 1 ? " more test." : " more tests.");
     } else if (kinds.isEmpty()) {
-      return "The test fails without any fault, so the failure does not depend on the faults.";
+      // A replay counts if its anomaly is of the same group, so it may show another bug.
+      return "The test fails without any fault, in the same or a similar way."
+          + " A second bug that needs faults can hide behind that failure.";
     }
     long count = schedule.lines().count();
     String faults = count == 1 ? "this fault" : "these " + count + " faults";
