@@ -6,11 +6,15 @@ import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpContext;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -61,7 +65,7 @@ class ConsoleAccessTest {
     return request;
   }
 
-  private int status(Request request) {
+  private int status(HttpExchange request) {
     ConsoleAccess.Refusal refusal = access.refusal(request);
     return refusal == null ? 200 : refusal.status();
   }
@@ -149,6 +153,28 @@ class ConsoleAccessTest {
     ClusterSecret own = ClusterSecret.readOrCreate(dir.resolve(ConsoleAccess.SECRET_FILE));
     assertThat(status(proven(own, "GET", "/status"))).isEqualTo(200);
     assertThat(status(proven(SECRET, "GET", "/status"))).isEqualTo(401);
+  }
+
+  @Test
+  void aRequestWithoutTlsIsAskedForAProof(@TempDir Path dir) throws Exception {
+    access = new ConsoleAccess(config.withData(dir.resolve("data")).withRestricted(true));
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(status(exchange), -1);
+          }
+        });
+    server.start();
+    try {
+      URI uri = URI.create("http://localhost:" + server.getAddress().getPort() + "/status");
+      var connection = (HttpURLConnection) uri.toURL().openConnection(java.net.Proxy.NO_PROXY);
+      assertThat(connection.getResponseCode()).isEqualTo(401);
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test

@@ -148,7 +148,11 @@ final class StaleReadsTest {
   void otherModelsExcuseNothing(SequentialModel model) {
     read(null, 0);
     assertThat(StaleReads.excused(ops, model, FINAL_NANOS).getLast().type())
-        .isEqualTo(StaleReads.areExcusedIn(model) ? OpType.FAIL : OpType.OK);
+        .isEqualTo(
+            switch (model) {
+              case CAS_REGISTER, SET, REGISTERS_AND_SETS, COUNTER -> OpType.FAIL;
+              default -> OpType.OK;
+            });
   }
 
   private static Object state(String f, Long... updates) {
