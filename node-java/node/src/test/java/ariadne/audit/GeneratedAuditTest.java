@@ -264,13 +264,18 @@ class GeneratedAuditTest {
     assertThat(forced.err()).contains("unproved");
   }
 
-  /** The blocks of a restored cluster, where "-" is missing and "s" has a snapshot after it. */
+  /**
+   * The blocks of a restored cluster, where "-" is missing, "s" has a snapshot after it, and "S" is
+   * missing but has a snapshot after it.
+   */
   private ChainSource restored(String blocks, int fork) throws Exception {
     GeneratedChain chain = new GeneratedChain(seed, blocks.length(), true, fork, 0);
     for (int height = 1; height <= chain.length; height++) {
-      if (blocks.charAt(height - 1) == '-') {
+      char kind = blocks.charAt(height - 1);
+      if (kind == '-' || kind == 'S') {
         chain.blocks.remove(height);
-      } else if (blocks.charAt(height - 1) == 's') {
+      }
+      if (kind == 's' || kind == 'S') {
         chain.bridges.put(height, ForgedState.encode(chain.images.get(height)));
       }
     }
@@ -300,6 +305,12 @@ class GeneratedAuditTest {
     var observer = new ChainReplay.ReplayObserver() {};
     assertThat(ChainReplay.of(restored("sb", 0), 1, null, observer, height -> {}).store())
         .isNotNull();
+  }
+
+  @Test
+  void anUnprovedSnapshotDoesNotStandInForAMissingRestoredState() throws Exception {
+    assertThat(restored("bSb", 0).head().height()).isEqualTo(3);
+    assertThatThrownBy(() -> extend("---s", "bSb", 0)).hasMessageContaining("snapshot is missing");
   }
 
   @Test
