@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,6 +65,7 @@ final class StaleReadsTest {
   void aDuplicateIsNotExcused(OpType outcome) {
     update("add", 1, outcome);
     read(List.of(1L), 0);
+    read(List.of(), 0);
     assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isTrue();
     read(List.of(1L, 1L), 0);
     assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isFalse();
@@ -123,13 +125,13 @@ final class StaleReadsTest {
       SequentialModel model, String f, OpType outcome) {
     update(f, 1, outcome);
     Op read = Op.invoke(9, "read", 7L, null, FINAL_NANOS);
-    ops.add(read);
+    ops.addAll(List.of(Op.nemesis("heal", null, FINAL_NANOS), read));
     Map.of(
             read.ok(state(f, 1L), FINAL_NANOS + 1),
             outcome != OpType.FAIL,
             read.ok(f.equals("add") ? Set.of() : null, FINAL_NANOS + 1),
             outcome != OpType.OK,
-            read.fail("rejected", FINAL_NANOS + 1),
+            read.fail("rejected", FINAL_NANOS),
             false,
             read.info("timed out", FINAL_NANOS + 1),
             false)
@@ -143,16 +145,29 @@ final class StaleReadsTest {
             });
   }
 
+  @Test
+  void theLagHasNotEndedWhileAKeysLatestReadIsStale() {
+    update("write", 1, OpType.OK);
+    read(null, 0);
+    assertThat(StaleReads.haveEnded(ops, SequentialModel.CAS_REGISTER, FINAL_NANOS)).isFalse();
+    read(1L, FINAL_NANOS);
+    assertThat(StaleReads.haveEnded(ops, SequentialModel.CAS_REGISTER, FINAL_NANOS)).isTrue();
+  }
+
   @ParameterizedTest
   @EnumSource(SequentialModel.class)
   void otherModelsExcuseNothing(SequentialModel model) {
-    read(null, 0);
-    assertThat(StaleReads.excused(ops, model, FINAL_NANOS).getLast().type())
-        .isEqualTo(
-            switch (model) {
-              case CAS_REGISTER, SET, REGISTERS_AND_SETS, COUNTER -> OpType.FAIL;
-              default -> OpType.OK;
-            });
+    update("write", 1, OpType.OK);
+    read(1L, 0);
+    boolean isExcused =
+        switch (model) {
+          case CAS_REGISTER, SET, REGISTERS_AND_SETS, COUNTER -> true;
+          default -> false;
+        };
+    assertThat(StaleReads.areExcusedIn(model)).isEqualTo(isExcused);
+    Op read = StaleReads.excused(ops, model, FINAL_NANOS).getLast();
+    assertThat(read.type()).isEqualTo(isExcused ? OpType.FAIL : OpType.OK);
+    assertThat(read.value()).isEqualTo(isExcused ? null : 1L);
   }
 
   private static Object state(String f, Long... updates) {

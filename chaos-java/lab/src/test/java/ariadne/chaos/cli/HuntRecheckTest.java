@@ -37,6 +37,11 @@ final class HuntRecheckTest {
   private static final String ROUND = "clusters/1/register-mykv/20261231T190120.283";
   private static final String CUT = "{:kind :partition}";
   private static final String IDLE = "{:kind :partition :words \"n1\" :not-real \"leaked\"}";
+  private static final String KILL = "{:kind :kill}";
+  private static final String IDLE_KILL = IDLE.replace("partition", "kill");
+  private static final String STALE = "wrong answers: stale state";
+  private static final String LOST = "wrong answers: lost writes";
+  private static final String CRASH = "fatal-signal";
   private static final String CUTS = ":nemesis [" + CUT.repeat(9) + "]";
   private static final String TWO_CUTS = "1.000 cut n1-n2 for 1.000\\n3.000 cut n1-n3 for 9.000\\n";
 
@@ -46,14 +51,19 @@ final class HuntRecheckTest {
           Map.entry("pass", ":valid? true " + CUTS),
           Map.entry("unknown", ":valid? :unknown :why \"unavailable\" " + CUTS),
           Map.entry("no-fault", ":valid? true"),
-          Map.entry("one-cut", ":valid? true :nemesis [" + CUT + "]"),
-          Map.entry("two-cuts", ":valid? true :nemesis [" + CUT + CUT + "]"),
-          Map.entry("one-idle", ":valid? true :nemesis [" + IDLE + CUT.repeat(9) + "]"),
-          Map.entry("all-idle", ":valid? true :nemesis [" + IDLE.repeat(9) + "]"),
+          Map.entry("one-cut", passed(CUT)),
+          Map.entry("two-cuts", passed(CUT + CUT)),
+          Map.entry("one-idle", passed(IDLE + CUT.repeat(9))),
+          Map.entry("all-idle", passed(IDLE.repeat(9))),
+          Map.entry("cut-and-idle", passed(CUT + IDLE)),
+          Map.entry("cut-and-idle-kill", passed(CUT + IDLE_KILL)),
+          Map.entry("two-cuts-and-kill", passed(CUT + CUT + KILL)),
+          Map.entry("warning", ":warnings [\"n2 was slow\"] " + passed(CUT)),
           Map.entry("no-event", ":valid? true :missed-events [\"fsync\"] " + CUTS),
-          Map.entry("stale", failed("false", "proved", "wrong answers: stale state")),
-          Map.entry("lost", failed("false", "proved", "wrong answers: lost writes")),
-          Map.entry("crash", failed("false", "proved", "fatal-signal")),
+          Map.entry("stale", failed("false", "proved", STALE)),
+          Map.entry("lost", failed("false", "proved", LOST)),
+          Map.entry("crash", failed("false", "proved", CRASH)),
+          Map.entry("crash-and-stale", failed("false", "proved", CRASH, STALE)),
           Map.entry("allowed", failed("false", "allowed", "wrong answers: lost writes, allowed")),
           Map.entry("slow", failed(":unknown", "suspected", "slow-recovery, suspected")));
 
@@ -65,9 +75,17 @@ final class HuntRecheckTest {
   private final List<TestSpec> tests = new ArrayList<>();
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-  private static String failed(String validity, String standing, String group) {
-    return ":valid? %s :findings [{:standing :%s :group \"%s\" :sentence \"It broke.\"}] %s"
-        .formatted(validity, standing, group, CUTS);
+  private static String passed(String faults) {
+    return ":valid? true :nemesis [" + faults + "]";
+  }
+
+  private static String failed(String validity, String standing, String... groups) {
+    StringBuilder findings = new StringBuilder();
+    for (String group : groups) {
+      findings.append(
+          "{:standing :%s :group \"%s\" :sentence \"It broke.\"}".formatted(standing, group));
+    }
+    return ":valid? %s :findings [%s] %s".formatted(validity, findings, CUTS);
   }
 
   @BeforeEach
@@ -124,6 +142,7 @@ final class HuntRecheckTest {
     "unknown unknown pass, NOT_REPRODUCED,    0, 4",
     "stale,                STILL_FAILS,       1, 1",
     "unknown pass lost,    STILL_FAILS,       1, 3",
+    "crash-and-stale,      STILL_FAILS,       1, 1",
     "crash,                FAILS_DIFFERENTLY, 1, 1",
     "pass unknown,         INCONCLUSIVE,      2, 4",
     "slow,                 INCONCLUSIVE,      2, 3",
@@ -165,6 +184,69 @@ final class HuntRecheckTest {
   }
 
   @Test
+  void theOutputNamesEachTryAndWhyOneDidNotCount() throws Exception {
+    recheck(2, "unknown warning stale");
+    assertThat(printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "cause 1 stale read: try 1 of 2",
+            "ignored it had no verdict: unavailable",
+            "n2 was slow",
+            "try 2 of 2",
+            "Still fails, in try 2.");
+  }
+
+  @Test
+  void aStaleReadReproducesALostWrite() throws Exception {
+    journal("failure", 1, ":group \"" + LOST + "\" :symptom \"lost write\"");
+    assertThat(recheck(1, "stale").findings())
+        .extracting(JsonFinding::status)
+        .containsExactly(FindingStatus.STILL_FAILS, FindingStatus.STILL_FAILS);
+  }
+
+  @Test
+  void theTriesTakeTurnsAmongTheStoredFailuresUntilOneIsMinimized() throws Exception {
+    long first = StoredTest.read(hunt.resolve(ROUND)).seed();
+    addFailure(1, "\"partition\" \"kill\"");
+    FileTrees.delete(addFailure(2, "\"partition\""));
+    addFailure(3, "\"partition\"");
+    recheck(4, "pass");
+    assertThat(tests).extracting(TestSpec::seed).containsExactly(first, 3L, 1L, first);
+    minimized(0, 5);
+    recheck(2, "pass");
+    assertThat(tests).extracting(TestSpec::seed).containsExactly(first, first);
+  }
+
+  /** Stores a copy of the recorded failure with another seed. */
+  private Path addFailure(long seed, String kinds) throws IOException {
+    Path copy = Files.createDirectory(hunt.resolve("round-" + seed));
+    PathUtils.copyDirectory(hunt.resolve(ROUND), copy);
+    Path settings = copy.resolve("test.edn");
+    Files.writeString(
+        settings, Files.readString(settings).replaceAll(":seed \\d+", ":seed " + seed));
+    Files.writeString(
+        hunt.resolve("hunt.edn"),
+        "{:event \"failure\" :directory \"round-%d\" :finding 0 :kinds [%s] :group \"%s\"}\n"
+            .formatted(seed, kinds, STALE),
+        StandardOpenOption.APPEND);
+    return copy;
+  }
+
+  @Test
+  void aWholeRoundNeedsHalfOfItsEffectiveFaults() throws Exception {
+    edit("results.edn", ":nemesis\\s+\\[", "$0" + CUT + CUT + IDLE);
+    assertThat(recheck(1, "two-cuts").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "cut-and-idle").verdict()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void eachKindOfFaultIsCountedSeparately() throws Exception {
+    edit("results.edn", ":nemesis\\s+\\[", "$0" + KILL);
+    journal("shrunk", 0, ":of 5 :with 5 :schedule \"" + TWO_CUTS + "4.000 kill n1 for 1.000\\n\"");
+    assertThat(recheck(1, "two-cuts-and-kill").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "two-cuts").verdict()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
   void aMinimizedScheduleNeedsAllItsFaults() throws Exception {
     minimized(0, 5);
     assertThat(recheck(1, "one-cut").verdict()).isEqualTo(Validity.UNKNOWN);
@@ -186,16 +268,17 @@ final class HuntRecheckTest {
 
   @Test
   void aFaultThatNeverHadAnEffectIsNotRequired() throws Exception {
-    edit("results.edn", ":nemesis\\s+\\[", "$0" + IDLE);
+    edit("results.edn", ":nemesis\\s+\\[", "$0" + IDLE + IDLE_KILL);
     minimized(0, 5);
-    assertThat(recheck(1, "one-idle").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "cut-and-idle").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "cut-and-idle-kill").verdict()).isEqualTo(Validity.UNKNOWN);
     assertThat(recheck(1, "all-idle").verdict()).isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
   void aFailoverRoundIsPacedAgain() throws Exception {
     edit("test.edn", "(:options .*?)( --pace \\w+)?\",", "$1 --pace failover\",");
-    assertThat(recheck(1, "no-fault pass").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "no-fault one-idle").verdict()).isEqualTo(Validity.VALID);
     assertThat(tests)
         .hasSize(2)
         .allMatch(it -> it.pace() == FaultPace.FAILOVER && it.pacesFailovers());
@@ -291,18 +374,23 @@ final class HuntRecheckTest {
   void earlierRoundsAreRepeatedUnlessANewClusterHasFailed() throws Exception {
     String first = "{:seed 7 :workload \"set\" :faults {:kill 2}}\n";
     String both = first + "{:seed 8 :workload \"register\" :faults {:partition 2}}\n";
+    String half = both.replace(" 2}", " 1}");
+    Files.writeString(hunt.resolve(ROUND).resolve("rounds.edn"), first);
+    recheck(1, "pass");
+    assertThat(tests.getFirst().rounds()).isOne();
     Files.writeString(hunt.resolve(ROUND).resolve("rounds.edn"), both);
     for (String replayed :
         List.of(
             first,
-            first + first,
+            both.replace("register", "set"),
             both.replace(":kill 2", ""),
-            both.replace(":partition 2", ""),
+            both.replace(":partition 2", "").replace(":kill 2", ":kill 2 :partition 2"),
+            half,
             both)) {
       rounds = replayed;
       assertThat(recheck(1, "pass").verdict())
           .as(replayed)
-          .isEqualTo(replayed.equals(both) ? Validity.VALID : Validity.UNKNOWN);
+          .isEqualTo(List.of(half, both).contains(replayed) ? Validity.VALID : Validity.UNKNOWN);
     }
     assertThat(String.join(" ", tests.getFirst().arguments()))
         .contains("each:set,register,register", "--nemesis partition", "--seed 7 --rounds 3");
