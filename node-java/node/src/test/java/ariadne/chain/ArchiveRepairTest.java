@@ -191,6 +191,7 @@ class ArchiveRepairTest {
 
   @Test
   void theDiskHasWhatTheNodeReportsWhereverTheRetentionStops() throws Exception {
+    long lastOfSecond = open().heightBefore(3);
     disk.damage(THIRD, new byte[0]);
     HistoryArchive archive = open();
     repair(archive);
@@ -198,6 +199,7 @@ class ArchiveRepairTest {
       archive.prune(archive.summary().sizeBytes() - 1);
       assertThat(blocksOnDisk()).isEqualTo(chain.subList((int) absent(archive).size(), BLOCKS));
     }
+    assertThat(absent(archive).size()).as("pruned blocks").isGreaterThan(lastOfSecond);
   }
 
   @Test

@@ -291,6 +291,13 @@ class HistoryCopierTest extends ThreeNodeFixture {
     cluster.ok(clientOf("n1").refetch(1, Long.MAX_VALUE));
     awaitCopy("n1");
     assertThat(gaps("n1")).isEmpty();
+    HeightSet stored = history("n1").stored();
+    Path index = data("n1").resolve("archive.index");
+    cluster.stop("n1");
+    Files.delete(index);
+    cluster.start("n1", 0);
+    cluster.runUntil("the new index", () -> !history("n1").indexing());
+    assertThat(stored.minus(history("n1").stored()).size()).as("lost with the index").isZero();
   }
 
   @Test
