@@ -17,20 +17,30 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that last long, by the client library that most programs have. */
 @Tag("slow")
 class ClientPortTest {
   private static final int LONG_KEY = 1_000_000;
+  private static final String KEEPALIVE_TIMER = "02";
 
   @TempDir static Path dir;
   private static ServedNode node;
@@ -111,6 +121,31 @@ class ClientPortTest {
                 .getHeader()
                 .getRevision())
         .isPositive();
+  }
+
+  /** Without TCP keepalive, the watches of a client whose machine crashed would stay forever. */
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads the kernel's timers from /proc")
+  void theKernelProbesAnIdleConnection() throws Exception {
+    KVGrpc.newBlockingStub(channel).put(put("idle", "1"));
+    // Until the response is acknowledged, the kernel shows the retransmission timer instead.
+    for (int i = 0; i < 100 && !serverTimers().equals(Set.of(KEEPALIVE_TIMER)); i++) {
+      Thread.sleep(50);
+    }
+    assertThat(serverTimers()).containsExactly(KEEPALIVE_TIMER);
+  }
+
+  /** The kinds of timer that are active on the server's side of its established connections. */
+  private static Set<String> serverTimers() throws IOException {
+    int port = URI.create("//" + node.address).getPort();
+    Pattern connection = Pattern.compile(": \\w+:%04X \\S+ 01 \\S+ (\\w+):".formatted(port));
+    Set<String> timers = new HashSet<>();
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      if (Files.exists(table)) {
+        connection.matcher(Files.readString(table)).results().forEach(m -> timers.add(m.group(1)));
+      }
+    }
+    return timers;
   }
 
   /** Such as the tokens of proxies between a client and its server. */
