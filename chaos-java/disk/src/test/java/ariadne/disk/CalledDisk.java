@@ -141,6 +141,11 @@ class CalledDisk implements TestedDisk {
   }
 
   @Override
+  public void syncFileSystem() throws IOException {
+    disk.forceAll();
+  }
+
+  @Override
   public CutReport cut(CutKind kind) throws IOException {
     return disk.cut(kind);
   }

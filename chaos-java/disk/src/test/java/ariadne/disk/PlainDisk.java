@@ -562,6 +562,11 @@ final class PlainDisk {
 
   void sync() {
     files().forEach(file -> file.lost.clear());
+    syncFileSystem();
+  }
+
+  /** Models {@code syncfs}, which does not write the blocks that a failed fsync has dropped. */
+  void syncFileSystem() {
     files().forEach(PlainFile::writeBack);
     commit();
   }

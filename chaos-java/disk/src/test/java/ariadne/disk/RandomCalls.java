@@ -67,6 +67,10 @@ final class RandomCalls {
       changeNames(folder, name, file);
     } else if (kind < 78) {
       setMode(file);
+    } else if (kind < 80 && !disk.isMounted() && !disk.isReal()) {
+      plain.syncFileSystem();
+      disk.syncFileSystem();
+      lastWrite = null;
     } else if (kind < 93) {
       force(random.nextInt(3) == 0 ? folder : file, random.nextBoolean());
     } else if (kind < 94 && !disk.isMounted() && !disk.isReal()) {

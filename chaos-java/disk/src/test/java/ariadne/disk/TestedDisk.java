@@ -57,6 +57,11 @@ interface TestedDisk {
 
   void sync() throws IOException;
 
+  /** Calls {@code syncfs}. Java cannot make that call through the kernel. */
+  default void syncFileSystem() throws IOException {
+    throw new UnsupportedOperationException("syncfs");
+  }
+
   void passTime(int seconds) throws IOException;
 
   CutReport cut(CutKind kind) throws IOException;
