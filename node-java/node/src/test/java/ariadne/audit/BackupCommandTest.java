@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ class BackupCommandTest {
   @TempDir private Path dir;
   private Path backups;
   private Path latest;
+  private boolean sharesBlocks = true;
 
   @BeforeEach
   void nameTheFiles() {
@@ -53,8 +55,10 @@ class BackupCommandTest {
   }
 
   private String backUp(int code, Path source, String... options) {
-    List<String> words =
-        new ArrayList<>(List.of("chain", "backup", "--share-blocks", "" + backups, "" + source));
+    List<String> words = new ArrayList<>(List.of("chain", "backup", "" + backups, "" + source));
+    if (sharesBlocks) {
+      words.add("--share-blocks");
+    }
     words.addAll(List.of(options));
     if (words.stream().noneMatch(word -> word.startsWith("--min-free-bytes"))) {
       words.add("--min-free-bytes=0");
@@ -125,6 +129,7 @@ class BackupCommandTest {
     assertThat(backUp(1, forged)).contains("key k0 is 999");
     backUp(1, forged);
     assertThat(heights("kept")).containsExactly(5L);
+    assertThat(heights("suspect")).containsExactly(9L);
   }
 
   @ParameterizedTest
@@ -132,7 +137,8 @@ class BackupCommandTest {
   void anotherClusterMustBeAnnounced(String announcement, int code) throws Exception {
     backUp(0, chain(5, 0));
     Files.createFile(backups.resolve(announcement));
-    backUp(code, Path.of(getClass().getResource("export-1").toURI()), "--keep=1");
+    String warnings = backUp(code, Path.of(getClass().getResource("export-1").toURI()), "--keep=1");
+    assertThat(warnings.contains("was replaced by")).as(warnings).isEqualTo(code == 1);
     assertThat(heights("chain")).containsExactly(5L, 3L);
   }
 
@@ -159,7 +165,7 @@ class BackupCommandTest {
   @Test
   void aWeekNeedsAboutTwiceTheHistory() throws Exception {
     for (int day = 1; day <= 9; day++) {
-      backUp(0, chain(200 + day, 0));
+      assertThat(backUp(0, chain(200 + day, 0))).isEmpty();
     }
     assertThat(heights("chain")).containsExactly(203L, 204L, 205L, 206L, 207L, 208L, 209L);
     assertThat(latest).hasSameBinaryContentAs(dir.resolve("source"));
@@ -222,12 +228,29 @@ class BackupCommandTest {
   }
 
   private void failComparison(GeneratedChain chain) throws Exception {
+    failComparison(chain, Instant.now());
+  }
+
+  private void failComparison(GeneratedChain chain, Instant now) throws Exception {
     ChainSource source =
         new OutOfMemorySource(new ExportedChain(chain.export(dir.resolve("source"))));
+    List<String> warnings = new ArrayList<>();
     try (BackupDirectory directory = new BackupDirectory(backups, 0L)) {
-      BackupRun run = new BackupRun(directory, source, Instant.now(), warning -> {}, height -> {});
+      BackupRun run = new BackupRun(directory, source, now, warnings::add, height -> {});
       assertThatThrownBy(() -> run.run(false)).hasMessage("injected");
     }
+    assertThat(warnings).last().asString().contains("keys were not checked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, is damaged:", "1, and can't be compared"})
+  void aDamagedUncheckedBackupRaisesOneAlarm(int damaged, String reason) throws Exception {
+    failComparison(chain(6, 0));
+    failComparison(chain(9, 0));
+    flip(files("chain").get(damaged));
+    backUp(1, chain(12, 0));
+    assertThat(backups.resolve("ALARM")).content().contains(reason).containsOnlyOnce("is damaged");
+    assertThat(files("unchecked")).isEmpty();
   }
 
   @Test
@@ -284,6 +307,79 @@ class BackupCommandTest {
     Files.move(files("chain").getFirst(), backups.resolve("year-end"));
     backUp(0, chain(9, 0), "--keep=1");
     assertThat(heights("year-end")).containsExactly(3L);
+  }
+
+  @Test
+  void aDamagedBackupKeepsAllBlockFilesButAnotherFileDoesNot() throws Exception {
+    backUp(0, chain(3, 0));
+    backUp(0, chain(6, 0));
+    List<Path> blocks = files("/blocks/.*");
+    Path damaged = Files.writeString(backups.resolve("old.chain"), "no header");
+    assertThat(backUp(0, chain(9, 0), "--keep=1")).contains("all block files are kept");
+    assertThat(files("/blocks/.*")).isNotEmpty().isEqualTo(blocks);
+    Files.move(damaged, backups.resolve("notes"));
+    assertThat(backUp(0, chain(12, 0), "--keep=1")).isEmpty();
+    assertThat(files("/blocks/.*")).isEmpty();
+  }
+
+  @Test
+  void sharingIsOptionalAndLeavesADamagedBackupUnchanged() throws Exception {
+    sharesBlocks = false;
+    for (int length : List.of(3, 6, 9)) {
+      backUp(0, chain(length, 0));
+    }
+    assertThat(backups.resolve("blocks")).doesNotExist();
+    Path oldest = files("chain").getFirst();
+    flip(oldest);
+    byte[] damaged = Files.readAllBytes(oldest);
+    sharesBlocks = true;
+    assertThat(backUp(0, chain(12, 0))).contains("was left as it is");
+    assertThat(oldest).hasBinaryContent(damaged);
+  }
+
+  @Test
+  void newFilesKeepThePermissionsOfTheLastBackup() throws Exception {
+    backUp(0, chain(3, 0));
+    Files.setPosixFilePermissions(latest, PosixFilePermissions.fromString("rw-r-----"));
+    backUp(0, chain(6, 0));
+    assertThat(files("(chain|/blocks/.*)"))
+        .hasSize(3)
+        .map(file -> PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .containsOnly("rw-r-----");
+  }
+
+  @Test
+  void aRemovedBackupGivesAWarningAndNoAlarm() throws Exception {
+    failComparison(chain(3, 0), Instant.EPOCH); // So the next backup does not reuse its name.
+    Files.delete(files("chain").getFirst());
+    assertThat(backUp(0, chain(6, 0))).contains("was removed");
+  }
+
+  @Test
+  void anAlarmKeepsTheNewestBackupThatStillExists() throws Exception {
+    backUp(0, chain(3, 0));
+    failComparison(chain(5, 0), Instant.EPOCH);
+    for (Path file : files("-1970.*")) {
+      Files.delete(file);
+    }
+    GeneratedChain forged = chain(9, 0);
+    forged.copies.add(forged.copy("n2", 7, ForgedState.with(forged.images.get(7), "k0", "999")));
+    backUp(1, forged);
+    assertThat(heights("kept")).containsExactly(3L);
+  }
+
+  @Test
+  void theFirstBackupAfterAnAlarmIsSuspectEvenIfThatRunWroteNone() throws Exception {
+    backUp(0, chain(5, 0));
+    assertThat(backUp(1, chain(3, 0), "--min-free-bytes=" + Long.MAX_VALUE)).contains("no room");
+    backUp(1, chain(6, 0));
+    assertThat(heights("suspect")).containsExactly(6L);
+  }
+
+  @Test
+  void theFirstBackupNeedsRoomToo() throws Exception {
+    assertThat(backUp(1, chain(3, 0), "--min-free-bytes=" + Long.MAX_VALUE)).contains("no room");
+    assertThat(files("chain")).isEmpty();
   }
 
   @Test

@@ -42,6 +42,7 @@ final class HuntRecheckTest {
   private static final String STALE = "wrong answers: stale state";
   private static final String LOST = "wrong answers: lost writes";
   private static final String CRASH = "fatal-signal";
+  private static final String PARTIAL = "class=\"verdict partial\"";
   private static final String CUTS = ":nemesis [" + CUT.repeat(9) + "]";
   private static final String TWO_CUTS = "1.000 cut n1-n2 for 1.000\\n3.000 cut n1-n3 for 9.000\\n";
 
@@ -168,6 +169,28 @@ final class HuntRecheckTest {
             "cause 1: stale read");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "stale,   failed,  '1 failing, 0 not reproduced, 0 inconclusive.', 'Still fails, in try 1. '",
+    "pass,    passed,  '0 failing, 1 not reproduced, 0 inconclusive.', Not reproduced in 2 tries.",
+    "unknown, unknown, '0 failing, 0 not reproduced, 1 inconclusive.', 'Inconclusive in try 1: '"
+  })
+  void thePageAndTheSummaryAgreeWithTheReplays(
+      String script, String standing, String counts, String outcome) throws Exception {
+    JsonResult result = recheck(2, script);
+    assertThat(result.summary()).endsWith(counts);
+    assertThat(result.findings().getFirst().description())
+        .startsWith(outcome)
+        .doesNotContain("..", "0 rechecks");
+    assertThat(result.findings().getFirst().description().contains("weak evidence"))
+        .isEqualTo(script.equals("pass"));
+    assertThat(page()).contains("standing " + standing + "\">", "<dd>new schedules");
+  }
+
+  private String page() throws IOException {
+    return Files.readString(hunt.resolve("recheck/index.html"));
+  }
+
   @Test
   void theStoredRoundRunsAgainstTodaysProgram() throws Exception {
     recheck(1, "pass");
@@ -251,7 +274,9 @@ final class HuntRecheckTest {
     minimized(0, 5);
     assertThat(recheck(1, "one-cut").verdict()).isEqualTo(Validity.UNKNOWN);
     assertThat(recheck(1, "two-cuts").findings().getFirst().description())
-        .contains("Not reproduced in 1 try.", "5 of 5 replays");
+        .contains("Not reproduced in 1 try.", "5 of 5 replays")
+        .doesNotContain("weak evidence");
+    assertThat(page()).contains("1.000 cut n1-n2");
     assertThat(Path.of(tests.getFirst().schedule())).content().contains("1.000 cut n1-n2");
   }
 
@@ -288,12 +313,15 @@ final class HuntRecheckTest {
   void onlyAConfirmedSuspicionIsReplayed() throws Exception {
     journal("suspicion", 1, ":group \"slow-recovery, suspected\" :symptom \"slow\"");
     assertThat(recheck(1, "pass").findings()).hasSize(1);
+    assertThat(page()).contains("<dd>1 unconfirmed or allowed finding;");
     minimized(1, 5);
     JsonResult result = recheck(1, "slow");
     assertThat(result.findings())
         .extracting(JsonFinding::status)
         .containsExactly(FindingStatus.STILL_FAILS, FindingStatus.INCONCLUSIVE);
     assertThat(result.verdict()).isEqualTo(Validity.INVALID);
+    assertThat(result.summary()).startsWith("1 of 2 causes still fails ");
+    assertThat(recheck(1, "crash").summary()).startsWith("2 of 2 causes still fail ");
   }
 
   @Test
@@ -317,10 +345,12 @@ final class HuntRecheckTest {
   @Test
   void aPassIsWeakEvidenceUntilAReplayHasFailed() throws Exception {
     assertThat(recheck(1, "pass").findings().getFirst().description()).contains("weak evidence");
+    assertThat(page()).contains(PARTIAL);
     recheck(1, "stale");
     assertThat(recheck(1, "pass").findings().getFirst().description())
         .contains("in 1 recheck")
         .doesNotContain("weak evidence");
+    assertThat(page()).doesNotContain(PARTIAL);
   }
 
   @Test
@@ -364,9 +394,19 @@ final class HuntRecheckTest {
   void aHuntWithoutCausesPassesOnlyIfItJudgedARound() throws Exception {
     Path journal = Files.writeString(hunt.resolve("hunt.edn"), "{:event \"begin\"}\n");
     assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(page()).contains("has judged no round");
     Files.writeString(journal, "{:event \"round\" :valid? :unknown}\n");
     assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
     Files.writeString(journal, "{:event \"round\" :valid? true}\n");
+    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
+    assertThat(page()).contains("has found no cause", PARTIAL);
+  }
+
+  @Test
+  void aCauseIsRecheckedEvenIfNoRoundHadAVerdict() throws Exception {
+    Path journal = hunt.resolve("hunt.edn");
+    Files.writeString(
+        journal, Files.readString(journal).replace(":valid? false", ":valid? :unknown"));
     assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
   }
 
