@@ -18,8 +18,7 @@ permissions:
   contents: read
 
 jobs:
-  # A change is one job, and one more for each long step that covers it. The other tiers get a job
-  # for each step. Knossos always gets one.
+  # A change is one job, and the other tiers get a job for each step. Knossos always gets one.
   plan:
     runs-on: ubuntu-24.04
     outputs:
@@ -38,7 +37,7 @@ jobs:
           if [[ -n $TIER ]]; then
             jobs=$(.ci/run --list "--$TIER" | cut -d ' ' -f 1)
           elif git cat-file -e "$BASE^{commit}"; then
-            jobs=$(echo "--base $BASE" && .ci/run --list --longer --base "$BASE" | cut -d ' ' -f 1)
+            jobs="--base $BASE"
           fi
           jobs=$(jq -cRn '[inputs] - ["knossos"] + ["knossos"]' <<<"${jobs:-}")
           echo "jobs=$jobs" >>"$GITHUB_OUTPUT"

@@ -14,15 +14,21 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** All Java is formatted by google-java-format. With {@code -Dformat} this formats it. */
+/**
+ * All Java is formatted by google-java-format. With {@code -Dformat} this formats it. {@code
+ * -Dformat.only=FILE} limits the test to the paths that the file lists, one per line.
+ */
 final class FormatTest {
   private static final Formatter FORMATTER = new Formatter();
 
   @Test
   void allJavaIsFormatted() throws IOException {
     ProjectSources sources = ProjectSources.find();
+    String list = System.getProperty("format.only");
+    List<String> only = list == null ? null : Files.readAllLines(Path.of(list));
     List<String> offenders =
         sources.java().parallelStream()
+            .filter(file -> only == null || only.contains(sources.name(file)))
             .filter(file -> !isFormatted(file))
             .map(sources::name)
             .toList();
