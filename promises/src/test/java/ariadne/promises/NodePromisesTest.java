@@ -2,6 +2,7 @@ package ariadne.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.command.ChildJvm;
 import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.settings.ClusterFile;
@@ -51,7 +52,7 @@ final class NodePromisesTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName(),

@@ -1,5 +1,6 @@
 package ariadne.bench.peer;
 
+import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import java.io.File;
 import java.io.IOException;
@@ -91,7 +92,7 @@ public record ClusterSetup(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heap,
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-XX:+ExitOnOutOfMemoryError"));
     if (flightRecording) {
       command.add("-XX:StartFlightRecording=settings=profile,filename=" + dir.resolve("%p.jfr"));

@@ -2,6 +2,7 @@ package ariadne.databases;
 
 import ariadne.chaos.lab.NodeCommand;
 import ariadne.command.BadInput;
+import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class NodeLaunchers {
       List.of(
           "-Xmx192m",
           "-Xss512k",
-          "-XX:+UseSerialGC",
+          ChildJvm.collectorOption(),
           "-XX:TieredStopAtLevel=1",
           "-XX:+ExitOnOutOfMemoryError");
 
@@ -115,7 +116,8 @@ final class NodeLaunchers {
    * @return the exit code: 0 if it caught all, 1 if it missed some
    */
   static int runSimulator(List<String> names) throws IOException, InterruptedException {
-    List<String> options = new ArrayList<>(List.of("-Xmx1500m", "-XX:+UseSerialGC"));
+    List<String> options = new ArrayList<>(List.of("-Xmx1500m", ChildJvm.collectorOption()));
+    options.add(ChildJvm.DISTINCT_EXIT_OPTION);
     // The launcher passes this option to JVMs that know it. Without it they warn about protobuf.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> option.startsWith("--sun-misc-unsafe-memory-access="))
@@ -129,7 +131,7 @@ final class NodeLaunchers {
             "--jobs",
             Integer.toString(Runtime.getRuntime().availableProcessors()));
     command.addAll(names);
-    return new ProcessBuilder(command).inheritIO().start().waitFor();
+    return ChildJvm.exitCode(new ProcessBuilder(command).inheritIO().start().waitFor());
   }
 
   /** All mutants by name. */

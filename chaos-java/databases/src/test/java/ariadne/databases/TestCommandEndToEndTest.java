@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
+import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -233,7 +234,7 @@ final class TestCommandEndToEndTest {
                 "--default-signal=INT", // A build in the background of a shell ignores it.
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-Dariadne.home=" + HOME,
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -55,10 +55,11 @@ public final class DiskProcess implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add(
         "-Xms64m"); // Else the garbage of writes fills a heap sized by the machine's memory.
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
+    command.addAll(List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError"));
     // A lab that saves the work of the optimizing compiler wants that for its disks, too.
+    // The lab has the serial collector only if the environment chooses no other.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(it -> it.startsWith("-XX:TieredStopAtLevel="))
+        .filter(it -> it.startsWith("-XX:TieredStopAtLevel=") || it.equals("-XX:+UseSerialGC"))
         .forEach(command::add);
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(DiskServer.class.getName(), mount.toString()));

@@ -5,6 +5,7 @@ import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
+import ariadne.command.ChildJvm;
 import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.kv.Bytes;
@@ -82,7 +83,7 @@ public final class NodeProcesses implements AutoCloseable {
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx256m",
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-XX:TieredStopAtLevel=1",
                 "-Xshare:auto",
                 "-cp",

@@ -6,6 +6,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.command.BadInput;
+import ariadne.command.ChildJvm;
 import ariadne.command.FileTrees;
 import ariadne.command.FreePorts;
 import ariadne.command.Launcher;
@@ -44,6 +45,7 @@ final class DependencyRulesTest {
   private static final Set<String> FOR_ALL =
       Set.of(
           BadInput.class.getName(),
+          ChildJvm.class.getName(),
           FileTrees.class.getName(),
           FreePorts.class.getName(),
           Launcher.class.getName(),

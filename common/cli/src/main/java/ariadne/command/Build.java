@@ -109,7 +109,8 @@ record Build(Path home, List<String> modules, boolean isTerminal) {
   private int runMaven(Path log) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command());
     // Such a short run spends most of its time on optimising itself.
-    String options = builder.environment().getOrDefault("MAVEN_OPTS", "-XX:+UseSerialGC");
+    String options =
+        builder.environment().getOrDefault("MAVEN_OPTS", System.getProperty("collector", ""));
     builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 " + options);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.redirectInput(new File("/dev/null"));
@@ -194,6 +195,7 @@ record Build(Path home, List<String> modules, boolean isTerminal) {
     classes.delete();
     ProcessBuilder writer = new ProcessBuilder(home + "/ariadne", command);
     writer.environment().put("ARIADNE_NO_BUILD", "yes");
+    writer.environment().remove("ARIADNE_HEAP"); // A wrong value would leave an empty archive.
     writer
         .redirectErrorStream(true)
         .redirectOutput(home.resolve("target/class-archive.log").toFile());

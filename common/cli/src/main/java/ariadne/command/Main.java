@@ -47,7 +47,18 @@ public final class Main {
     // By name, since some commands run without Log4j.
     System.getProperties()
         .putIfAbsent("log4j2.configurationFactory", "ariadne.command.LogConfigurationFactory");
-    System.exit(run(args));
+    int notDone = Integer.getInteger(ChildJvm.NOT_DONE_PROPERTY, NOT_DONE);
+    int exitCode = FAILED;
+    try {
+      exitCode = run(args);
+    } catch (OutOfMemoryError e) {
+      System.err.println("ariadne: the heap is too small to start; raise ARIADNE_HEAP");
+    } catch (RuntimeException | Error e) {
+      System.err.println("ariadne: cannot load its classes (" + e + "); build or unpack it again");
+    } finally {
+      // After an uncaught error, even one while printing, the JVM would exit with 1.
+      System.exit(exitCode == NOT_DONE ? notDone : exitCode);
+    }
   }
 
   /** Runs one command and returns its exit code. */
@@ -107,7 +118,8 @@ public final class Main {
       return BAD_INPUT;
     } catch (Error e) {
       // The JVM would exit with 1, which means "not done" or "invalid".
-      System.err.println("ariadne: failed: " + e);
+      String advice = e instanceof OutOfMemoryError ? "; raise ARIADNE_HEAP" : "";
+      System.err.println("ariadne: failed: " + e + advice);
       return FAILED;
     }
   }

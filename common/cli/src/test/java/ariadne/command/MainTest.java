@@ -97,7 +97,7 @@ final class MainTest {
                 },
                 "work"))
         .isEqualTo(Main.FAILED);
-    assertThat(errorOutput).startsWith("ariadne: failed: ").endsWith("heap");
+    assertThat(errorOutput).startsWith("ariadne: failed: ").endsWith("heap; raise ARIADNE_HEAP");
   }
 
   @Test

@@ -33,7 +33,6 @@ public final class SelfSignedCertificate {
       run(
           Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
           "-J-XX:TieredStopAtLevel=1", // It runs for a second.
-          "-J-XX:+UseSerialGC",
           "-genkeypair",
           "-alias",
           "self",

@@ -1,5 +1,6 @@
 package ariadne.etcd;
 
+import ariadne.command.ChildJvm;
 import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class EtcdProcesses implements AutoCloseable {
         List.of(
             ProcessHandle.current().info().command().orElse("java"),
             "-Xmx128m",
-            "-XX:+UseSerialGC",
+            ChildJvm.collectorOption(),
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),

@@ -3,6 +3,7 @@ package ariadne.cli;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.command.BadInput;
+import ariadne.command.ChildJvm;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
@@ -280,7 +281,7 @@ public final class UpCommand implements Subcommand {
             List.of(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx256m",
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-XX:TieredStopAtLevel=1"));
     // Nodes use the launcher's class-data archive too.
     Stream.of(ProcessHandle.current().info().arguments().orElse(new String[0]))

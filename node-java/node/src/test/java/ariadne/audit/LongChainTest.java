@@ -7,6 +7,7 @@ import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Identity;
 import ariadne.chain.Sha256Hasher;
+import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
@@ -94,7 +95,7 @@ class LongChainTest {
             List.of(
                 ProcessHandle.current().info().command().orElse("java"),
                 HEAP,
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName(),

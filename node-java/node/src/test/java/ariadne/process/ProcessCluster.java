@@ -4,6 +4,7 @@ import ariadne.chain.Sha256Hasher;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
+import ariadne.command.ChildJvm;
 import ariadne.command.FreePorts;
 import ariadne.command.Main;
 import ariadne.transport.Endpoint;
@@ -100,7 +101,7 @@ final class ProcessCluster implements AutoCloseable {
         List.of(
             ProcessHandle.current().info().command().orElse("java"),
             "-Xmx" + heap,
-            "-XX:+UseSerialGC",
+            ChildJvm.collectorOption(),
             "-XX:TieredStopAtLevel=1",
             "-Xshare:auto",
             "-cp",

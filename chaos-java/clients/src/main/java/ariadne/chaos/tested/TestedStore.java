@@ -1,5 +1,6 @@
 package ariadne.chaos.tested;
 
+import ariadne.command.ChildJvm;
 import java.nio.file.Path;
 
 /**
@@ -77,7 +78,9 @@ public interface TestedStore {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return "exec '"
         + java
-        + "' -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '"
+        + "' -Xmx128m "
+        + ChildJvm.collectorOption()
+        + " -XX:TieredStopAtLevel=1 -cp '"
         + System.getProperty("java.class.path")
         + "' "
         + main.getName()

@@ -13,6 +13,7 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeCommand;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.command.BadInput;
+import ariadne.command.ChildJvm;
 import ariadne.faults.ClientTrouble;
 import ariadne.faults.ClockSetting;
 import ariadne.faults.DirectedLink;
@@ -99,7 +100,7 @@ public final class LabTestProgram {
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx32m",
-            "-XX:+UseSerialGC",
+            ChildJvm.collectorOption(),
             "-XX:TieredStopAtLevel=1",
             "-Xshare:auto",
             "-cp",

@@ -13,6 +13,7 @@ import ariadne.chaos.lab.NodeCommand;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.command.ChildJvm;
 import ariadne.command.FreePorts;
 import ariadne.faults.FaultKind;
 import java.io.BufferedReader;
@@ -46,7 +47,7 @@ class LocalLabTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx64m",
             "--enable-native-access=ALL-UNNAMED",
-            "-XX:+UseSerialGC",
+            ChildJvm.collectorOption(),
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),

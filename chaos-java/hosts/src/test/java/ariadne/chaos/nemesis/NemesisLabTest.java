@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.command.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,7 +29,7 @@ class NemesisLabTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m",
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 NemesisTestProgram.class.getName(),

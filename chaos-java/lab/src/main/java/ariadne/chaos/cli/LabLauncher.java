@@ -21,6 +21,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.runner.WholeTest;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import ariadne.command.Warnings;
 import ariadne.faults.FailoverDraw;
@@ -163,7 +164,7 @@ final class LabLauncher {
   static int runInNamespaces(Target target, List<String> arguments, Callable<Integer> work)
       throws Exception {
     if (!NetworkNamespaces.isInside()) {
-      return NetworkNamespaces.reexec(childInNamespaces(target, arguments));
+      return ChildJvm.exitCode(NetworkNamespaces.reexec(childInNamespaces(target, arguments)));
     }
     NetworkNamespaces.endWithParent();
     System.getenv().getOrDefault(WARNINGS, "").lines().forEach(Warnings::add);
@@ -191,9 +192,15 @@ final class LabLauncher {
     return Stream.concat(Stream.of("test"), test.arguments().stream()).toList();
   }
 
-  /** A JVM with the options of this one, in new namespaces. The target may be null. */
+  /**
+   * A JVM with the options of this one, in new namespaces. The target may be null. {@link
+   * ChildJvm#exitCode} translates its exit code.
+   */
   static ProcessBuilder childInNamespaces(Target target, List<String> arguments) {
-    ProcessBuilder child = jvm(ManagementFactory.getRuntimeMXBean().getInputArguments(), arguments);
+    List<String> options =
+        new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    options.add(ChildJvm.DISTINCT_EXIT_OPTION);
+    ProcessBuilder child = jvm(options, arguments);
     child.environment().put(WARNINGS, String.join("\n", Warnings.all()));
     return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
   }
@@ -214,7 +221,7 @@ final class LabLauncher {
         new ArrayList<>(
             List.of(
                 heap,
-                "-XX:+UseSerialGC",
+                ChildJvm.collectorOption(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dariadne.home=" + System.getProperty("ariadne.home", "."),
                 "-Dariadne.terminal=false",
