@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  *
  * @param home the clone
  * @param modules their folders; that of the reports stands for the checker as a page
+ * @param needsMaven false if the jars are up to date, and only class archives are not
  * @param isTerminal whether somebody sees the progress
  */
-record Build(Path home, List<String> modules, boolean isTerminal) {
+record Build(Path home, List<String> modules, boolean needsMaven, boolean isTerminal) {
   private static final int BAD_INPUT = 254;
   private static final int FAILED = 255;
 
@@ -44,10 +45,11 @@ record Build(Path home, List<String> modules, boolean isTerminal) {
 
   private static final Pattern FETCHED = Pattern.compile("\\(([0-9.]+) ([kM])B at ");
 
-  /** Takes the clone and the modules. */
+  /** Takes the clone, {@code --classes} to write only class archives, and the modules. */
   public static void main(String[] args) throws InterruptedException {
-    List<String> modules = List.of(args).subList(1, args.length);
-    Build build = new Build(Path.of(args[0]), modules, Boolean.getBoolean("terminal"));
+    boolean needsMaven = !args[1].equals("--classes");
+    List<String> modules = List.of(args).subList(needsMaven ? 1 : 2, args.length);
+    Build build = new Build(Path.of(args[0]), modules, needsMaven, Boolean.getBoolean("terminal"));
     try {
       System.exit(build.run());
     } catch (FileSystemException e) { // In a clone of somebody else, too.
@@ -59,7 +61,7 @@ record Build(Path home, List<String> modules, boolean isTerminal) {
     }
   }
 
-  private int run() throws IOException, InterruptedException {
+  int run() throws IOException, InterruptedException {
     Path target = Files.createDirectories(home.resolve("target"));
     String name = modules.contains(PAGE) ? "page" : "build";
     try (FileChannel file =
@@ -70,17 +72,20 @@ record Build(Path home, List<String> modules, boolean isTerminal) {
         file.lock();
         return WAITED;
       }
-      renewFiles(home);
-      int code = runMaven(target.resolve(name + ".log"));
-      if (code == 0 && !modules.contains(PAGE)) {
-        Files.deleteIfExists(home.resolve(PAGE).resolve(CHECKER)); // It may be an older one.
-        writeClasses(NODE, "write-class-archive");
-        if (modules.equals(List.of("node-java/etcd"))) {
-          System.err.println("caching classes for faster starts (once per build, about 15 s) ...");
-          writeClasses("node-java/etcd", "write-etcd-class-archive");
+      if (needsMaven) {
+        renewFiles(home);
+        int code = runMaven(target.resolve(name + ".log"));
+        if (code != 0 || modules.contains(PAGE)) {
+          return code;
         }
+        Files.deleteIfExists(home.resolve(PAGE).resolve(CHECKER)); // It may be an older one.
       }
-      return code;
+      writeClasses(NODE, "write-class-archive");
+      if (modules.equals(List.of("node-java/etcd"))) {
+        System.err.println("caching classes for faster starts (once per build, about 15 s) ...");
+        writeClasses("node-java/etcd", "write-etcd-class-archive");
+      }
+      return 0;
     }
   }
 

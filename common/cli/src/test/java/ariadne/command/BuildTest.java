@@ -1,5 +1,6 @@
 package ariadne.command;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,10 +8,17 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BuildTest {
+  private static final String CHECKER =
+      "chaos-java/report/target/page-classes/ariadne.chaos.page.CheckPage.js";
+
   @Test
   void progressNamesTheModuleAndWhatWasFetched() {
     String log =
@@ -50,11 +58,69 @@ class BuildTest {
     }
   }
 
+  /** The JVM is a script that prints its arguments. Only the archive's age differs. */
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, node-java/etcd, node-java/etcd/target/ariadne-etcd.jar",
+    "etcd, node-java/etcd, node-java/etcd/target/lib/ariadne-node.jar",
+    "status, node-java/node, node-java/node/target/ariadne-node.jar",
+    "test, chaos-java/databases, node-java/node/target/lib/ariadne-cli.jar"
+  })
+  void theLauncherRenewsAClassArchiveThatIsOlderThanAJar(
+      String command, String module, String jar, @TempDir Path home) throws Exception {
+    Files.copy(Path.of("../../ariadne"), home.resolve("ariadne"), COPY_ATTRIBUTES);
+    for (String program : List.of("jdk/bin/java", "jdk/bin/javac")) {
+      script(home.resolve(program), "echo \"$@\"");
+    }
+    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"21.0.1\"\n");
+    create(home.resolve(module + "/target/built"), 1000);
+    create(home.resolve(CHECKER), 1000);
+    create(home.resolve(jar), 2000);
+    Path archive = home.resolve(jar.replaceAll("target/.*", "target/classes.jsa"));
+    assertThat(launch(home, command)).contains("Build.java " + home.toRealPath() + " --classes");
+    create(archive, 1000);
+    assertThat(launch(home, command)).contains("--classes " + module + "\n");
+    create(archive, 3000);
+    assertThat(launch(home, command)).contains("ariadne.command.Main").doesNotContain("Build.java");
+  }
+
+  @Test
+  void classArchivesAreRenewedWithoutMaven(@TempDir Path home) throws Exception {
+    script(home.resolve("ariadne"), "echo \"$1\" >>\"$0.calls\"");
+    for (String module : List.of("node-java/node", "node-java/etcd")) {
+      create(home.resolve(module + "/target/classes.jsa"), 1000);
+      create(home.resolve(module + "/target/lib/ariadne-cli.jar"), 2000);
+    }
+    assertThat(new Build(home, List.of("node-java/etcd"), false, false).run()).isZero();
+    assertThat(home.resolve("ariadne.calls"))
+        .hasContent("write-class-archive\nwrite-etcd-class-archive");
+    assertThat(home.resolve("target/build.log")).doesNotExist();
+  }
+
+  private static void create(Path file, long modifiedSeconds) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "");
+    Files.setLastModifiedTime(file, FileTime.fromMillis(1000 * modifiedSeconds));
+  }
+
+  private static void script(Path file, String commands) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "#!/bin/sh\n" + commands);
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+
+  private static String launch(Path home, String command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(home.resolve("ariadne").toString(), command);
+    builder.environment().remove("ARIADNE_NO_BUILD");
+    builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
+    byte[] output = builder.redirectErrorStream(true).start().getInputStream().readAllBytes();
+    return new String(output, StandardCharsets.UTF_8);
+  }
+
   /** Runs it with a Maven that does only this. */
   private static Process build(Path home, String maven) throws IOException {
-    Path mvn = Files.createDirectory(home.resolve("bin")).resolve("mvn");
-    Files.writeString(mvn, "#!/bin/sh\n" + maven);
-    assertThat(mvn.toFile().setExecutable(true)).isTrue();
+    Path mvn = home.resolve("bin/mvn");
+    script(mvn, maven);
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
