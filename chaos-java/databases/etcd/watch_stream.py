@@ -45,6 +45,12 @@ def decode(message: bytes) -> dict[int, list[Any]]:
     return fields
 
 
+def decode_text(fields: dict[int, list[Any]], number: int, start: int = 0) -> str:
+    """A field of bytes, from an offset on. Protobuf omits an empty one."""
+    data: bytes = fields.get(number, [b""])[0]
+    return data[start:].decode(errors="backslashreplace")
+
+
 class WatchStream:
     """Every method raises OSError once the stream has ended."""
 
@@ -115,11 +121,11 @@ class WatchStream:
         elif 11 in response:
             for event in map(decode, response[11]):
                 pair = decode(event[2][0])
-                value = None if event.get(1) == [1] else pair[5][0].decode()
-                key = pair[1][0][len(self.prefix):].decode()
+                value = None if event.get(1) == [1] else decode_text(pair, 5)
+                key = decode_text(pair, 1, len(self.prefix))
                 self.messages.append([self.watches[watch], "event", pair[3][0], key, value])
         elif not created:
-            revision = decode(response[1][0])[3][0]
+            revision = decode(response[1][0]).get(3, [0])[0]
             self.messages += [[number, "progress", revision]
                               for key, number in self.watches.items()
                               if watch in (key, ALL_WATCHES)]
