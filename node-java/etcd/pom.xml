@@ -17,6 +17,9 @@
     <armeria.version>1.36.0</armeria.version>
     <!-- Armeria brings 1.78.0, and runs with newer ones. -->
     <grpc.version>1.86.0</grpc.version>
+    <!-- The version of jackson-core in the root POM. -->
+    <jackson.version>2.23.1</jackson.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
   </properties>
   <dependencyManagement>
@@ -25,6 +28,9 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- jetcd needs more parts of gRPC, and they must be of one version. -->
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
+      <!-- Armeria brings versions of these two with known vulnerabilities. -->
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
@@ -47,6 +53,8 @@
         <exclusion><groupId>com.aayushatharva.brotli4j</groupId><artifactId>brotli4j</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- Modules that depend on this one do not inherit its BOMs, and would get Armeria's version. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><version>${grpc.version}</version></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${grpc.version}</version></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version></dependency>
