@@ -104,9 +104,7 @@ public final class CounterexampleOperations {
                         ? ""
                         : call.completion().responder(),
                     text(call, calls),
-                    call.completion() == null
-                        ? OperationOutcome.INFO
-                        : outcome(call.completion().type()),
+                    outcome(call),
                     call.invokedNanos(),
                     call.completion() == null ? OperationSpan.NEVER : call.returnedNanos(),
                     call.equals(culprit),
@@ -156,7 +154,7 @@ public final class CounterexampleOperations {
                 .thenComparingInt(Call::end));
   }
 
-  /** An operation in words, among the others of its counterexample. */
+  /** An operation in words, among the others of its counterexample. Callers add its outcome. */
   public static String text(Call call, List<Call> calls) {
     // The checker may have looked at one key only. People want to see the whole transaction.
     if (call.invocation().f().equals("txn")) {
@@ -167,7 +165,8 @@ public final class CounterexampleOperations {
           .stream().map(step -> text(Step.of(step))).collect(Collectors.joining(", "));
     }
     if (!(call.action() instanceof Action.ReadSet read)) {
-      return CallFormatter.call(call).replaceAll(BY_PROCESS, "");
+      String text = CallFormatter.call(call).replaceAll(BY_PROCESS, "");
+      return text.replaceFirst("^" + outcome(call).word() + " ", "");
     }
     // Of a large set, only the elements that the counterexample adds.
     return "read "
@@ -186,6 +185,10 @@ public final class CounterexampleOperations {
   private static boolean isRepeated(Object element, Call read) {
     return read.completion().value() instanceof List<?> list
         && list.indexOf(element) != list.lastIndexOf(element);
+  }
+
+  private static OperationOutcome outcome(Call call) {
+    return call.completion() == null ? OperationOutcome.INFO : outcome(call.completion().type());
   }
 
   /** What the client knows after an entry of this type. */

@@ -107,8 +107,11 @@ const Counterexample = (() => {
     return narrow || crowded ? operations.map(o => [o]) : processes;
   }
 
+  // The text of a final read already names its client.
+  const clientPrefix = o => o.text.startsWith(o.client) ? "" : `${o.client}: `;
+
   const description = operations => byStart(operations)
-    .map(o => `${o.client}: ${o.text}, ${Format.outcomes[o.outcome]}`).join("; ");
+    .map(o => `${clientPrefix(o)}${o.text}, ${Format.outcomes[o.outcome]}`).join("; ");
 
   function eventLines(parent, { times, x }, bottom, width) {
     for (const t of times) {
@@ -137,10 +140,10 @@ const Counterexample = (() => {
         height: 16, rx: 3 });
       // Below the bar if an arrow from above would cross the text.
       const text = Svg.add(g, "text", { class: "halo", y: y(o) + (fromAbove(i) ? 25 : -13) });
-      const mark = wrong ? "✕ " : ["", "failed: ", "indeterminate: "][o.outcome];
+      const mark = (wrong ? "✕ " : "") + ["", "failed: ", "indeterminate: "][o.outcome];
       const label = Svg.add(text, "tspan");
       if (o.node) Svg.add(text, "tspan", { class: "by" }, `, by ${o.node}`);
-      const prefix = (narrow && !o.text.startsWith(o.client) ? `${o.client}: ` : "") + mark;
+      const prefix = (narrow ? clientPrefix(o) : "") + mark;
       const minX = narrow ? 0 : range[0];
       const room = fit(text, label, prefix, o.text, width - 4 - minX);
       Svg.set(text, { x: Math.max(minX, Math.min(x(o.start), width - room - 4)) });
