@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An archive of more than twenty segments, on a file system of its own. */
 class ArchiveRepairTest {
@@ -187,6 +189,51 @@ class ArchiveRepairTest {
     disk.damage(second, bytes);
     assertThat(absent(open())).isEqualTo(HeightSet.EMPTY);
     assertWhole();
+  }
+
+  /** Only the copy that replaced the third segment proves the last blocks of the second. */
+  @ParameterizedTest
+  @ValueSource(strings = {"nothing", "segment", "copy"})
+  void withoutTheIndexACopyProvesTheLastBlocksOfASegment(String putBackLater) throws Exception {
+    HeightSet third = open().heightsOfSegments(3, 3);
+    disk.delete(THIRD);
+    open().add(chain.subList((int) third.first() - 1, (int) third.last()));
+    disk.delete(DATA.resolve(ArchiveIndex.NAME));
+    Path late =
+        disk.list(THIRD.getParent()).stream()
+            .filter(
+                it -> it.toString().endsWith(putBackLater.equals("copy") ? ".blocks" : "02.seg"))
+            .findFirst()
+            .orElseThrow();
+    Path aside = late.resolveSibling("aside");
+    if (!putBackLater.equals("nothing")) {
+      disk.rename(late, aside);
+    }
+    HistoryArchive archive = open();
+    if (disk.exists(aside)) {
+      disk.rename(aside, late);
+      archive.refresh(boundary, () -> {});
+    }
+    assertWhole();
+    assertThat(archive.removed()).isEqualTo(HeightSet.EMPTY);
+    assertThat(absent(archive)).isEqualTo(HeightSet.EMPTY);
+    archive.scrub(Long.MAX_VALUE, Long.MAX_VALUE);
+    archive.saveIndex();
+    assertThat(archive.summary().damagedFiles()).isEmpty();
+    assertThat(open().read(1 + archive.heightBefore(2), BLOCKS, Long.MAX_VALUE).getLast().height())
+        .isEqualTo(third.first() - 1);
+  }
+
+  @Test
+  void withoutTheIndexACopyWithAnotherParentProvesNothing() throws Exception {
+    HistoryArchive archive = open();
+    long last = archive.heightBefore(3);
+    disk.delete(THIRD);
+    disk.delete(DATA.resolve(ArchiveIndex.NAME));
+    Block fork = ChainTestBase.block(last + 1, chain.getFirst().hash(), "fork");
+    String name = CopiedSegment.name(new BlockRun(last + 1, last + 1, fork.parent(), fork.hash()));
+    archive.directory.writeCopy(name, List.of(fork));
+    assertThat(open().stored().contains(last)).isFalse();
   }
 
   @Test
