@@ -267,8 +267,12 @@ public final class TestOutput implements AutoCloseable {
     if (!card.isAllowed()) {
       String label = "  " + card.evidence().caption();
       for (String line : card.evidence().lines()) {
-        printWhole(label, line);
-        label = "";
+        if (line.contains("/") || LABEL_COLUMNS + line.length() <= width) {
+          printWhole(label, line); // Keeps paths and aligned columns intact.
+        } else {
+          print(label, line);
+        }
+        label = " "; // An empty label would not be indented.
       }
       if (!card.command().isEmpty()) {
         printWhole("  replay", card.command());

@@ -408,7 +408,7 @@ public final class HuntCommand implements Subcommand {
   }
 
   /** Prints what happens. */
-  private static final class HuntOutput implements Hunt.HuntListener {
+  static final class HuntOutput implements Hunt.HuntListener {
     private final TestOutput output;
     private final long startNanos = System.nanoTime();
 
@@ -437,7 +437,7 @@ public final class HuntCommand implements Subcommand {
         output.status(text);
       } else if (numbers.rounds() != printedRounds) {
         printedRounds = numbers.rounds();
-        output.printWhole(minutes(), text);
+        output.print(minutes(), text);
       }
     }
   }
