@@ -99,6 +99,16 @@ class JvmStartTest {
     }
   }
 
+  /** systemd restarts a node after 255, but not after 254. */
+  @ParameterizedTest
+  @CsvSource({"kill -9 $$", "echo pthread_create failed: EAGAIN; exit 1"})
+  void aShortageAtTheStartOfANodeIsNoBadInput(String script) throws Exception {
+    useJavaThatPrintsItsArguments();
+    Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n" + script + "\n");
+    Exit exit = runScript("bin/ariadne-node", Map.of());
+    assertThat(exit.code()).as(exit.output()).isEqualTo(Main.FAILED);
+  }
+
   @Test
   void usualSettingsNeedNoTrialStart() throws Exception {
     useJavaThatPrintsItsArguments();
