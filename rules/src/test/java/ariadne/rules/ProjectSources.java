@@ -21,6 +21,7 @@ record ProjectSources(Path root, List<Path> files) {
     }
     List<Path> files = new ArrayList<>();
     collect(root, files);
+    collect(root.resolve("common"), files); // It holds modules, but has no POM.
     return new ProjectSources(root, files);
   }
 
