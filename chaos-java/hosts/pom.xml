@@ -38,7 +38,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <execution><goals><goal>test-jar</goal></goals></execution>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><excludes><exclude>ariadne/testing/**</exclude></excludes></configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

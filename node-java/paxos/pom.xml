@@ -16,8 +16,6 @@
   <properties>
     <!-- The protocol's mutants are among the tests, which are compiled even where none is run. -->
     <mutants.skip>false</mutants.skip>
-    <!-- It visits millions of states, which takes less with all that the JVM has. -->
-    <test.compiler/>
   </properties>
   <build>
     <plugins>
@@ -45,6 +43,9 @@
                 <exclude>**/*Test*</exclude>
                 <exclude>**/Bench*</exclude>
                 <exclude>**/scenarios/**</exclude>
+                <exclude>ariadne/testing/**</exclude>
+                <!-- It would make the tests of other modules run in parallel. -->
+                <exclude>junit-platform.properties</exclude>
               </excludes>
             </configuration>
           </execution>
