@@ -37,12 +37,18 @@
     <ratis.version>3.3.0</ratis.version>
     <teavm.version>0.16.0</teavm.version>
     <test.heap>768m</test.heap>
-    <!-- Most tests run too short for the optimising compiler: without it they take a third less. -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Most tests run too short for the optimising compiler: without it they take a third less.
+         They also skip bytecode verification, which the slow tests keep. -->
+    <test.compiler>-XX:TieredStopAtLevel=1 ${no.verification}</test.compiler>
+    <no.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</no.verification>
+    <!-- With these initial sizes, a short-lived JVM needs no full collection in order to grow. -->
+    <short.jvm>-XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=256m -XX:-UsePerfData ${huge.pages}</short.jvm>
     <!-- Fewer page faults, which are slow in a VM. Ignored silently where there are no huge pages. -->
     <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- Suites that take real time or real processes carry the tag "slow"; mvn verify -Dslow runs them. -->
     <excluded.tags>slow</excluded.tags>
+    <!-- Multiplies the rounds of the tests: see ariadne.testing.Scale. -->
+    <scale>1</scale>
     <!-- The profile "developer" sets them. -->
     <test.phase>none</test.phase>
     <archive.phase>none</archive.phase>
@@ -171,7 +177,7 @@
               <configuration>
                 <target>
                   <java classname="ariadne.pages.PageCompiler" classpathref="maven.compile.classpath" fork="true" failonerror="true">
-                    <jvmarg line="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${huge.pages}"/>
+                    <jvmarg line="-Xmx512m ${short.jvm} -XX:TieredStopAtLevel=1 ${no.verification}"/>
                     <arg value="${page.main}"/>
                     <arg value="${project.build.directory}/page/page.js"/>
                   </java>
@@ -249,13 +255,14 @@
           <execution><id>default-test</id><phase>${test.phase}</phase></execution>
         </executions>
         <configuration>
-          <argLine>-Xmx${test.heap} -XX:+UseSerialGC ${test.compiler} ${huge.pages}</argLine>
+          <argLine>-Xmx${test.heap} ${short.jvm} ${test.compiler}</argLine>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
           <!-- Java reads file names by the locale; some tests have names that are not ASCII. -->
           <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
           <systemPropertyVariables>
             <log4j2.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/log4j2-test.xml</log4j2.configurationFile>
+            <scale>${scale}</scale>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -271,6 +278,7 @@
         <test.phase>test</test.phase>
         <archive.phase>package</archive.phase>
         <classes>classes</classes>
+        <shared.tests>${maven.multiModuleProjectDirectory}/common/testing/src/test/java</shared.tests>
       </properties>
       <dependencies>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -292,6 +300,17 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
+                    <compileSourceRoot>${shared.tests}</compileSourceRoot>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
             <configuration>
               <!-- This and the -J options apply only if javac is forked, as when Maven runs on an older JDK. -->
               <maxmem>768m</maxmem>
@@ -399,7 +418,7 @@
     <profile>
       <id>slow</id>
       <activation><property><name>slow</name></property></activation>
-      <properties><excluded.tags/><test.compiler/></properties>
+      <properties><excluded.tags/><test.compiler/><scale>5</scale></properties>
     </profile>
   </profiles>
 </project>

@@ -25,7 +25,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The formatter uses the compiler's own classes. -->
-          <argLine>-Xmx${test.heap} ${test.compiler}
+          <argLine>-Xmx${test.heap} ${short.jvm} ${test.compiler}
             --add-exports jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
             --add-exports jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
             --add-exports jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED

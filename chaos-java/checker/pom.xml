@@ -13,4 +13,13 @@
   <name>Ariadne checker</name>
 
   <description>A linearizability checker for histories in the format of Jepsen. No dependencies.</description>
+
+  <profiles>
+    <profile>
+      <!-- The checker's rounds are cheap, and every verdict depends on it. -->
+      <id>slow</id>
+      <activation><property><name>slow</name></property></activation>
+      <properties><scale>500</scale></properties>
+    </profile>
+  </profiles>
 </project>

@@ -17,6 +17,8 @@
   <properties>
     <!-- It runs in the JVM of Maven, which may be older than the one that compiles. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- It has no tests, so the shared test sources need not be compiled. -->
+    <maven.test.skip>true</maven.test.skip>
   </properties>
   <dependencies>
     <dependency><groupId>org.teavm</groupId><artifactId>teavm-tooling</artifactId><scope>provided</scope></dependency>

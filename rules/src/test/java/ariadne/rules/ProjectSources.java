@@ -21,7 +21,8 @@ record ProjectSources(Path root, List<Path> files) {
     }
     List<Path> files = new ArrayList<>();
     collect(root, files);
-    collect(root.resolve("common"), files); // It holds modules, but has no POM.
+    collect(root.resolve("common"), files); // These two folders have no POM.
+    collect(root.resolve("common/testing"), files);
     return new ProjectSources(root, files);
   }
 

@@ -17,13 +17,14 @@ import ariadne.checker.testing.BruteForce;
 import ariadne.checker.testing.RandomHistory;
 import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Compares each check with {@link BruteForce}, on small random histories. */
 class BruteForceComparisonTest {
-  private static final int MANY = TestSeeds.scaled(10_000);
+  private static final int MANY = Scale.rounds(2_000);
 
   // These counts prove that the test has seen valid and invalid histories.
   private int valid;
@@ -69,7 +70,8 @@ class BruteForceComparisonTest {
         checkWitness(name, seed + i, sample, key, linearizable);
       }
     }
-    assertThat(valid).as("valid histories").isBetween(count / 5, count / 5 * 4);
+    int fourDeviations = (int) (2 * Math.sqrt(count)); // Few histories vary more.
+    assertThat(valid).as("valid histories").isBetween(count / 5, count / 5 * 4 + fourDeviations);
     assertThat(passedByWitness).as("passed by the witness").isGreaterThan(count / 8);
   }
 
@@ -104,7 +106,7 @@ class BruteForceComparisonTest {
   @Test
   void zones_decide_every_history_with_unique_values() {
     compare("zones", SequentialModel.CAS_REGISTER, true, 7, MANY, Zones::check);
-    assertThat(undecided).isEqualTo(undecidedWithUnexplainedCas).isLessThan(MANY / 50);
+    assertThat(undecided).isEqualTo(undecidedWithUnexplainedCas).isLessThan(MANY / 50 + 20);
   }
 
   @Test

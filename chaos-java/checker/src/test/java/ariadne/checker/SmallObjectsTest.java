@@ -11,6 +11,7 @@ import ariadne.checker.testing.SmallObject;
 import ariadne.checker.testing.SmallObjects;
 import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -40,36 +41,37 @@ class SmallObjectsTest {
       }
       valid += expected ? 1 : 0;
     }
-    assertThat(valid).as("valid histories").isBetween(count / 10, count / 10 * 9);
+    int twoDeviations = (int) Math.sqrt(count); // Few histories vary more.
+    assertThat(valid).as("valid histories").isBetween(count / 10, count / 10 * 9 + twoDeviations);
   }
 
   @Test
   void queues() {
-    compare(SequentialModel.QUEUE, SmallObjects.queue(), TestSeeds.scaled(5_000));
+    compare(SequentialModel.QUEUE, SmallObjects.queue(), Scale.rounds(1_000));
   }
 
   @Test
   void queues_that_deliver_at_least_once() {
-    compare(SequentialModel.QUEUE_TWICE, SmallObjects.repeatingQueue(), TestSeeds.scaled(5_000));
+    compare(SequentialModel.QUEUE_TWICE, SmallObjects.repeatingQueue(), Scale.rounds(1_000));
   }
 
   @Test
   void logs() {
-    compare(SequentialModel.LOG, SmallObjects.log(), TestSeeds.scaled(5_000));
+    compare(SequentialModel.LOG, SmallObjects.log(), Scale.rounds(1_000));
   }
 
   @Test
   void counters() {
-    compare(SequentialModel.COUNTER, SmallObjects.counter(), TestSeeds.scaled(5_000));
+    compare(SequentialModel.COUNTER, SmallObjects.counter(), Scale.rounds(1_000));
   }
 
   @Test
   void locks() {
-    compare(SequentialModel.LOCK, SmallObjects.lock(), TestSeeds.scaled(5_000));
+    compare(SequentialModel.LOCK, SmallObjects.lock(), Scale.rounds(1_000));
   }
 
   @Test
   void a_model_of_ones_own() {
-    compare(new Texts(), SmallObjects.text(), TestSeeds.scaled(1_000));
+    compare(new Texts(), SmallObjects.text(), Scale.rounds(200));
   }
 }

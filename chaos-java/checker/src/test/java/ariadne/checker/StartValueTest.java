@@ -16,6 +16,7 @@ import ariadne.checker.testing.BruteForce;
 import ariadne.checker.testing.RandomHistory;
 import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -79,7 +80,7 @@ class StartValueTest {
   @Test
   void every_check_agrees_with_brute_force() {
     long seed = TestSeeds.next("start values");
-    int count = TestSeeds.scaled(10_000);
+    int count = Scale.rounds(2_000);
     int valid = 0;
     int undecided = 0;
     for (long i = seed; i < seed + count; i++) {
@@ -100,14 +101,16 @@ class StartValueTest {
       undecided += unique && zones instanceof Verdict.Unknown ? 1 : 0;
     }
     assertThat(valid).isBetween(count / 5, count / 5 * 4);
-    // The rate is 9.5 %. For 10,000 histories, this limit is five standard deviations above it.
-    assertThat(undecided).as("left to the search").isLessThan(count / 9);
+    // The rate is 9.5 %. The limit is more than five standard deviations above it, at any scale.
+    assertThat(undecided)
+        .as("left to the search")
+        .isLessThan(count / 10 + (int) (1.5 * Math.sqrt(count)));
   }
 
   @Test
   void no_guess_accuses_a_register_that_is_right() {
     long seed = TestSeeds.next("guessed start values");
-    for (long i = seed; i < seed + TestSeeds.scaled(10_000); i++) {
+    for (long i = seed; i < seed + Scale.rounds(2_000); i++) {
       Object start = i % 2 == 0 ? 0L : null;
       History history =
           RandomHistory.of(SequentialModel.CAS_REGISTER, i % 3 == 0, start, 6, i).history();

@@ -2,6 +2,7 @@ package ariadne.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code -Ddisk.calls=1000000} makes so many calls of each mode, {@code -Ddisk.seed=N} others. */
 class RandomCallsTest {
-  private static final int CALLS = Integer.getInteger("disk.calls", 10_000);
+  private static final int CALLS = Integer.getInteger("disk.calls", Scale.rounds(2_000));
   private static final long SEED = Long.getLong("disk.seed", 1);
   private static final int CALLS_OF_ONE_DISK = 2_000;
   private static final FileAttributes TOP = new FileAttributes(Inode.FOLDER | 0755, 0, 0);

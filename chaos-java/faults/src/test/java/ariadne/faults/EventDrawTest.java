@@ -2,6 +2,7 @@ package ariadne.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,7 @@ final class EventDrawTest {
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
     Set<String> events = new TreeSet<>();
     Random random = new Random(1);
-    for (int i = 0; i < 500; i++) {
+    for (int i = 0; i < Scale.rounds(100); i++) {
       AwaitedFault drawn = draw.draw(random, 1000, 4000, 700);
       String text = new FaultSchedule(List.of(drawn)).text(NODES, List.of());
       FaultSchedule read = FaultSchedule.parse(text, 10_000);

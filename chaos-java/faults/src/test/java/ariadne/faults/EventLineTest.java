@@ -3,6 +3,7 @@ package ariadne.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.testing.Scale;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,7 @@ final class EventLineTest {
     Random random = new Random(57);
     List<String> faults =
         List.of("kill n1", "power torn at *.wal n2", "cut n1>n2", "pause it", "delay 300ms it-n3");
-    for (int i = 0; i < 5000; i++) {
+    for (int i = 0; i < Scale.rounds(1000); i++) {
       StringBuilder text = new StringBuilder();
       random
           .ints(1 + random.nextInt(12), 0, CHARACTERS.length())

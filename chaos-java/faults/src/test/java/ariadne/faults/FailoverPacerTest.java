@@ -2,6 +2,7 @@ package ariadne.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -84,7 +85,7 @@ final class FailoverPacerTest {
   @ParameterizedTest
   @CsvSource({"300, 90, 25", "1500, 15, 2", "10000, 2, 0"})
   void thePaceAdaptsToTheFailoverTime(long timeoutMillis, int elections, int interrupted) {
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       FailoverPacer pacer = pacer(seed, ALL, THREE, false);
       ModelCluster cluster = new ModelCluster(pacer, THREE, timeoutMillis);
       assertThat(cluster.elections).as("seed %d", seed).isGreaterThanOrEqualTo(elections);
@@ -96,7 +97,7 @@ final class FailoverPacerTest {
 
   @Test
   void aClusterWithoutFailoverIsAvailableLongEnoughForAVerdict() {
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       ModelCluster cluster = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, MINUTE);
       assertThat(cluster.steps).contains(FailoverStep.REST);
       assertThat(cluster.availableMillis).as("seed %d", seed).isGreaterThan(MINUTE / 4);
@@ -105,7 +106,7 @@ final class FailoverPacerTest {
 
   @Test
   void theMinorityCatchesUpBeforeSomeFailovers() {
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       ModelCluster cluster = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, 300);
       double isolatedShare = (double) cluster.isolations().count() / cluster.steps.size();
       assertThat(isolatedShare).as("seed %d", seed).isBetween(0.7, 0.9);
@@ -152,7 +153,7 @@ final class FailoverPacerTest {
   void twoLeadersOftenDuelAfterACatchUp() {
     int rests = 0;
     int duels = 0;
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       List<FailoverStep> steps = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, 300).steps;
       for (int i = 0; i + 3 < steps.size(); i++) {
         if (steps.get(i).equals(FailoverStep.REST)) {
@@ -176,7 +177,7 @@ final class FailoverPacerTest {
   @Test
   void aPausedMinorityIsResumedBehindItsCutAfterTheRecovery() {
     int resumed = 0;
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       FailoverPacer pacer = pacer(seed, "partition:symmetric,pause", THREE, false);
       pacer.onWrite("", 1, 2);
       FailoverStep first = pacer.poll(2_000).orElseThrow();
@@ -272,7 +273,7 @@ final class FailoverPacerTest {
   @ParameterizedTest
   @CsvSource({"10, 1", "200, 1", "10, 300"})
   void withoutAFailoverEachNodeIsIsolatedForLonger(int gapMillis, int latencyMillis) {
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       FailoverPacer pacer = pacer(seed, ALL, THREE, false);
       Map<FailoverStep, Long> lengths = alwaysAvailable(pacer, gapMillis, latencyMillis);
 
@@ -288,7 +289,7 @@ final class FailoverPacerTest {
 
   @Test
   void eachCountedFailoverHadAnElection() {
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       FailoverPacer pacer = pacer(seed, ALL, THREE, false);
       int elections = new ModelCluster(pacer, THREE, 300).elections;
       assertThat(pacer.counts(MINUTE).failovers())
@@ -326,7 +327,7 @@ final class FailoverPacerTest {
   @ParameterizedTest
   @ValueSource(longs = {300, 1_500, 4_000, 10_000})
   void everyDefaultKindOccursInTheFirstMinute(long timeoutMillis) {
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < Scale.rounds(20); i++) {
       long seed = i + i % 2 * FaultPace.FIRST_DENSE_SEED;
       ModelCluster cluster =
           new ModelCluster(pacer(seed, DEFAULTS, THREE, false), THREE, timeoutMillis);

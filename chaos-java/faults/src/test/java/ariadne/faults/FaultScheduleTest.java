@@ -2,6 +2,7 @@ package ariadne.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ class FaultScheduleTest {
 
   @Test
   void equalSeedsGiveEqualSchedules() {
-    for (long seed = 0; seed < 25; seed++) {
+    for (long seed = 0; seed < Scale.rounds(5); seed++) {
       FaultSchedule one = scheduleOfAMinute(seed, FOUR_KINDS);
       FaultSchedule again =
           scheduleOfAMinute(seed, NemesisChoice.parse("partition,kill,pause,clock"));
@@ -136,7 +137,7 @@ class FaultScheduleTest {
   @Tag("slow")
   @Test
   void eachKindHappensSeveralTimesAMinuteAndAllFaultsEnd() {
-    for (long seed = 0; seed < 1000; seed++) {
+    for (long seed = 0; seed < Scale.rounds(200); seed++) {
       FaultSchedule schedule = scheduleOfAMinute(seed, FOUR_KINDS);
       for (NemesisChoice choice : FOUR_KINDS) {
         List<ScheduledFault> faults = ofKind(schedule, choice.kind());
@@ -286,7 +287,7 @@ class FaultScheduleTest {
   void mostKillsAndCutsFallIntoTheTimeOfALongJump() {
     int all = 0;
     int within = 0;
-    for (long seed = 0; seed < 100; seed++) {
+    for (long seed = 0; seed < Scale.rounds(20); seed++) {
       FaultSchedule schedule =
           scheduleOfAMinute(seed, NemesisChoice.parse("partition,kill,clock:jump"));
       List<ScheduledFault> jumps = ofKind(schedule, FaultKind.CLOCK);
@@ -317,7 +318,9 @@ class FaultScheduleTest {
           continue; // Two nodes have no minority.
         }
         assertThat(
-                FaultSchedule.of(1, pace, NemesisChoice.parse(kind), TIMING, two, 300_000).faults())
+                FaultSchedule.of(
+                        1, pace, NemesisChoice.parse(kind), TIMING, two, Scale.rounds(60_000))
+                    .faults())
             .as("%s, %s", kind, pace)
             .isNotEmpty()
             .allSatisfy(

@@ -3,6 +3,7 @@ package ariadne.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.testing.Scale;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -20,7 +21,7 @@ class PartitionFaultTest {
       BiConsumer<List<String>, PartitionFault> property) {
     for (int size = 3; size <= 9; size++) {
       List<String> nodes = Nodes.named(size);
-      for (long seed = 0; seed < 200; seed++) {
+      for (long seed = 0; seed < Scale.rounds(40); seed++) {
         PartitionFault partition =
             PartitionFault.draw(shape, direction, nodes, leaders, new Random(seed));
         try {

@@ -3,6 +3,7 @@ package ariadne.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.testing.Scale;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -220,7 +221,7 @@ final class ScheduleParserTest {
     List<NemesisChoice> all =
         NemesisChoice.parse(
             "partition,kill,pause,clock,delay,loss,membership,power,disk,corruption");
-    for (long seed = 0; seed < 300; seed++) {
+    for (long seed = 0; seed < Scale.rounds(60); seed++) {
       StringBuilder text = new StringBuilder(FaultSchedule.FIRST_LINE + "\n");
       FaultSchedule drawn =
           FaultSchedule.of(seed, all, FaultTiming.STANDARD, Nodes.named(5), 10_000);
@@ -334,7 +335,7 @@ final class ScheduleParserTest {
             "partition,kill,pause,clock,delay,loss,membership,power,disk,corruption,client-slow,"
                 + "restart,lag,lead,upgrade,program:x,maintain:y");
     List<String> spaces = List.of(" ", "\t", "  ", " \t", "\u00a0", "\u2009", "\u3000");
-    for (long seed = 0; seed < 300; seed++) {
+    for (long seed = 0; seed < Scale.rounds(60); seed++) {
       Random random = new Random(new SplittableRandom(seed).nextLong());
       NemesisChoice choice = all.get(random.nextInt(all.size()));
       String text =

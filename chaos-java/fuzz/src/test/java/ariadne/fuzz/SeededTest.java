@@ -1,5 +1,6 @@
 package ariadne.fuzz;
 
+import ariadne.testing.Scale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ class SeededTest {
   @ParameterizedTest
   @MethodSource("targets")
   void noInputBreaksATarget(FuzzTarget target, int rounds) throws Exception {
-    new FuzzRounds(target).run(rounds / 10);
+    new FuzzRounds(target).run(Scale.rounds(rounds / 50));
   }
 
   @Tag("slow")

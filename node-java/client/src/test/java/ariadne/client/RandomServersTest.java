@@ -10,6 +10,7 @@ import ariadne.kv.OperationId;
 import ariadne.kv.Position;
 import ariadne.kv.Result;
 import ariadne.kv.Transaction;
+import ariadne.testing.Scale;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.Frame;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * client never calls a write failed that is in the chain.
  */
 class RandomServersTest {
-  private static final int RUNS = 1500;
+  private static final int RUNS = Scale.rounds(300);
 
   @Test
   void appliedWritesNeverFail() {

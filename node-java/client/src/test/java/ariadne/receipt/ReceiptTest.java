@@ -8,6 +8,7 @@ import ariadne.kv.Bytes;
 import ariadne.kv.Position;
 import ariadne.kv.ResultKind;
 import ariadne.kv.SingleKeyWrite;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
@@ -53,7 +54,7 @@ class ReceiptTest {
     Random random = new Random(seed);
     String note = recorded("receipt").substring(0, recorded("receipt").lastIndexOf('—'));
     assertThat(verify(note)).hasSize(2);
-    for (int i = 0; i < note.length(); i += Integer.getInteger("stride", 1)) {
+    for (int i : Scale.sample(note.length(), seed)) {
       char[] edited = note.toCharArray();
       edited[i] ^= (char) random.nextInt(1, 128);
       for (String wrong : List.of(new String(edited), note.substring(0, i))) {

@@ -12,6 +12,7 @@ import ariadne.paxos.Ballot;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.Message;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -115,13 +116,13 @@ class FrameCodecTest {
     long seed = new Random().nextLong();
     System.out.println("FrameCodecTest round trips: seed " + seed);
     SampleFrames samples = new SampleFrames(seed);
-    for (int i = 0; i < 200; i++) {
+    for (int i = 0; i < Scale.rounds(40); i++) {
       for (Frame frame : samples.all().values()) {
         byte[] bytes = codec.encode(frame);
         assertThat(FrameCodec.sizeBytes(frame)).as("%s", frame).isIn(0, bytes.length);
         Frame back = codec.decode(ByteBuffer.wrap(bytes));
         assertThat(codec.encode(back)).isEqualTo(bytes);
-        if (i < 20) {
+        if (i < Scale.rounds(4)) {
           assertThat(back).usingRecursiveComparison().isEqualTo(frame);
         }
       }
@@ -151,7 +152,7 @@ class FrameCodecTest {
     System.out.println("FrameCodecTest bad bytes: seed " + seed);
     Random random = new Random(seed);
     for (Map.Entry<String, byte[]> each : golden().entrySet()) {
-      for (int i = 0; i < 2000; i++) {
+      for (int i = 0; i < Scale.rounds(400); i++) {
         byte[] bytes = each.getValue().clone();
         for (int j = random.nextInt(4); j >= 0; j--) {
           bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();

@@ -16,6 +16,7 @@ import ariadne.kv.Store;
 import ariadne.kv.Transaction;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation.KeyPut;
+import ariadne.testing.Scale;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -246,7 +247,7 @@ class StateCodecTest {
     long seed = Long.getLong("seed", new Random().nextLong());
     System.out.println("StateCodecTest: replay with -Dseed=" + seed);
     Random random = new Random(seed);
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < Scale.rounds(4); i++) {
       int key = near(random, 4 << 10);
       int value = near(random, i % 4 == 0 ? 512 << 10 : 100);
       WireLimits wire = new WireLimits(1024 + key + 2 * value, key, value, 1, 256, 1);

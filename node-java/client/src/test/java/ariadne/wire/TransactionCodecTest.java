@@ -19,6 +19,7 @@ import ariadne.kv.SessionOpening;
 import ariadne.kv.Transaction;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
+import ariadne.testing.Scale;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -218,10 +219,11 @@ class TransactionCodecTest {
     WireLimits tight = new WireLimits(4096, 3, 4, 16, 256, 16);
     TransactionCodec codec = new TransactionCodec(tight);
     int accepted = 0;
+    long seed = 1;
     for (int kind : new int[] {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 18, 19, 20, 21, 22, 23, 24}) {
       for (int first = -2; first <= 5; first++) {
         for (int second = -2; second <= 6; second++) {
-          for (int more = 0; more <= 30; more++) {
+          for (int more : Scale.sample(31, seed++)) {
             for (long number = -1; number <= 1; number++) {
               byte[] bytes = header(kind, number, more).putInt(HEADER, first).array();
               int next = HEADER + 4 + Math.max(first, 0);
@@ -234,7 +236,7 @@ class TransactionCodecTest {
         }
       }
     }
-    assertThat(accepted).isGreaterThan(50);
+    assertThat(accepted).isGreaterThan(10);
   }
 
   private static final int HEADER = TransactionCodec.HEADER_BYTES;

@@ -21,6 +21,7 @@ import ariadne.kv.Transaction;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.repair.RestoreBlock;
+import ariadne.testing.Scale;
 import ariadne.wire.StateWriter;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireLimits;
@@ -127,7 +128,7 @@ class ExportedChainTest {
     System.out.println("ExportedChainTest: replay with -Dariadne.seed=" + seed);
     Random random = new Random(seed);
     byte[] export = recording(format);
-    for (int i = 0; i < export.length; i += Integer.getInteger("stride", 1)) {
+    for (int i : Scale.sample(export.length, seed)) {
       byte[] changed = export.clone();
       changed[i] ^= (byte) random.nextInt(1, 256);
       for (byte[] damaged : List.of(changed, Arrays.copyOf(export, i))) {

@@ -10,6 +10,7 @@ import ariadne.chain.ChainException;
 import ariadne.chain.Sha256Hasher;
 import ariadne.cli.CommandOutput;
 import ariadne.paxos.Hash;
+import ariadne.testing.Scale;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 class GeneratedAuditTest {
-  private static final int CASES = Integer.getInteger("cases", 600);
+  private static final int CASES = Integer.getInteger("cases", Scale.rounds(160));
 
   /** Parsing a command line is slow, so only some cases also check the exit code. */
   private static final int COMMAND_EVERY = 11;

@@ -7,6 +7,7 @@ import ariadne.chain.ChainException;
 import ariadne.chain.HeightRange;
 import ariadne.chain.Sha256Hasher;
 import ariadne.paxos.Block;
+import ariadne.testing.Scale;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ class SalvagedChainTest {
     byte[] export = export(truth, 4, 3);
     int above = offset(export, truth.blocks.get(5)) - 5;
     Random random = new Random(1);
-    for (int i = 0; i < export.length; i += Integer.getInteger("stride", 1)) {
+    for (int i : Scale.sample(export.length, 1)) {
       byte[] changed = export.clone();
       changed[i] ^= (byte) (1 << random.nextInt(8));
       assertThat(salvageCorrectly(truth, changed))

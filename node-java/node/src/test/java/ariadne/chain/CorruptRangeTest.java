@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.LogRecord;
+import ariadne.testing.Scale;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -308,7 +309,7 @@ class CorruptRangeTest extends ChainTestBase {
     List<Path> both =
         List.of(directory.resolve(IdentityFile.NAME), directory.resolve(IdentityFile.COPY));
     byte[] content = Files.readAllBytes(both.getFirst());
-    for (int at = 0; at < content.length; at++) {
+    for (int at : Scale.sample(content.length, 1)) {
       byte[] flipped = content.clone();
       flipped[at] ^= (byte) (1 << at % 7);
       Files.write(both.get(at % 2), flipped);

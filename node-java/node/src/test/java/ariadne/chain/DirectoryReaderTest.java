@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.LogRecord;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -197,7 +198,7 @@ class DirectoryReaderTest {
 
   @Test
   void aNodeThatRollsOverAndCompactsMeanwhileIsSound() throws Exception {
-    for (int run = 0; run < 150; run++) {
+    for (int run = 0; run < Scale.rounds(30); run++) {
       archives = run % 2 == 0;
       format(16_000);
       append(random.nextInt(40));
@@ -218,7 +219,8 @@ class DirectoryReaderTest {
     open(ChainStore.SEGMENT_BYTES);
     append(40);
     byte[] after = segment.bytes(0, segment.size());
-    for (int reads = 1; reads < 60; reads++) {
+    for (int earlierReads : Scale.sample(59, seed)) {
+      int reads = earlierReads + 1;
       AtomicInteger readsLeft = new AtomicInteger(reads);
       MemoryFileSystem growing =
           new MemoryFileSystem(null) {

@@ -7,6 +7,7 @@ import ariadne.paxos.Ballot;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.LogRecord;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class PowerCutTest {
   private static final Path DIRECTORY = Path.of("/data");
-  private static final int ROUNDS = 600;
+  private static final int ROUNDS = Scale.rounds(120);
   private static final int SEGMENT_BYTES = 7_000;
   private static final int RESERVE_BYTES = 64_000;
 
@@ -62,7 +63,10 @@ class PowerCutTest {
     ChainStore.format(fileSystem, DIRECTORY, ChainTestBase.IDENTITY);
     int cuts = 0;
     int compacted = 0;
-    for (int round = 0; round < ROUNDS; round++) {
+    // Some seeds need more rounds to wait for disk space and to compact.
+    for (int round = 0;
+        round < ROUNDS || (round < 20 * ROUNDS && (waited == 0 || compacted <= ROUNDS / 100));
+        round++) {
       fileSystem.operationsLeft = random.nextInt(3) == 0 ? random.nextInt(12) : random.nextInt(90);
       try (ChainStore store =
           ChainStore.open(

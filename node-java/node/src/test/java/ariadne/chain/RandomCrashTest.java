@@ -8,6 +8,7 @@ import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.LogRecord;
 import ariadne.paxos.PersistedState;
+import ariadne.testing.Scale;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares random records with a model. Crashes lose a random part of what was not forced. */
 class RandomCrashTest extends ChainTestBase {
-  private static final int ROUNDS = 60;
+  private static final int ROUNDS = Scale.rounds(12);
 
   /** The model: simple lists. */
   private static final class Model {

@@ -7,6 +7,7 @@ import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.paxos.LogRecord;
 import ariadne.paxos.PersistedState;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class RandomDamageTest {
   private static final Path DIRECTORY = Path.of("/data");
   private static final int SECTOR_BYTES = 512;
-  private static final int ROUNDS = Integer.getInteger("rounds", 500);
+  private static final int ROUNDS = Scale.rounds(100);
 
   /** The node's history in one round. */
   private final List<Block> chain = new ArrayList<>();
@@ -181,6 +182,6 @@ class RandomDamageTest {
     }
     System.out.println(outcomes);
     assertThat(outcomes).containsKeys("whole", "recovering");
-    assertThat(outcomes.getOrDefault("votes lost", 0)).isLessThan(ROUNDS / 50);
+    assertThat(outcomes.getOrDefault("votes lost", 0)).isLessThan(Math.max(10, ROUNDS / 50));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.paxos.Block;
 import ariadne.paxos.LogRecord;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,9 +104,14 @@ class TornTailTest extends ChainTestBase {
   void garbageBehindTheForcedPartIsCut() throws Exception {
     long forced = stateBySize.firstKey();
     List<State> states = new ArrayList<>(stateBySize.values());
-    for (int at = (int) forced;
-        at < content.length;
-        at += FilledRange.inFiller(content, at) ? 155 : 5) {
+    int[] offsets =
+        IntStream.iterate(
+                (int) forced,
+                at -> at < content.length,
+                at -> at + (FilledRange.inFiller(content, at) ? 155 : 5))
+            .toArray();
+    for (int index : Scale.sample(offsets.length, 1)) {
+      int at = offsets[index];
       byte[] garbled = content.clone();
       garbled[at] ^= 0x10;
       assertHoldsOneOf(garbled, states);

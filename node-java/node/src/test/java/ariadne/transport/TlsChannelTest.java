@@ -2,6 +2,7 @@ package ariadne.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
@@ -43,7 +44,7 @@ class TlsChannelTest {
     Random random = new Random(seed);
     server.onFrame = (connection, payload) -> connection.send(payload);
     Connection connection = connect(settings, settings);
-    byte[][] sent = new byte[400][];
+    byte[][] sent = new byte[Scale.rounds(80)][];
     for (int i = 0; i < sent.length; i++) {
       sent[i] = new byte[1 + random.nextInt(i % 50 == 0 ? 1 << 20 : 300)];
       random.nextBytes(sent[i]);

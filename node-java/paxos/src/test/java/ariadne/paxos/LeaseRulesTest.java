@@ -2,6 +2,7 @@ package ariadne.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ class LeaseRulesTest {
 
   @Test
   void noLeaseEndsEarly() {
-    runs(200);
+    runs(Scale.rounds(40));
   }
 
   @Tag("slow")

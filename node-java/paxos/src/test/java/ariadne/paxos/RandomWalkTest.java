@@ -2,6 +2,7 @@ package ariadne.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,12 +25,15 @@ class RandomWalkTest {
     recover(new ReplicaRules(), 3, messageBytes, seed);
   }
 
-  @Tag("slow")
+  /**
+   * Keep at least 60 seeds: only about one walk in fifteen, with one block per message, finds an
+   * acceptor that decides its stale blocks above a partial sync.
+   */
   @ParameterizedTest
   @CsvSource({"3, 100000", "3, 1", "5, 100000", "5, 1"})
   void nodesAgreeAndGoOnAfterTheFaults(int size, long messageBytes) {
     long first = Long.getLong("seed", 1);
-    int seeds = Long.getLong("seed") == null ? Integer.getInteger("seeds", 60) : 1;
+    int seeds = Long.getLong("seed") == null ? Integer.getInteger("seeds", Scale.rounds(60)) : 1;
     System.out.println("seeds " + first + " to " + (first + seeds - 1));
     long decided = 0;
     for (long seed = first; seed < first + seeds; seed++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.testing.TestSeeds;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the check of a bank with brute force, on small random histories. */
 class BankCheckTest {
-  private static final int MANY = TestSeeds.scaled(10_000);
+  private static final int MANY = Scale.rounds(2_000);
   private static final Map<Object, Object> INITIAL = Map.of(1L, 2L, 2L, 1L);
 
   /** A transfer or a read, with the places of its invocation and completion. */

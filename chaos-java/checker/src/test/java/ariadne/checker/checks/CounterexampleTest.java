@@ -14,6 +14,7 @@ import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ class CounterexampleTest {
   @Test
   void a_counterexample_of_a_register_has_at_most_four_operations() {
     long seed = TestSeeds.next("counterexamples");
-    for (int i = 0; i < TestSeeds.scaled(20_000); i++) {
+    for (int i = 0; i < Scale.rounds(4_000); i++) {
       RandomHistory.Sample sample =
           RandomHistory.of(SequentialModel.CAS_REGISTER, true, 8, seed + i);
       for (KeyHistory key : Calls.byKey(sample.history(), SequentialModel.CAS_REGISTER)) {
@@ -53,7 +54,7 @@ class CounterexampleTest {
   @Test
   void a_counterexample_of_a_set_has_at_most_four_operations() {
     long seed = TestSeeds.next("counterexamples, sets");
-    for (int i = 0; i < TestSeeds.scaled(10_000); i++) {
+    for (int i = 0; i < Scale.rounds(2_000); i++) {
       RandomHistory.Sample sample = RandomHistory.of(SequentialModel.SET, i % 2 == 0, 7, seed + i);
       for (KeyHistory key : Calls.byKey(sample.history(), SequentialModel.SET)) {
         if (SetOrder.check(key) instanceof Verdict.Invalid invalid) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.checker.testing.TestSeeds;
+import ariadne.testing.Scale;
 import java.io.StringReader;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -81,7 +82,7 @@ class EntryTimesTest {
     DateTimeFormatter formatter = DateTimeFormatter.ofPattern(pattern, Locale.US);
     long seed = TestSeeds.next("times");
     SplittableRandom random = new SplittableRandom(seed);
-    for (int i = 0; i < TestSeeds.scaled(300); i++) {
+    for (int i = 0; i < Scale.rounds(60); i++) {
       Instant instant = Instant.ofEpochMilli(random.nextLong(4_000_000_000_000L));
       ZoneId zone = ZoneOffset.ofTotalSeconds(random.nextInt(-48, 49) * 15 * 60);
       if (pattern.endsWith("z")) {

@@ -10,6 +10,7 @@ import ariadne.checker.Checker;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -210,7 +211,7 @@ class LogMappingTest {
             ("type process f key value expected new result time start end duration status error"
                     + " index ignore")
                 .split(" "));
-    for (int round = 0; round < TestSeeds.scaled(500); round++) {
+    for (int round = 0; round < Scale.rounds(100); round++) {
       String columns =
           Stream.generate(
                   () ->

@@ -10,6 +10,7 @@ import ariadne.checker.generate.HistoryGenerator;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -147,7 +148,7 @@ class RequestsTest {
   @Test
   void no_form_accuses_a_right_database_and_each_shows_a_stale_read() {
     long seed = TestSeeds.next("forms");
-    for (int round = 0; round < TestSeeds.scaled(60); round++) {
+    for (int round = 0; round < Scale.rounds(12); round++) {
       List<Op> ops = History.of(HistoryGenerator.of(2, 4, 60).withSeed(seed + round).ops()).ops();
       Random random = new Random(seed + round);
       assertThat(judge(table(ops, random))).as("%d", seed + round).isEqualTo(new Verdict.Valid());

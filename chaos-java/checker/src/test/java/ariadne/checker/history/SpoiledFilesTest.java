@@ -7,6 +7,7 @@ import ariadne.checker.CheckBudget;
 import ariadne.checker.Checker;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.testing.TestSeeds;
+import ariadne.testing.Scale;
 import java.io.StringReader;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -67,7 +68,7 @@ class SpoiledFilesTest {
     SplittableRandom random = new SplittableRandom(seed);
     int judged = 0;
     int refused = 0;
-    for (int i = 0; i < TestSeeds.scaled(4000); i++) {
+    for (int i = 0; i < Scale.rounds(800); i++) {
       String text = spoiled(FILES.get(i % FILES.size()), random);
       try {
         History history = FamiliarForms.of(HistoryReader.read(new StringReader(text), "h"));
@@ -80,7 +81,7 @@ class SpoiledFilesTest {
         fail("seed " + seed + ", file " + i + ":\n" + text, e);
       }
     }
-    assertThat(judged).isGreaterThan(100);
-    assertThat(refused).isGreaterThan(100);
+    assertThat(judged).isGreaterThan(Scale.rounds(5));
+    assertThat(refused).isGreaterThan(Scale.rounds(20));
   }
 }

@@ -12,6 +12,7 @@ import ariadne.checker.testing.RandomHistory;
 import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
+import ariadne.testing.Scale;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ class HistoryShrinkerTest {
   void a_shrunken_history_still_fails() {
     long seed = TestSeeds.next("shrink");
     int shrunk = 0;
-    for (int i = 0; i < TestSeeds.scaled(3_000); i++) {
+    for (int i = 0; i < Scale.rounds(600); i++) {
       for (KeyHistory key : keys(8, seed + i)) {
         if (BruteForce.linearizable(key)) {
           continue;
@@ -40,7 +41,7 @@ class HistoryShrinkerTest {
         assertThat(explain(key).sentence()).endsWith(".");
       }
     }
-    assertThat(shrunk).isGreaterThan(300);
+    assertThat(shrunk).isGreaterThan(Scale.rounds(60));
   }
 
   private static List<KeyHistory> keys(int most, long seed) {
@@ -64,7 +65,7 @@ class HistoryShrinkerTest {
   void no_part_of_a_valid_history_fails() {
     long seed = TestSeeds.next("shrink, valid");
     int[] parts = {0};
-    for (int i = 0; i < TestSeeds.scaled(3_000); i++) {
+    for (int i = 0; i < Scale.rounds(600); i++) {
       for (KeyHistory key : keys(7, seed + i)) {
         if (BruteForce.linearizable(key) && key.calls().stream().anyMatch(Call::certain)) {
           // The shrinker needs a history that fails. It gets a valid one, and checks its parts.
@@ -84,7 +85,7 @@ class HistoryShrinkerTest {
         }
       }
     }
-    assertThat(parts[0]).isGreaterThan(3_000);
+    assertThat(parts[0]).isGreaterThan(Scale.rounds(600));
   }
 
   /** Whether the shrinker has added an initial write. */

@@ -14,9 +14,4 @@ public final class TestSeeds {
     System.out.println(test + ": -Dariadne.seed=" + seed);
     return seed;
   }
-
-  /** How many histories a test takes: with {@code -Dslow}, 100 or {@code -Dscale} times more. */
-  public static int scaled(int count) {
-    return System.getProperty("slow") == null ? count : Integer.getInteger("scale", 100) * count;
-  }
 }

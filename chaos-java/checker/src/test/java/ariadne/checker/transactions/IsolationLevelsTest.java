@@ -13,6 +13,7 @@ import ariadne.checker.testing.TestSeeds;
 import ariadne.checker.testing.TransactionClaims;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the verdicts on all isolation levels with brute force, on small random histories. */
 @Tag("slow")
 class IsolationLevelsTest {
-  private static final int MANY = TestSeeds.scaled(10_000);
+  private static final int MANY = Scale.rounds(2_000);
   private static final int MOST = 5;
 
   private final Map<IsolationLevel, Integer> broken = new EnumMap<>(IsolationLevel.class);

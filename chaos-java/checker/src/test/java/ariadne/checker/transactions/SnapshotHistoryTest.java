@@ -10,6 +10,7 @@ import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -93,7 +94,7 @@ class SnapshotHistoryTest {
   void registersOnSnapshotsAreProved() {
     assertThat(
             Checker.check(
-                    run(20, 20_000, 10, 1),
+                    run(20, Scale.rounds(4_000), 10, 1),
                     SequentialModel.RW_REGISTER,
                     CheckBudget.ofSeconds(60),
                     CheckOptions.standard(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.command.BadInput;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -278,7 +279,7 @@ final class HttpDatabaseTest {
     Random random = new Random(1);
     List<String> parts =
         List.of("{", "}", "[", "]", "\"", ":", ",", "1", "1e999", "null", "k", " ", "\033", "\\");
-    for (int round = 0; round < 5_000; round++) {
+    for (int round = 0; round < Scale.rounds(1_000); round++) {
       String body =
           Stream.generate(() -> parts.get(random.nextInt(parts.size())))
               .limit(random.nextInt(9))

@@ -10,6 +10,7 @@ import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -26,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class WorkloadsTest {
   private static final int CLIENTS = 6;
   private static final int OPERATIONS = 150;
-  private static final int SEEDS = 8;
+  private static final int SEEDS = Scale.rounds(2);
+  private static final int SEEDS_FOR_EACH_BUG = 8;
 
   /** Each look at the clock takes so long. */
   private static final long STEP_NANOS = 5_000_000;
@@ -100,7 +102,7 @@ final class WorkloadsTest {
     "final-counter, APPLIED_TWICE"
   })
   void anInjectedBugIsInvalid(String name, Bug bug) throws Exception {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = 1; seed <= SEEDS_FOR_EACH_BUG; seed++) {
       System.out.println("seed " + seed);
       assertThat(check(name, run(name, bug, seed)))
           .as("seed %d", seed)

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.checker.edn.EdnException;
 import ariadne.disk.DiskImage;
+import ariadne.testing.Scale;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ class CrashWorkloadTest {
 
   @Test
   void onlyAWriteInFlightMayBeMissing() {
-    for (int writes = 1; writes <= 60; writes++) {
+    for (int earlier : Scale.sample(60, 1)) {
+      int writes = earlier + 1;
       WriteLedger before = new WriteLedger(writes - 1, List.of());
       assertThat(judged(after(writes), before.plus(true))).isEmpty();
       assertThat(judged(after(writes), before.plus(false))).isEmpty();

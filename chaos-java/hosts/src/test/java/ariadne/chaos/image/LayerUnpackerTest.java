@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.command.FileTrees;
+import ariadne.testing.Scale;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -221,7 +222,7 @@ class LayerUnpackerTest {
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     int made = 0;
-    for (int i = 0; i < 900; i++) {
+    for (int i = 0; i < Scale.rounds(180); i++) {
       if (i % 3 == 0) { // Each image has three layers.
         FileTrees.delete(root);
         Files.createDirectory(root);
@@ -248,7 +249,7 @@ class LayerUnpackerTest {
         assertThat(beside).containsExactlyInAnyOrder(root, secret);
       }
     }
-    assertThat(made).isGreaterThan(100);
+    assertThat(made).isGreaterThan(Scale.rounds(20));
   }
 
   private String path(Random random) {

@@ -16,6 +16,7 @@ import ariadne.faults.FaultTiming;
 import ariadne.faults.KillFault;
 import ariadne.faults.NemesisChoice;
 import ariadne.faults.ScheduledFault;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +92,7 @@ class NemesisRunnerTest {
 
   @Test
   void allFaultsAreHealedAtTheEndOfASchedule() {
-    for (long seed = 0; seed < 40; seed++) {
+    for (long seed = 0; seed < Scale.rounds(8); seed++) {
       FaultSchedule schedule =
           FaultSchedule.of(
               seed,

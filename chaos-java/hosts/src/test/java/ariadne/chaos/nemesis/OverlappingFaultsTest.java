@@ -1,6 +1,7 @@
 package ariadne.chaos.nemesis;
 
 import ariadne.chaos.nemesis.OverlapCheck.LinkState;
+import ariadne.testing.Scale;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -49,10 +50,11 @@ class OverlappingFaultsTest {
 
   @Test
   void anyFaultsOfLinksAndNodes() {
-    for (long seed = 0; seed < 1_000; seed++) {
+    int seeds = Scale.rounds(200);
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed);
       // On the links between two nodes or among three; the first schedules are the shortest.
-      check(OverlapCheck.draw(random, 2 + (int) seed / 100, 2 + random.nextInt(2), KINDS));
+      check(OverlapCheck.draw(random, 2 + 10 * seed / seeds, 2 + random.nextInt(2), KINDS));
     }
   }
 }

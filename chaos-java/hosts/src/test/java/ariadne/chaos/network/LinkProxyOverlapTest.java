@@ -6,6 +6,7 @@ import ariadne.chaos.nemesis.OverlapCheck;
 import ariadne.chaos.nemesis.OverlapCheck.LinkState;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.faults.DirectedLink;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -266,9 +267,10 @@ class LinkProxyOverlapTest {
 
   @Test
   void anyFaultsOfLinksAndNodes() throws IOException {
-    for (long seed = 0; seed < 40; seed++) {
+    int seeds = Scale.rounds(8);
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed);
-      check(OverlapCheck.draw(random, 2 + (int) seed / 5, 2 + random.nextInt(2), KINDS));
+      check(OverlapCheck.draw(random, 2 + 8 * seed / seeds, 2 + random.nextInt(2), KINDS));
     }
   }
 }

@@ -8,6 +8,7 @@ import ariadne.chaos.nemesis.OverlapCheck;
 import ariadne.chaos.nemesis.OverlapCheck.LinkState;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -171,10 +172,11 @@ class SshLabOverlapTest {
 
   @Test
   void anyFaultsOfLinksAndNodes() throws IOException {
-    String[] schedules = new String[300];
+    String[] schedules = new String[Scale.rounds(60)];
     for (int seed = 0; seed < schedules.length; seed++) {
       Random random = new Random(seed);
-      schedules[seed] = OverlapCheck.draw(random, 2 + seed / 30, 2 + random.nextInt(2), KINDS);
+      schedules[seed] =
+          OverlapCheck.draw(random, 2 + 10 * seed / schedules.length, 2 + random.nextInt(2), KINDS);
     }
     check(3, schedules);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.targets.KnownTargets;
 import ariadne.command.ShellQuotes;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,9 @@ final class TestCommandTest {
         assertThat(bugs).extracting(KnownBug::exitCode).contains(0, 1);
         for (KnownBug bug : bugs) {
           assertThat(bug.tags().isEmpty()).as(bug.command()).isEqualTo(bug.exitCode() == 0);
+        }
+        for (int index : Scale.sample(bugs.size(), 1)) {
+          KnownBug bug = bugs.get(index);
           if (bug.isCrashTest()) {
             assertThat(bug.crashTest(Path.of("s")).maxStates()).isPresent();
             continue;
@@ -148,7 +152,7 @@ final class TestCommandTest {
             "--workload set,append --level repeatable-read",
             "--store=-s");
     Random random = new Random(1);
-    for (int round = 0; round < 40; round++) {
+    for (int round = 0; round < Scale.rounds(8); round++) {
       String text =
           targets.get(round % targets.size())
               + options.stream()

@@ -8,6 +8,7 @@ import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.edn.Keyword;
 import ariadne.faults.FaultPace;
+import ariadne.testing.Scale;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +93,7 @@ final class HuntSchedulerTest {
   @ParameterizedTest
   @CsvSource({"1, 600, 0.7", "2, 600, 0.6", "2, 1200, 0.5", "8, 1200, 0.45", "1, 7200, 0.37"})
   void failoversComeFirstAndGetAThirdOfTheTime(int places, int seconds, double maxShare) {
-    for (long seed = 1; seed <= 40; seed++) {
+    for (long seed = 1; seed <= Scale.rounds(8); seed++) {
       List<SimulatedRun> runs = simulate(scheduler("any", ALL, seed), places, seconds, seed);
       double failover =
           runs.stream()

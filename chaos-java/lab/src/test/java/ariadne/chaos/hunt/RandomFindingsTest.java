@@ -9,6 +9,7 @@ import ariadne.chaos.results.JsonResult.JsonFinding;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -26,10 +27,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gives a hunt random lists of findings, over several runs, and compares it with a tally. */
 @Timeout(120)
@@ -144,8 +146,12 @@ final class RandomFindingsTest {
     }
   }
 
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Scale.rounds(2));
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @MethodSource("seeds")
   void everyFindingIsCountedClassifiedAndKeepsItsEvidence(long seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
     Map<String, PlantedFinding> pool = new HashMap<>();

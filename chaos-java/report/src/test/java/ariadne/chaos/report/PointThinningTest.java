@@ -3,6 +3,7 @@ package ariadne.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class PointThinningTest {
 
   @Test
   void manyPointsAreThinnedToTheBudgetAndOutliersAreKept() {
-    List<OperationSpan> operations = new ArrayList<>(clustered(200_000));
+    List<OperationSpan> operations = new ArrayList<>(clustered(Scale.rounds(40_000)));
     List<OperationSpan> outliers = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
       long at = (long) (i * 1.4e9);
@@ -64,7 +65,7 @@ final class PointThinningTest {
   @Test
   void pointsAllOverTheChartFitTheBudget() {
     List<OperationSpan> noise = new ArrayList<>();
-    for (int i = 0; i < 300_000; i++) {
+    for (int i = 0; i < Scale.rounds(60_000); i++) {
       OperationOutcome outcome = OperationOutcome.values()[random.nextInt(3)];
       long latency = (long) Math.pow(10, 3 + 9 * random.nextDouble());
       noise.add(operation(outcome, random.nextLong(END), latency));
@@ -75,7 +76,7 @@ final class PointThinningTest {
 
   @Test
   void theSlowestPointIsKept() {
-    List<OperationSpan> operations = clustered(200_000);
+    List<OperationSpan> operations = clustered(Scale.rounds(40_000));
     long slowest = operations.stream().mapToLong(OperationSpan::latencyNanos).max().orElseThrow();
     assertThat(PointThinning.points(operations, END, PointThinning.MIN_BUDGET))
         .anyMatch(p -> p.operation().latencyNanos() == slowest);

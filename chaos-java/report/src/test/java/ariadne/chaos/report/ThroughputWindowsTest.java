@@ -3,6 +3,7 @@ package ariadne.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,7 @@ final class ThroughputWindowsTest {
 
   @Test
   void quantilesEqualASimpleCount() {
-    List<OperationSpan> operations = operations(20_000);
+    List<OperationSpan> operations = operations(Scale.rounds(4_000));
     ThroughputWindows windows = ThroughputWindows.of(operations, END);
     for (int w = 0; w < windows.p50Micros().length; w++) {
       long start = w * windows.widthNanos();

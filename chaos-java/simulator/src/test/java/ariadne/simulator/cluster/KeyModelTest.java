@@ -17,6 +17,7 @@ import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation.KeyPut;
 import ariadne.kv.TxnOperation.RangeRead;
 import ariadne.simulator.SeededRandom;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The state machine answers random transactions as the model does, and repeats its answers. */
 class KeyModelTest {
-  private static final int STEPS = 20_000;
+  private static final int STEPS = Scale.rounds(4_000);
 
   private static final int LEASES = 4;
 

@@ -11,6 +11,7 @@ import ariadne.simulator.RunOutcome;
 import ariadne.simulator.SeededRandom;
 import ariadne.simulator.SimulationBatch;
 import ariadne.simulator.cluster.SimulationSchedule.ScheduledAction;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   @Test
   void theFirstSeedsPass() {
-    for (long seed = 1; seed <= 5; seed++) {
+    for (long seed = 1; seed <= Scale.rounds(1); seed++) {
       assertThat(Simulation.run(seed).violation()).as("seed %d", seed).isNull();
     }
   }
@@ -132,7 +133,7 @@ class SimulationTest {
 
   @Test
   void aScheduleIsReadBackFromItsText() {
-    for (long seed = 1; seed <= 50; seed++) {
+    for (long seed = 1; seed <= Scale.rounds(10); seed++) {
       SimulationSchedule schedule = SimulationSchedule.draw(seed);
       assertThat(SimulationSchedule.parse(schedule.text())).as("seed %d", seed).isEqualTo(schedule);
     }
@@ -141,7 +142,7 @@ class SimulationTest {
   /** One language: the lab reads a schedule of the simulator, but for what it can't do. */
   @Test
   void theLabReadsTheFaults() {
-    for (long seed = 1; seed <= 60; seed++) {
+    for (long seed = 1; seed <= Scale.rounds(12); seed++) {
       SimulationSchedule schedule = SimulationSchedule.draw(seed);
       FaultSchedule faults = FaultSchedule.parse(schedule.text(), 60_000);
       long kills =

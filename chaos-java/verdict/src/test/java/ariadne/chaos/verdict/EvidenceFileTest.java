@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.testing.Scale;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ final class EvidenceFileTest {
     String text = FILE.text();
     Random random = new Random(1);
     int refused = 0;
-    for (int i = 0; i < 500; i++) {
+    for (int i = 0; i < Scale.rounds(100); i++) {
       int from = random.nextInt(text.length());
       int to = Math.min(text.length(), from + random.nextInt(12));
       String filler =
@@ -54,6 +55,6 @@ final class EvidenceFileTest {
         refused++;
       }
     }
-    assertThat(refused).isGreaterThan(100);
+    assertThat(refused).isGreaterThan(Scale.rounds(20));
   }
 }
