@@ -278,6 +278,7 @@
         <test.phase>test</test.phase>
         <archive.phase>package</archive.phase>
         <classes>classes</classes>
+        <javac.archive>${maven.multiModuleProjectDirectory}/target/javac.jsa</javac.archive>
         <shared.tests>${maven.multiModuleProjectDirectory}/common/testing/src/test/java</shared.tests>
       </properties>
       <dependencies>
@@ -310,19 +311,44 @@
                   </compileSourceRoots>
                 </configuration>
               </execution>
+              <execution>
+                <!-- Before any module is built, a forked javac archives its own classes. The
+                     fifty later forks start faster with them, and work without them. -->
+                <id>javac-class-archive</id>
+                <inherited>false</inherited>
+                <phase>compile</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots><compileSourceRoot>${shared.tests}</compileSourceRoot></compileSourceRoots>
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all</arg>
+                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                    <arg>-J-XX:+UseSerialGC</arg>
+                    <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                    <arg>-J-XX:+AutoCreateSharedArchive</arg>
+                    <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
+                    <arg>-J-Xlog:disable</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
             </executions>
             <configuration>
               <!-- This and the -J options apply only if javac is forked, as when Maven runs on an older JDK. -->
+              <meminitial>256m</meminitial>
               <maxmem>768m</maxmem>
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-serial</arg>
                 <!-- A compiler runs too short to optimise itself: this halves its processor time. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
-                <!-- See huge.pages. -->
+                <!-- See short.jvm. -->
                 <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                 <arg>-J-XX:+UseTransparentHugePages</arg>
-                <arg>-J-Xlog:pagesize=off</arg>
+                <arg>-J-XX:-UsePerfData</arg>
+                <arg>-J-XX:MetaspaceSize=256m</arg>
+                <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
+                <!-- Neither missing huge pages nor a missing archive deserves a warning. -->
+                <arg>-J-Xlog:disable</arg>
               </compilerArgs>
             </configuration>
           </plugin>
