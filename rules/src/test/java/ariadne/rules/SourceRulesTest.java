@@ -220,7 +220,10 @@ class SourceRulesTest {
     tests.forEach(file -> texts.put(file, String.join("\n", lines(file))));
     Set<Path> sleepy = new TreeSet<>();
     Deque<Path> found = new ArrayDeque<>();
-    tests.stream().filter(file -> sleeps.matcher(texts.get(file)).find()).forEach(found::add);
+    tests.stream()
+        .filter(file -> texts.get(file).contains(".sleep(") || texts.get(file).contains(".park"))
+        .filter(file -> sleeps.matcher(texts.get(file)).find())
+        .forEach(found::add);
     while (!found.isEmpty()) {
       Path helper = found.remove();
       if (sleepy.add(helper)) {
@@ -280,7 +283,7 @@ class SourceRulesTest {
       int number = 0;
       for (String line : lines(file)) {
         number++;
-        if (FOREIGN.matcher(line).find()) {
+        if (line.contains("://") && FOREIGN.matcher(line).find()) {
           offenders.add(sources.name(file) + ":" + number);
         }
       }
@@ -290,10 +293,12 @@ class SourceRulesTest {
 
   @Test
   void nothingIsMarkedAsUnfinished() {
-    Pattern later = Pattern.compile("\\b(" + "TO" + "DO|FIX" + "ME|X" + "XX)\\b");
+    List<String> marks = List.of("TO" + "DO", "FIX" + "ME", "X" + "XX");
+    Pattern later = Pattern.compile("\\b(" + String.join("|", marks) + ")\\b");
     List<String> offenders = new ArrayList<>();
     for (Path file : sources.java()) {
-      if (lines(file).stream().anyMatch(line -> later.matcher(line).find())) {
+      String text = String.join("\n", lines(file));
+      if (marks.stream().anyMatch(text::contains) && later.matcher(text).find()) {
         offenders.add(sources.name(file));
       }
     }

@@ -7,6 +7,7 @@ import ariadne.disk.RecordedOperation.RemoveName;
 import ariadne.disk.RecordedOperation.SyncDisk;
 import ariadne.disk.RecordedOperation.SyncInode;
 import ariadne.disk.RecordedOperation.WriteBackRange;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -161,7 +162,7 @@ class CrashStatesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aForkInMemoryLosesWhatTheOriginalLoses(boolean strict) throws IOException {
-    for (long seed = 1; seed <= 30; seed++) {
+    for (long seed = 1; seed <= Scale.rounds(6); seed++) {
       TestClock clock = new TestClock();
       new RandomCalls(new ForkedDisk(NodeDisk.inMemory(strict, clock), strict, clock), seed)
           .make(150);

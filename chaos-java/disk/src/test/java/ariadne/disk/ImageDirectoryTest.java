@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.disk.RecordedOperation.LoadFile;
 import ariadne.disk.RecordedOperation.PunchHole;
 import ariadne.disk.RecordedOperation.SetSize;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class ImageDirectoryTest {
     int size = 5 * FileBytes.BLOCK + 100;
     Path file = Files.writeString(top.resolve("base"), "a".repeat(size));
     BaseFile base = new BaseFile(file.toString(), size, BitSet.valueOf(new long[] {0b111111}));
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
       assertThat(states(new WrittenTrace().create("f").add(new LoadFile(2, base)), seed))
           .as("seed %d", seed)
           .isEqualTo(states(new WrittenTrace().create("f").write("f", 0, "a".repeat(size)), seed));

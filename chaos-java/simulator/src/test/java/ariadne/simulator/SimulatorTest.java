@@ -14,6 +14,7 @@ import ariadne.paxos.Replica;
 import ariadne.paxos.ReplicaSettings;
 import ariadne.server.NodeFactory;
 import ariadne.simulator.cluster.SimulationSchedule;
+import ariadne.testing.Scale;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -61,8 +62,10 @@ class SimulatorTest {
 
   @Test
   void printsAReport() {
-    assertThat(run("--seeds", "4", "--from", "7", "--jobs", "2")).isEqualTo(Main.DONE);
-    assertThat(output()).contains("4 of 4", "seeds/s", "times as fast as real time", "partitions");
+    int seeds = 1 + Scale.rounds(1);
+    assertThat(run("--seeds", "" + seeds, "--from", "7", "--jobs", "2")).isEqualTo(Main.DONE);
+    assertThat(output())
+        .contains(seeds + " of " + seeds, "seeds/s", "times as fast as real time", "partitions");
   }
 
   @Test

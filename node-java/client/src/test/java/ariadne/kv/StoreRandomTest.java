@@ -2,6 +2,7 @@ package ariadne.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +77,7 @@ class StoreRandomTest {
     List<Long> sessions = new ArrayList<>();
     Map<OperationId, Transaction> sent = new HashMap<>();
     int repeats = 0;
-    for (int i = 1; i <= 200_000; i++) {
+    for (int i = 1; i <= Scale.rounds(40_000); i++) {
       Position at = new Position(i / 3 + 1, i % 3);
       if (sessions.isEmpty() || random.nextInt(300) == 0) {
         sessions.add((long) i);
@@ -112,7 +113,7 @@ class StoreRandomTest {
         model.entries.forEach((key, entry) -> assertThat(store.get(key)).isEqualTo(entry));
       }
     }
-    assertThat(repeats).isGreaterThan(1000);
+    assertThat(repeats).isGreaterThan(Scale.rounds(200));
     assertThat(store.sessions()).isEqualTo(LIMITS.maxSessions());
     assertThat(store.keys()).isEqualTo(store.entries().size());
   }

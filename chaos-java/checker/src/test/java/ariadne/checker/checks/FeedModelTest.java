@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.checker.checks.ReferenceFeed.FeedBug;
 import ariadne.checker.verdict.Counterexample;
+import ariadne.testing.Scale;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** On random histories, the check reports exactly the bug that the store has shown. */
 final class FeedModelTest {
-  private static final int SEEDS = 100;
+  private static final int SEEDS = Math.min(1_000, Scale.rounds(30));
 
   @ParameterizedTest
   @EnumSource(FeedBug.class)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.checker.testing.TestSeeds;
+import ariadne.testing.Scale;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -115,7 +116,7 @@ class EdnTest {
   void reads_back_random_values() {
     long seed = TestSeeds.next("edn");
     SplittableRandom random = new SplittableRandom(seed);
-    for (int i = 0; i < 20_000; i++) {
+    for (int i = 0; i < Scale.rounds(4_000); i++) {
       Object value = value(random, 4);
       assertThat(Edn.parse(Edn.print(value))).isEqualTo(value);
     }

@@ -13,6 +13,7 @@ import ariadne.checker.testing.HandWrittenHistory;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Dependency;
 import ariadne.checker.verdict.Verdict;
+import ariadne.testing.Scale;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -209,11 +210,12 @@ class AnomaliesTest {
 
   @Test
   void oneStaleReadAmongManyTransactions() {
-    History many = History.of(TransactionGenerator.of(20, 20_000).withStaleReadAt(10_000).ops());
+    int count = Math.min(20_000, Scale.rounds(4_000));
+    History many = History.of(TransactionGenerator.of(20, count).withStaleReadAt(count / 2).ops());
     CheckerReport report =
         Checker.check(many, SequentialModel.LIST_APPEND, CheckBudget.ofSeconds(10));
     assertThat(report.counterexample().orElseThrow().operations()).hasSize(2);
-    History right = History.of(TransactionGenerator.of(20, 20_000).ops());
+    History right = History.of(TransactionGenerator.of(20, count).ops());
     assertThat(
             Checker.check(right, SequentialModel.LIST_APPEND, CheckBudget.ofSeconds(10)).verdict())
         .isInstanceOf(Verdict.Valid.class);

@@ -94,7 +94,7 @@ class SnapshotHistoryTest {
   void registersOnSnapshotsAreProved() {
     assertThat(
             Checker.check(
-                    run(20, Scale.rounds(4_000), 10, 1),
+                    run(20, Math.min(20_000, Scale.rounds(4_000)), 10, 1),
                     SequentialModel.RW_REGISTER,
                     CheckBudget.ofSeconds(60),
                     CheckOptions.standard(),

@@ -7,6 +7,7 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.EdnException;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ final class CrashProgressTest {
     String text = recording();
     SplittableRandom random = new SplittableRandom(1);
     int refused = 0;
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < Scale.rounds(60); i++) {
       StringBuilder damaged = new StringBuilder(text);
       damaged.setCharAt(random.nextInt(text.length()), "09-{}[]: x\"".charAt(random.nextInt(11)));
       try {
@@ -70,7 +71,7 @@ final class CrashProgressTest {
         refused++;
       }
     }
-    assertThat(refused).isGreaterThan(100);
+    assertThat(refused).isGreaterThan(Scale.rounds(20));
     assertThatThrownBy(() -> CrashProgress.parse(text.replace("finding-1", "../other")))
         .hasMessageContaining(":folder");
   }

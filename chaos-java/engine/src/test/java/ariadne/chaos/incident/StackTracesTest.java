@@ -3,6 +3,7 @@ package ariadne.chaos.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.report.IncidentTimeline;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ final class StackTracesTest {
   void shuffledAndDamagedTracesAreRead() throws IOException {
     List<String> lines =
         new ArrayList<>(traces().stream().flatMap(it -> it.get()[0].toString().lines()).toList());
-    for (int seed = 0; seed < 100; seed++) {
+    for (int seed : Scale.sample(100, 1)) {
       Random random = new Random(seed);
       Collections.shuffle(lines, random);
       byte[] bytes = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);

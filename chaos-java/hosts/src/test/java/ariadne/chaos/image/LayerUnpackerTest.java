@@ -161,7 +161,7 @@ class LayerUnpackerTest {
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     int refused = 0;
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < Scale.rounds(200); i++) {
       byte[] bytes =
           new TarText()
               .file("a".repeat(1 + random.nextInt(200)), "some text")
@@ -177,7 +177,7 @@ class LayerUnpackerTest {
         refused++;
       }
     }
-    assertThat(refused).isGreaterThan(300);
+    assertThat(refused).isGreaterThan(Scale.rounds(60));
   }
 
   @Test

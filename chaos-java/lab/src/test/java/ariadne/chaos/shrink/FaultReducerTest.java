@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.ScheduledFault;
+import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -91,7 +92,7 @@ final class FaultReducerTest {
   /** Shorter rests must not change what overlaps what, or the bug may need another schedule. */
   @Test
   void compactChangesNoOrderOfStartsAndEnds() {
-    for (long seed = 0; seed < 2_000; seed++) {
+    for (long seed = 0; seed < Scale.rounds(400); seed++) {
       Random random = new Random(seed);
       String[] lines = new String[1 + random.nextInt(8)];
       for (int i = 0; i < lines.length; i++) {

@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,8 @@ final class SampleReports {
   private static final double[][] GAPS = {
     {6.0, 7.3}, {15.0, 16.2}, {31.0, 32.7}, {39.1, 40.3}, {49.0, 53.1}
   };
+
+  private static final Map<VerdictKind, ReportData> RUNS = new ConcurrentHashMap<>();
 
   private final SplittableRandom random;
   private final List<OperationSpan> operations = new ArrayList<>();
@@ -82,6 +86,10 @@ final class SampleReports {
   }
 
   static ReportData run(VerdictKind kind) {
+    return RUNS.computeIfAbsent(kind, SampleReports::generate);
+  }
+
+  private static ReportData generate(VerdictKind kind) {
     SampleReports sample = new SampleReports(SEED);
     for (int client = 0; client < CLIENTS; client++) {
       sample.client(client);
@@ -89,7 +97,7 @@ final class SampleReports {
     if (kind == VerdictKind.INVALID) {
       sample.addOperationsOf(counterexample(0));
     }
-    return sample.run(kind, sample.operations);
+    return sample.run(kind, List.copyOf(sample.operations));
   }
 
   private ReportData run(VerdictKind kind, List<OperationSpan> all) {

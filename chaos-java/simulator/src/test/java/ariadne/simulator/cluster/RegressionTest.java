@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.server.NodeFactory;
 import ariadne.simulator.RunOutcome;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -33,21 +38,25 @@ class RegressionTest {
     assertPasses(name);
   }
 
+  static Stream<String> falseViolations() {
+    List<String> names =
+        List.of(
+            "a-round-trip-behind-a-steady-writer",
+            "applied-from-memory-lost-on-disk",
+            "decided-while-a-damaged-node-asks",
+            "deletes-behind-a-slow-turn",
+            "late-start-disturbs-the-rest",
+            "log-repair-on-a-slow-disk",
+            "members-change-after-the-majority-was-chosen",
+            "one-round-trip-for-each-block",
+            "retention-during-a-repair",
+            "silence-after-a-pause");
+    return Arrays.stream(Scale.sample(names.size(), 1)).mapToObj(names::get);
+  }
+
   /** The simulator itself was wrong: it failed runs in which no node had made a mistake. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "a-round-trip-behind-a-steady-writer",
-        "applied-from-memory-lost-on-disk",
-        "decided-while-a-damaged-node-asks",
-        "deletes-behind-a-slow-turn",
-        "late-start-disturbs-the-rest",
-        "log-repair-on-a-slow-disk",
-        "members-change-after-the-majority-was-chosen",
-        "one-round-trip-for-each-block",
-        "retention-during-a-repair",
-        "silence-after-a-pause"
-      })
+  @MethodSource("falseViolations")
   void theSimulatorReportsNoFalseViolation(String name) throws IOException {
     assertPasses(name);
   }
