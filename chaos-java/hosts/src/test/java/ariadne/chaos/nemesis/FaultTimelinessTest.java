@@ -10,7 +10,6 @@ import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
-import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -187,7 +186,7 @@ final class FaultTimelinessTest {
     "'kill,pause', true"
   })
   void theFailoverPaceKeepsItsLimitsWhileNodesRestart(String faults, boolean sparesMajority) {
-    FailoverWatch watch = watch(1, faults, sparesMajority, Math.max(100_000, Scale.rounds(40_000)));
+    FailoverWatch watch = watch(1, faults, sparesMajority, 200_000);
     Map<String, Long> lastDown = new HashMap<>();
     Set<Long> downAtOnce = new HashSet<>();
     clock.afterWait =
