@@ -41,8 +41,9 @@
          They also skip bytecode verification, which the slow tests keep. -->
     <test.compiler>-XX:TieredStopAtLevel=1 ${no.verification}</test.compiler>
     <no.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</no.verification>
+    <collector>-XX:+UseSerialGC</collector>
     <!-- With these initial sizes, a short-lived JVM needs no full collection in order to grow. -->
-    <short.jvm>-XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=256m -XX:-UsePerfData ${huge.pages}</short.jvm>
+    <short.jvm>${collector} -Xms256m -XX:MetaspaceSize=256m -XX:-UsePerfData ${huge.pages}</short.jvm>
     <!-- Fewer page faults, which are slow in a VM. Ignored silently where there are no huge pages. -->
     <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- Suites that take real time or real processes carry the tag "slow"; mvn verify -Dslow runs them. -->
@@ -323,7 +324,7 @@
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:all</arg>
                     <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
+                    <arg>-J${collector}</arg>
                     <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                     <arg>-J-XX:+AutoCreateSharedArchive</arg>
                     <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
@@ -340,7 +341,7 @@
                 <arg>-Xlint:all,-processing,-serial</arg>
                 <!-- A compiler runs too short to optimise itself: this halves its processor time. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J${collector}</arg>
                 <!-- See short.jvm. -->
                 <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                 <arg>-J-XX:+UseTransparentHugePages</arg>
@@ -377,6 +378,7 @@
                   <compileSourceRoots>
                     <root>${project.build.sourceDirectory}</root>
                     <root>${project.build.testSourceDirectory}</root>
+                    <root>${shared.tests}</root>
                   </compileSourceRoots>
                   <testIncludes>${errorprone.files}</testIncludes>
                   <implicit>none</implicit>
@@ -445,6 +447,22 @@
       <id>slow</id>
       <activation><property><name>slow</name></property></activation>
       <properties><excluded.tags/><test.compiler/><scale>5</scale></properties>
+    </profile>
+    <!-- Each of these variables may choose a collector, and a JVM rejects two. -->
+    <profile>
+      <id>JAVA_TOOL_OPTIONS</id>
+      <activation><property><name>env.JAVA_TOOL_OPTIONS</name></property></activation>
+      <properties><collector>-Dariadne.collector=environment</collector></properties>
+    </profile>
+    <profile>
+      <id>JDK_JAVA_OPTIONS</id>
+      <activation><property><name>env.JDK_JAVA_OPTIONS</name></property></activation>
+      <properties><collector>-Dariadne.collector=environment</collector></properties>
+    </profile>
+    <profile>
+      <id>_JAVA_OPTIONS</id>
+      <activation><property><name>env._JAVA_OPTIONS</name></property></activation>
+      <properties><collector>-Dariadne.collector=environment</collector></properties>
     </profile>
   </profiles>
 </project>
