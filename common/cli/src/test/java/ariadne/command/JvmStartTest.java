@@ -99,20 +99,23 @@ class JvmStartTest {
     }
   }
 
-  /** systemd restarts a node after 255, but not after 254. */
+  /** A limit of processes is no verdict. systemd restarts a node after 255, but not after 254. */
   @ParameterizedTest
   @CsvSource({"kill -9 $$", "echo pthread_create failed: EAGAIN; exit 1"})
-  void aShortageAtTheStartOfANodeIsNoBadInput(String script) throws Exception {
+  void aShortageAtTheStartIsAFailure(String script) throws Exception {
     useJavaThatPrintsItsArguments();
     Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n" + script + "\n");
-    Exit exit = runScript("bin/ariadne-node", Map.of());
-    assertThat(exit.code()).as(exit.output()).isEqualTo(Main.FAILED);
+    for (String launcher : List.of("ariadne", "bin/ariadne-node")) {
+      Exit exit = runScript(launcher, Map.of());
+      assertThat(exit.code()).as(exit.output()).isEqualTo(Main.FAILED);
+    }
   }
 
   @Test
-  void usualSettingsNeedNoTrialStart() throws Exception {
+  void usualSettingsNeedNoTrialStartOfAClient() throws Exception {
     useJavaThatPrintsItsArguments();
-    assertThat(runScript("ariadne", Map.of("ARIADNE_HEAP", "4g")).code()).isZero();
+    String launcher = home.resolve("ariadne").toString();
+    assertThat(run(Map.of("ARIADNE_HEAP", "4g"), launcher, "status").code()).isZero();
     assertThat(Files.readAllLines(jdk.resolve("bin/java.calls"))).hasSize(1);
   }
 
