@@ -57,10 +57,13 @@ public final class DiskProcess implements AutoCloseable {
         "-Xms64m"); // Else the garbage of writes fills a heap sized by the machine's memory.
     command.addAll(List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError"));
     // A lab that saves the work of the optimizing compiler wants that for its disks, too.
-    // The lab has the serial collector only if the environment chooses no other.
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(it -> it.startsWith("-XX:TieredStopAtLevel=") || it.equals("-XX:+UseSerialGC"))
-        .forEach(command::add);
+    List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    inherited.stream().filter(it -> it.startsWith("-XX:TieredStopAtLevel=")).forEach(command::add);
+    // Another collector may come from the environment, and a JVM rejects two.
+    String other = "(-XX:)?\\+(Use(Parallel|G1|Z|Shenandoah|Epsilon)GC|AggressiveHeap)";
+    if (inherited.stream().noneMatch(it -> it.matches(other))) {
+      command.add("-XX:+UseSerialGC");
+    }
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(DiskServer.class.getName(), mount.toString()));
     command.addAll(List.of(folder.resolve("disks.store").toString(), socket.toString()));
