@@ -121,8 +121,10 @@ class AbsentAccountTest(unittest.TestCase):
                 client["transfer"](mock.Mock(**{"query.side_effect": rows}), TRANSFER)
 
     def test_mongodb(self) -> None:
-        transaction = mock.Mock(**{"get.return_value": None})
-        self.assertEqual(NO_ACCOUNT, load("mongodb")["Transaction"].execute(transaction, TRANSFER))
+        execute = load("mongodb")["Transaction"].execute
+        for balances in [None, 100], [100, None]:
+            transaction = mock.Mock(**{"get.side_effect": balances})
+            self.assertEqual(NO_ACCOUNT, execute(transaction, TRANSFER))
 
 
 def load(database: str) -> dict[str, Any]:
