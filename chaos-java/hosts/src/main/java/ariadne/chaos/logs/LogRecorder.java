@@ -69,7 +69,7 @@ public final class LogRecorder implements AutoCloseable {
       try (WatchService changes = FileSystems.getDefault().newWatchService()) {
         while (!isClosed) {
           for (Path pattern : patterns) {
-            register(pattern.getParent(), changes);
+            register(pattern.toAbsolutePath().getParent(), changes);
             listener.accept(pattern);
           }
           watch(changes, patterns, listener, System.nanoTime() + CHECK_MILLIS * 1_000_000);
