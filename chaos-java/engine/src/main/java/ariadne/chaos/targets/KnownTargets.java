@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 public final class KnownTargets {
   private static final String RESOURCES = "databases";
 
+  /** The copy that this process has made or checked; null before the first use. */
+  private static Path programs;
+
   private KnownTargets() {}
 
   /** Where the lab keeps files between tests: {@code ~/.cache/ariadne}. */
@@ -76,7 +79,14 @@ public final class KnownTargets {
   }
 
   /** The folder above all others. It also has programs that they share. */
-  static Path programs() {
+  static synchronized Path programs() {
+    if (programs == null || !Files.isDirectory(programs)) {
+      programs = copyResources();
+    }
+    return programs;
+  }
+
+  private static Path copyResources() {
     try {
       URI source = KnownTargets.class.getProtectionDomain().getCodeSource().getLocation().toURI();
       if (Files.isDirectory(Path.of(source))) {
