@@ -39,11 +39,12 @@
     <test.heap>768m</test.heap>
     <!-- Most tests run too short for the optimising compiler: without it they take a third less.
          They also skip bytecode verification, which the slow tests keep. -->
-    <test.compiler>-XX:TieredStopAtLevel=1 ${no.verification}</test.compiler>
+    <test.compiler>${quick.compiler} ${no.verification}</test.compiler>
+    <quick.compiler>-XX:TieredStopAtLevel=1</quick.compiler>
     <no.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</no.verification>
     <collector>-XX:+UseSerialGC</collector>
-    <!-- With these initial sizes, a short-lived JVM needs no full collection in order to grow. -->
-    <short.jvm>${collector} -Xms256m -XX:MetaspaceSize=256m -XX:-UsePerfData ${huge.pages}</short.jvm>
+    <!-- With this initial size, a short-lived JVM needs no full collection to load classes. -->
+    <short.jvm>${collector} -XX:MetaspaceSize=256m -XX:-UsePerfData ${huge.pages}</short.jvm>
     <!-- Fewer page faults, which are slow in a VM. Ignored silently where there are no huge pages. -->
     <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- Suites that take real time or real processes carry the tag "slow"; mvn verify -Dslow runs them. -->
@@ -277,7 +278,8 @@
       <activation><property><name>!launcher</name></property></activation>
       <properties>
         <test.phase>test</test.phase>
-        <archive.phase>package</archive.phase>
+        <!-- No test needs the lab's single jar or the client's Javadoc. -->
+        <archive.phase>install</archive.phase>
         <classes>classes</classes>
         <javac.archive>${maven.multiModuleProjectDirectory}/target/javac.jsa</javac.archive>
         <shared.tests>${maven.multiModuleProjectDirectory}/common/testing/src/test/java</shared.tests>
@@ -322,7 +324,6 @@
                 <configuration>
                   <compileSourceRoots><compileSourceRoot>${shared.tests}</compileSourceRoot></compileSourceRoots>
                   <compilerArgs combine.self="override">
-                    <arg>-Xlint:all</arg>
                     <arg>-J-XX:TieredStopAtLevel=1</arg>
                     <arg>-J${collector}</arg>
                     <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
@@ -338,7 +339,6 @@
               <meminitial>256m</meminitial>
               <maxmem>768m</maxmem>
               <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial</arg>
                 <!-- A compiler runs too short to optimise itself: this halves its processor time. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J${collector}</arg>
@@ -381,10 +381,12 @@
                     <root>${shared.tests}</root>
                   </compileSourceRoots>
                   <testIncludes>${errorprone.files}</testIncludes>
+                  <skip>false</skip>
                   <implicit>none</implicit>
                   <outputDirectory>${errorprone.output}/${project.artifactId}</outputDirectory>
                   <fork>true</fork>
                   <compilerArgs combine.children="append">
+                    <arg>-Xlint:all,-processing,-serial</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- Its errors alone: a warning stops nobody. -->

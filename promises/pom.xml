@@ -13,10 +13,6 @@
   <name>Ariadne promises</name>
 
   <description>What programs of others rely on, compared with what there is. Tests only.</description>
-  <properties>
-    <!-- This module is built last and alone, and its tests mostly wait. -->
-    <forkCount>2</forkCount>
-  </properties>
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-databases</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-simulator</artifactId><scope>test</scope></dependency>

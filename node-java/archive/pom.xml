@@ -12,7 +12,7 @@
   <packaging>pom</packaging>
   <name>Ariadne archive</name>
 
-  <description>Everything in one archive: "pack" makes it. Nobody waits for it.</description>
+  <description>The modules that "./ariadne archive" builds and packs.</description>
   <dependencies>
     <!-- So that they are built before; "pack" takes what each of them runs with. -->
     <dependency>
@@ -42,27 +42,4 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- What ansible/ puts on machines. -->
-            <id>pack</id>
-            <phase>${archive.phase}</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <exec executable="${project.basedir}/deployable" failonerror="true">
-                  <env key="ARIADNE_NO_BUILD" value="yes"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

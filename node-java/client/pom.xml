@@ -18,7 +18,7 @@
   </dependencies>
   <profiles>
     <profile>
-      <!-- Attaches the sources and Javadoc jars. The script that writes them needs bash. -->
+      <!-- Installs the sources and Javadoc jars too. The script that writes them needs bash. -->
       <id>sources-and-javadoc</id>
       <activation>
         <os><family>unix</family></os>
@@ -43,6 +43,15 @@
                   </target>
                 </configuration>
               </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- The default execution would run before the jars are attached. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution><id>default-install</id><phase>none</phase></execution>
+              <execution><id>with-attachments</id><goals><goal>install</goal></goals></execution>
             </executions>
           </plugin>
         </plugins>

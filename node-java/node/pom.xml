@@ -13,6 +13,15 @@
   <name>Ariadne node</name>
 
   <description>The server: chain on disk, replication, audit, command line.</description>
+  <properties>
+    <!-- SHA-256 takes a third of the tests' time without the optimizing compiler's intrinsic. So
+         that compiler runs here, but only for the hottest code, and without costly profiles. -->
+    <quick.compiler>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=50000
+      -XX:Tier4CompileThreshold=1000000 -XX:Tier4BackEdgeThreshold=2000000
+      -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileCalls -XX:-C1ProfileBranches
+      -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts
+      -XX:MaxInlineLevel=3</quick.compiler>
+  </properties>
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-cli</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-client</artifactId></dependency>

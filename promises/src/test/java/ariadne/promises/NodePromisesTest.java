@@ -52,6 +52,7 @@ final class NodePromisesTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
                 ChildJvm.collectorOption(),
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -124,6 +124,9 @@ class BuildTest {
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx64m",
+            ChildJvm.collectorOption(),
+            "-XX:TieredStopAtLevel=1",
             "src/main/java/ariadne/command/Build.java",
             home.toString(),
             "node-java/node");

@@ -236,7 +236,7 @@ class TransactionCodecTest {
         }
       }
     }
-    assertThat(accepted).isGreaterThan(10);
+    assertThat(accepted).isGreaterThan(Math.min(50, Scale.rounds(10)));
   }
 
   private static final int HEADER = TransactionCodec.HEADER_BYTES;

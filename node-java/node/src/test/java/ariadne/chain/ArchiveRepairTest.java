@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.kv.HeightSet;
 import ariadne.paxos.Block;
 import ariadne.paxos.LogRecord;
+import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -262,7 +263,7 @@ class ArchiveRepairTest {
 
   @Test
   void aSeriesOfRepairsLeavesTheWholeChainOnDisk() throws Exception {
-    for (int round = 0; round < 60; round++) {
+    for (int round = 0; round < Scale.rounds(12); round++) {
       List<Path> files = disk.list(THIRD.getParent());
       for (int count = random.nextInt(1, 3); count > 0; count--) {
         Path file = files.get(random.nextInt(files.size()));

@@ -182,6 +182,6 @@ class RandomDamageTest {
     }
     System.out.println(outcomes);
     assertThat(outcomes).containsKeys("whole", "recovering");
-    assertThat(outcomes.getOrDefault("votes lost", 0)).isLessThan(Math.max(10, ROUNDS / 50));
+    assertThat(outcomes.getOrDefault("votes lost", 0)).isLessThanOrEqualTo(ROUNDS / 50);
   }
 }
