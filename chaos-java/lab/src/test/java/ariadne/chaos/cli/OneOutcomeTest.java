@@ -43,8 +43,9 @@ final class OneOutcomeTest {
             "--rate=100",
             "--concurrency=3"));
     ProcessBuilder child = LabLauncher.child(words);
-    // A build that runs in the background ignores SIGINT, and its children would inherit that.
-    child.command().addAll(0, List.of("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV"));
+    // A build ignores SIGINT in the background, and SIGHUP under nohup. Children inherit that.
+    String reset = "$SIG{INT} = $SIG{HUP} = 'DEFAULT'; exec @ARGV";
+    child.command().addAll(0, List.of("perl", "-e", reset));
     process =
         child
             .directory(place.toFile())
