@@ -87,7 +87,7 @@ final class Server {
       }
       return "OK";
     } else if (open == null) {
-      throw new IllegalArgumentException("ERR no database is open");
+      throw new IllegalArgumentException("TRYAGAIN no database is open");
     } else if (open != used) {
       values = new Values(open.ofClient());
       used = open;

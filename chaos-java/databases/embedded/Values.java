@@ -40,7 +40,8 @@ final class Values {
         if (mayBeDone || e instanceof IllegalArgumentException) {
           throw e;
         }
-        throw new IllegalArgumentException("TRYAGAIN " + e.toString().replaceAll("\\s+", " "));
+        throw new IllegalArgumentException(
+            "TRYAGAIN rolled back: " + e.toString().replaceAll("\\s+", " "));
       }
     }
   }

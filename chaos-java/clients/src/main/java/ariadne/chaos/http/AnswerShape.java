@@ -60,6 +60,10 @@ final class AnswerShape {
     return values.contains(feature) || (varies && !feature.equals(MISSING));
   }
 
+  List<HttpAnswer> samples() {
+    return samples;
+  }
+
   /** A sample, for people. */
   String shown() {
     return samples.getLast().shown();

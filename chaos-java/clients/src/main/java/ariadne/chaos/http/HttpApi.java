@@ -41,4 +41,22 @@ record HttpApi(
   boolean isError(HttpAnswer answer) {
     return failure != null && failure.matcher(answer.body()).find();
   }
+
+  /** Whether an answer says that the update was done. {@code --success} replaces the samples. */
+  boolean isSuccess(HttpAnswer answer, AnswerShape successes) {
+    return answer.isSuccess()
+        && !isError(answer)
+        && (success != null ? hasSuccessMark(answer) : successes.fits(answer));
+  }
+
+  /** Whether an answer resembles the samples, and neither pattern tells it from them. */
+  boolean isLike(HttpAnswer answer, AnswerShape shape) {
+    return shape.fits(answer)
+        && (!isError(answer) || shape.samples().stream().allMatch(this::isError))
+        && (hasSuccessMark(answer) || shape.samples().stream().noneMatch(this::hasSuccessMark));
+  }
+
+  private boolean hasSuccessMark(HttpAnswer answer) {
+    return success != null && success.matcher(answer.body()).find();
+  }
 }

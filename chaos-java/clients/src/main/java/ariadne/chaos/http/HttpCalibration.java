@@ -2,10 +2,10 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.workload.AppendedElements;
 import ariadne.chaos.workload.BadAnswer;
-import ariadne.chaos.workload.Database.ReplyStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,18 +41,13 @@ final class HttpCalibration {
   record KeyAnswers(AnswerShape written, ValuePlace place, AnswerShape absent, String doubt) {}
 
   /**
-   * @param mismatch null if the status says that
    * @param createsKeys whether an empty old value matches an absent key
    * @param doubt why the request may be no compare-and-set; null if it behaved like one
    */
   record CasAnswers(AnswerShape swapped, AnswerShape mismatch, boolean createsKeys, String doubt) {}
 
   /** The answers to a delete of a key that exists, and of one that does not. */
-  record DeleteAnswers(AnswerShape removed, AnswerShape absent) {
-    boolean fits(HttpAnswer answer) {
-      return removed.fits(answer) || absent.fits(answer);
-    }
-  }
+  record DeleteAnswers(AnswerShape removed, AnswerShape absent) {}
 
   private final HttpApi api;
   private final ReentrantLock lock = new ReentrantLock();
@@ -78,6 +73,12 @@ final class HttpCalibration {
   private boolean createsKeys;
   private ValuePlace place;
 
+  /** The last read that returned a written value. */
+  private HttpAnswer present;
+
+  /** Whether a request without a condition has been answered like a mismatch. */
+  private volatile boolean isMismatchAmbiguous;
+
   /**
    * A read with a successful status whose body was a text, but no value; null if there was none.
    */
@@ -92,6 +93,11 @@ final class HttpCalibration {
 
   private interface CalibrationStep<T> {
     T run() throws NoHttpAnswer, InterruptedException;
+  }
+
+  /** Requests on a single key. */
+  private interface KeyExperiment<T> {
+    T run(HttpTransport node, String key) throws NoHttpAnswer, InterruptedException;
   }
 
   /** One client at a time tries to learn a part, until one succeeds. */
@@ -133,7 +139,10 @@ final class HttpCalibration {
         throw new NoHttpAnswer("compare-and-set is not calibrated yet", false);
       }
       try {
-        cas = cas == null ? learnCas(node, remarks) : cas;
+        cas =
+            cas == null
+                ? onAnyNode(node, newKey("cas"), (owner, key) -> learnCas(owner, key, remarks))
+                : cas;
       } finally {
         lock.unlock();
       }
@@ -145,14 +154,18 @@ final class HttpCalibration {
   DeleteAnswers deletes(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
-    return deletes.get(() -> learnDeletes(node, remarks));
+    return deletes.get(
+        () ->
+            onAnyNode(
+                node, keyPrefix + "-deleted", (owner, key) -> learnDeletes(owner, key, remarks)));
   }
 
   /** The answers to successful appends. Like {@link #deletes}. */
   AnswerShape appends(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
-    return appends.get(() -> learnAppends(node, remarks));
+    return appends.get(
+        () -> onAnyNode(node, newKey("append"), (owner, key) -> learnAppends(owner, key, remarks)));
   }
 
   /** Like {@link #keys}. A local read may answer in another form than an ordinary one. */
@@ -162,9 +175,40 @@ final class HttpCalibration {
     return localReads.get(() -> learnLocalReads(node));
   }
 
-  private AnswerShape learnAppends(HttpTransport node, Consumer<String> remarks)
+  /** Notes the error of a request without a condition, which cannot be a mismatch. */
+  void noteError(HttpAnswer answer, Consumer<String> remarks) {
+    if (cas != null && !isMismatchAmbiguous && api.isLike(answer, cas.mismatch())) {
+      isMismatchAmbiguous = true;
+      remarks.accept(
+          ("the store refuses other requests with the answer of a mismatch (%s), so mismatches"
+                  + " are not checked")
+              .formatted(answer.shown()));
+    }
+  }
+
+  boolean isMismatchAmbiguous() {
+    return isMismatchAmbiguous;
+  }
+
+  /** Tries each node in turn, because a shard may refuse the keys of other shards. */
+  private static <T> T onAnyNode(HttpTransport first, String key, KeyExperiment<T> experiment)
       throws NoHttpAnswer, InterruptedException {
-    String key = keyPrefix + "-append" + newValue().substring(2);
+    Map<String, String> errors = new LinkedHashMap<>();
+    for (HttpTransport node : first.withOtherNodes()) {
+      try {
+        return experiment.run(node, key);
+      } catch (NoHttpAnswer e) {
+        errors.putIfAbsent(e.getMessage().replaceAll("[\\d.:]{4,}", ""), e.getMessage());
+        if (e.mayHaveArrived()) {
+          break; // The request may hang or crash every node.
+        }
+      }
+    }
+    throw new NoHttpAnswer(String.join("; on another node: ", errors.values()), false);
+  }
+
+  private AnswerShape learnAppends(HttpTransport node, String key, Consumer<String> remarks)
+      throws NoHttpAnswer, InterruptedException {
     List<HttpAnswer> samples = new ArrayList<>();
     while (samples.size() < SAMPLES) {
       String element = Long.toString(AppendedElements.FIRST + samples.size());
@@ -199,9 +243,8 @@ final class HttpCalibration {
     return new KeyAnswers(keys.value.written, found.get(), shape, null);
   }
 
-  private DeleteAnswers learnDeletes(HttpTransport node, Consumer<String> remarks)
+  private DeleteAnswers learnDeletes(HttpTransport node, String key, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    String key = keyPrefix + "-deleted";
     while (removals.size() < SAMPLES) {
       overwrite(node, key);
       if (api.versionAt() != null && !deletedVersions.add(version(node, key))) {
@@ -215,7 +258,7 @@ final class HttpCalibration {
       }
       removals.add(removal);
       HttpAnswer again = node.delete(key);
-      if (HttpStatus.of(again.status(), true) == ReplyStatus.OK || isAbsent(again)) {
+      if (HttpStatus.answersRead(again.status()) || isAbsent(again)) {
         absentDeletes.add(again);
       }
     }
@@ -226,20 +269,13 @@ final class HttpCalibration {
   private KeyAnswers learnKeys(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
     while (writes.size() < SAMPLES) {
-      confirmWrite(
-          node, keyPrefix + "-w" + writes.size() / 2); // Creates a key, then overwrites it.
+      // Creates a key, then overwrites it.
+      writes.add(onAnyNode(node, keyPrefix + "-w" + writes.size() / 2, this::confirmWrite));
     }
     while (absentReads.size() < SAMPLES) {
-      HttpAnswer answer = node.read(keyPrefix + "-absent" + absentReads.size());
-      if (!mayMeanAbsent(answer)) {
-        throw notYet(answer);
-      }
-      absentReads.add(answer);
-    }
-    HttpAnswer present = node.read(writes.getLast().request().key());
-    if (!present.isSuccess() || api.isError(present)) {
-      absentReads.clear(); // They may be errors, too.
-      throw notYet(present);
+      String value = newValue();
+      absentReads.add(
+          onAnyNode(node, newKey("absent"), (owner, key) -> confirmAbsence(owner, key, value)));
     }
     boolean isByStatus = absentReads.stream().allMatch(this::saysAbsent);
     AnswerShape absent = isByStatus ? null : new AnswerShape(absentReads);
@@ -266,6 +302,25 @@ final class HttpCalibration {
     return learned;
   }
 
+  /**
+   * Reads a new key. An answer such as "400 wrong shard" looks like "400 no such key", so it is a
+   * sample only if the node then stores and returns the value.
+   */
+  private HttpAnswer confirmAbsence(HttpTransport node, String key, String value)
+      throws NoHttpAnswer, InterruptedException {
+    HttpAnswer read = node.read(key);
+    if (!mayMeanAbsent(read) || place.in(read).equals(Optional.of(value))) {
+      throw notYet(read);
+    } else if (!saysAbsent(read)) {
+      requireSuccess(node.write(key, value));
+      if (!holds(node, key, value)) {
+        noteMessage(read);
+        throw notYet(read);
+      }
+    }
+    return read;
+  }
+
   private void noteMessage(HttpAnswer read) {
     String body = read.body().strip();
     if (read.isSuccess() && !body.matches("|null") && !AnswerShape.isValue(body)) {
@@ -284,18 +339,18 @@ final class HttpCalibration {
 
   private boolean saysAbsent(HttpAnswer answer) {
     return !api.isError(answer)
-        && HttpStatus.of(answer.status(), true) == ReplyStatus.OK
+        && HttpStatus.answersRead(answer.status())
         && !HttpStatus.hasValue(answer.status());
   }
 
   /** Some stores report an absent key as an error. Only its text tells it from other errors. */
   private static boolean mayMeanAbsent(HttpAnswer answer) {
-    return HttpStatus.of(answer.status(), true) == ReplyStatus.OK
+    return HttpStatus.answersRead(answer.status())
         || (Set.of(400, 410, 500).contains(answer.status()) && !answer.body().isBlank());
   }
 
   /** Only a write that was read back is a sample: a node may answer 200 "no leader" at first. */
-  private void confirmWrite(HttpTransport node, String key)
+  private HttpAnswer confirmWrite(HttpTransport node, String key)
       throws NoHttpAnswer, InterruptedException {
     String value = newValue();
     unconfirmed.put(value, requireSuccess(node.write(key, value)));
@@ -307,9 +362,10 @@ final class HttpCalibration {
         Optional<ValuePlace> found = ValuePlace.of(written, read, api.valuePointer());
         if (found.isPresent()) {
           place = place == null ? found.get() : place;
-          writes.add(unconfirmed.get(written));
+          present = read;
+          HttpAnswer confirmed = unconfirmed.get(written);
           unconfirmed.clear();
-          return;
+          return confirmed;
         }
       }
     }
@@ -331,17 +387,15 @@ final class HttpCalibration {
         "the value " + value + " was written, but a read gives " + read.shown(), false);
   }
 
-  private CasAnswers learnCas(HttpTransport node, Consumer<String> remarks)
+  private CasAnswers learnCas(HttpTransport node, String key, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    String key = keyPrefix + "-cas" + newValue().substring(2);
     String value = newValue();
     HttpAnswer created = node.cas(key, "", "", value);
     if (created.isSuccess() && holds(node, key, value)) {
       createsKeys = true;
       swaps.add(created);
     } else { // Not every database takes an empty old value for an absent key.
-      requireSuccess(node.write(key, value));
-      var unused = holds(node, key, value);
+      value = overwrite(node, key);
     }
     String outdated = version(node, key);
     if (api.versionAt() != null) {
@@ -359,7 +413,7 @@ final class HttpCalibration {
             "a compare-and-set with a wrong old value has written its new one; is --cas right?");
         return new CasAnswers(
             new AnswerShape(List.of(mismatch)),
-            null,
+            new AnswerShape(List.of()),
             true,
             "the compare-and-set request is conditional, but it ignored its condition before the"
                 + " test; check --cas and --version-at");
@@ -386,8 +440,7 @@ final class HttpCalibration {
 
   /** If the right condition never holds, the test would have no compare-and-set. */
   private void requireFirstMatch(HttpAnswer swap) throws NoHttpAnswer {
-    if (swapsOfValues == 0
-        && HttpStatus.of(swap.status(), false) == ReplyStatus.MISMATCH_VALUE_LOST) {
+    if (swapsOfValues == 0 && HttpStatus.isConflict(swap.status())) {
       throw puzzle(
           swap,
           "a compare-and-set with the right old value was answered "
@@ -429,7 +482,7 @@ final class HttpCalibration {
   private CasAnswers casAnswers(Consumer<String> remarks) {
     AnswerShape swapped = new AnswerShape(swaps);
     List<HttpAnswer> byBody = mismatches.stream().filter(HttpAnswer::isSuccess).toList();
-    if (byBody.stream().anyMatch(answer -> isSuccess(answer, swapped))) {
+    if (byBody.stream().anyMatch(answer -> api.isSuccess(answer, swapped))) {
       throw new BadAnswer(
           ("a compare-and-set that fails is answered like one that succeeds (%s, and %s); say by"
                   + " --success REGEX what marks a success")
@@ -438,16 +491,12 @@ final class HttpCalibration {
     remarks.accept(
         "calibrated: a compare-and-set succeeds with %s, and fails with %s"
             .formatted(swapped.shown(), mismatches.getLast().shown()));
-    return new CasAnswers(
-        swapped, byBody.isEmpty() ? null : new AnswerShape(byBody), createsKeys, null);
-  }
-
-  /** Whether an answer with a successful status says that the update was done. */
-  boolean isSuccess(HttpAnswer answer, AnswerShape successes) {
-    return !api.isError(answer)
-        && (api.success() != null
-            ? api.success().matcher(answer.body()).find()
-            : successes.fits(answer));
+    // Stores use other statuses, such as 400 and 500, for all kinds of errors.
+    List<HttpAnswer> definite =
+        mismatches.stream()
+            .filter(it -> it.isSuccess() || HttpStatus.isConflict(it.status()))
+            .toList();
+    return new CasAnswers(swapped, new AnswerShape(definite), createsKeys, null);
   }
 
   private boolean holds(HttpTransport node, String key, String value)
@@ -463,6 +512,10 @@ final class HttpCalibration {
       }
     }
     return false;
+  }
+
+  private String newKey(String purpose) {
+    return keyPrefix + "-" + purpose + newValue().substring(2);
   }
 
   private String newValue() {

@@ -8,6 +8,7 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.ErrorReplies;
 import ariadne.chaos.workload.StoredValues;
 import java.util.Optional;
 
@@ -69,7 +70,7 @@ final class HttpDatabase implements Database {
           if (calibration.isAbsent(known, answer)) {
             return new Reply(ReplyStatus.OK, null, "");
           } else if (!answer.isSuccess() || api.isError(answer)) {
-            return new Reply(ReplyStatus.FAILED, null, rawAnswer);
+            return error(answer, true);
           }
           doubt =
               known.doubt() == null || AnswerShape.isValue(answer.body().strip())
@@ -79,7 +80,7 @@ final class HttpDatabase implements Database {
               .place()
               .in(answer)
               .map(value -> new Reply(ReplyStatus.OK, StoredValues.large(value), ""))
-              .orElseGet(() -> unlike("read", ReplyStatus.FAILED));
+              .orElseGet(() -> error(answer, true));
         });
   }
 
@@ -91,7 +92,7 @@ final class HttpDatabase implements Database {
           AnswerShape written = calibration.keys(transport, site.remarks()).written();
           return attempt(
               ReplyStatus.INDETERMINATE,
-              () -> update(transport.write(key, StoredValues.small(value)), written, null));
+              () -> update(transport.write(key, StoredValues.small(value)), written));
         });
   }
 
@@ -108,9 +109,10 @@ final class HttpDatabase implements Database {
               ReplyStatus.INDETERMINATE,
               () -> {
                 HttpAnswer answer = noted(transport.delete(key));
-                return known.fits(answer)
+                // The answers to a delete may lack the mark of --success, or be errors like 404.
+                return api.isLike(answer, known.removed()) || api.isLike(answer, known.absent())
                     ? new Reply(ReplyStatus.OK, null, "")
-                    : update(answer, known.removed(), null);
+                    : update(answer, known.removed());
               });
         });
   }
@@ -125,8 +127,7 @@ final class HttpDatabase implements Database {
         () -> {
           AnswerShape appended = calibration.appends(transport, site.remarks());
           return attempt(
-              ReplyStatus.INDETERMINATE,
-              () -> update(transport.append(key, value), appended, null));
+              ReplyStatus.INDETERMINATE, () -> update(transport.append(key, value), appended));
         });
   }
 
@@ -166,10 +167,8 @@ final class HttpDatabase implements Database {
         attempt(
             ReplyStatus.INDETERMINATE,
             () ->
-                update(
-                    transport.cas(key, old, version, StoredValues.small(value)),
-                    known.swapped(),
-                    known.mismatch()));
+                conditionalUpdate(
+                    transport.cas(key, old, version, StoredValues.small(value)), known));
     doubt = known.doubt();
     // A version may change while the value stays.
     boolean provesNothing = api.versionAt() != null || (old.isEmpty() && !known.createsKeys());
@@ -178,29 +177,32 @@ final class HttpDatabase implements Database {
         : reply;
   }
 
-  private Reply update(HttpAnswer answer, AnswerShape success, AnswerShape mismatch) {
-    ReplyStatus status = HttpStatus.of(noted(answer).status(), false);
-    if (status == ReplyStatus.MISMATCH_VALUE_LOST) {
-      return new Reply(status, null, "");
-    } else if (status != ReplyStatus.OK) {
-      return new Reply(status, null, rawAnswer);
-    } else if (calibration.isSuccess(answer, success)) {
-      return new Reply(status, null, "");
+  private Reply conditionalUpdate(HttpAnswer answer, CasAnswers known) {
+    if (api.isSuccess(answer, known.swapped()) || !api.isLike(answer, known.mismatch())) {
+      return update(answer, known.swapped());
     }
-    return mismatch != null && mismatch.fits(answer)
-        ? new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "")
-        : api.isError(answer)
-            ? new Reply(ReplyStatus.INDETERMINATE, null, rawAnswer)
-            : unlike("update", ReplyStatus.INDETERMINATE);
+    noted(answer);
+    return calibration.isMismatchAmbiguous()
+        ? new Reply(ReplyStatus.FAILED, null, rawAnswer)
+        : new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "");
   }
 
-  private Reply unlike(String operation, ReplyStatus status) {
-    site.remarks()
-        .accept(
-            "an answer is unlike that of a successful %s, so its outcome is unknown: %s%s"
-                .formatted(
-                    operation, rawAnswer, status == ReplyStatus.FAILED ? "" : " (see --success)"));
-    return new Reply(status, null, rawAnswer);
+  private Reply update(HttpAnswer answer, AnswerShape success) {
+    return api.isSuccess(noted(answer), success)
+        ? new Reply(ReplyStatus.OK, null, "")
+        : error(answer, false);
+  }
+
+  private Reply error(HttpAnswer answer, boolean isRead) {
+    calibration.noteError(answer, site.remarks());
+    if (answer.isSuccess() && !api.isError(answer)) {
+      site.remarks()
+          .accept(
+              "an answer is unlike that of a successful %s, so its outcome is unknown: %s%s"
+                  .formatted(
+                      isRead ? "read" : "update", rawAnswer, isRead ? "" : " (see --success)"));
+    }
+    return ErrorReplies.ofHttp(isRead, answer.status(), rawAnswer);
   }
 
   private HttpAnswer noted(HttpAnswer answer) {

@@ -1,14 +1,8 @@
 package ariadne.chaos.http;
 
-import ariadne.chaos.workload.Database.ReplyStatus;
 import java.util.Set;
 
-/**
- * What the status of an answer says of the request, by RFC 9110 and the registry of IANA.
- *
- * <p>An error of the client is no proof that a write did nothing: 408 and 499 are also what
- * gateways answer for a request that they gave up.
- */
+/** The meaning of HTTP statuses according to RFC 9110. {@code ErrorReplies} has the refusals. */
 final class HttpStatus {
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
@@ -20,25 +14,15 @@ final class HttpStatus {
   /** Successes without a body. */
   private static final Set<Integer> EMPTY = Set.of(204, 205);
 
-  /**
-   * Answers to a write that was refused. After 301, 302 and 303 it may have happened: forms are
-   * answered so. 307 and 308 ask for the same write elsewhere.
-   */
-  private static final Set<Integer> REFUSED =
-      Set.of(
-          305, 307, 308, 400, 401, 402, 403, 404, 405, 407, 410, 411, 413, 414, 415, 416, 417, 421,
-          422, 423, 424, 425, 426, 428, 429, 431, 451, 501, 505, 511);
-
   private HttpStatus() {}
 
-  /** What a client knows of a request that was answered so. */
-  static ReplyStatus of(int status, boolean isRead) {
-    if (status == CONFLICT || status == PRECONDITION_FAILED) {
-      return ReplyStatus.MISMATCH_VALUE_LOST;
-    } else if (isSuccess(status) || isRead && status == NOT_FOUND) {
-      return ReplyStatus.OK;
-    }
-    return isRead || REFUSED.contains(status) ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE;
+  /** Whether a read with this status has found a value or an absent key. */
+  static boolean answersRead(int status) {
+    return isSuccess(status) || status == NOT_FOUND;
+  }
+
+  static boolean isConflict(int status) {
+    return status == CONFLICT || status == PRECONDITION_FAILED;
   }
 
   /**

@@ -8,8 +8,10 @@ import ariadne.chaos.workload.Database.Exchange;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
@@ -24,6 +26,7 @@ final class HttpTransport {
   private final HttpApi api;
   private final HttpPool pool;
   private final ClientSite site;
+  private final String nodeAddress;
 
   /** Formats the request only if somebody asks for it. */
   private Supplier<Exchange> lastExchange = () -> null;
@@ -31,9 +34,25 @@ final class HttpTransport {
   private String responder;
 
   HttpTransport(HttpApi api, HttpPool pool, ClientSite site) {
+    this(api, pool, site, site.address());
+  }
+
+  private HttpTransport(HttpApi api, HttpPool pool, ClientSite site, String nodeAddress) {
+    this.nodeAddress = nodeAddress;
     this.pool = pool;
     this.api = api;
     this.site = site;
+  }
+
+  /** This transport, followed by one for each other node. */
+  List<HttpTransport> withOtherNodes() {
+    Stream<HttpTransport> others =
+        site.nodeAddresses().values().stream()
+            .filter(address -> !address.equals(nodeAddress))
+            .distinct()
+            .sorted()
+            .map(address -> new HttpTransport(api, pool, site, address));
+    return Stream.concat(Stream.of(this), others).toList();
   }
 
   Exchange lastExchange() {
@@ -84,7 +103,7 @@ final class HttpTransport {
       throws NoHttpAnswer, InterruptedException {
     long deadlineNanos = System.nanoTime() + site.answerMillis() * 1_000_000;
     responder = null;
-    URI uri = URI.create(pool.scheme() + "://" + site.address() + template.path(values));
+    URI uri = URI.create(pool.scheme() + "://" + nodeAddress + template.path(values));
     try {
       for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
         long breaks = site.breaks().getAsLong();

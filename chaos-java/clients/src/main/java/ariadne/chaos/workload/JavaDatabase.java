@@ -145,7 +145,7 @@ public final class JavaDatabase implements Database {
     } catch (InterruptedException e) {
       throw e;
     } catch (TestedStore.RequestRejectedException e) {
-      return new Reply(ReplyStatus.FAILED, null, String.valueOf(e.getMessage()));
+      return ErrorReplies.refusal(e.getMessage());
     } catch (Exception e) {
       close();
       boolean reached = connected && !(e instanceof ConnectException);

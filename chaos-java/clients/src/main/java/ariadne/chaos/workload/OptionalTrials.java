@@ -45,8 +45,8 @@ public final class OptionalTrials {
                     + ", a read gives "
                     + AppendedElements.in(read.value()));
       } else if (reply.status() == ReplyStatus.UNSUPPORTED
-          || client.put(key + "-put", "1").status() != ReplyStatus.OK) {
-        return reply;
+          || client.put(key, "1").status() != ReplyStatus.OK) {
+        return reply; // Another node may own this key.
       } else if (attempt == ATTEMPTS) {
         return unsupported(reply.reason());
       }

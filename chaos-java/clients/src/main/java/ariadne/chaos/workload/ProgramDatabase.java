@@ -123,12 +123,18 @@ public final class ProgramDatabase implements Database {
 
   @Override
   public Reply put(String key, String value) throws InterruptedException {
-    return request(false, "write", "key", key, "value", StoredValues.small(value));
+    return unconditional(request(false, "write", "key", key, "value", StoredValues.small(value)));
   }
 
   @Override
   public Reply delete(String key) throws InterruptedException {
-    return request(false, "delete", "key", key);
+    return unconditional(request(false, "delete", "key", key));
+  }
+
+  private static Reply unconditional(Reply reply) {
+    return reply.status() == ReplyStatus.MISMATCH
+        ? ErrorReplies.refusal("a mismatch, although the update has no condition")
+        : reply;
   }
 
   @Override
@@ -326,7 +332,7 @@ public final class ProgramDatabase implements Database {
     } else if (fields.containsKey("mismatch")) {
       return new Reply(ReplyStatus.MISMATCH, fields.get("mismatch"), "");
     } else if (fields.containsKey("fail")) {
-      return new Reply(ReplyStatus.FAILED, null, fields.get("fail"));
+      return ErrorReplies.refusal(fields.get("fail"));
     } else if (fields.containsKey("unknown")) {
       return new Reply(ReplyStatus.INDETERMINATE, null, fields.get("unknown"));
     } else if (fields.containsKey("unsupported")) {

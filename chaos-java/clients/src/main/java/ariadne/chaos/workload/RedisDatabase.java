@@ -39,7 +39,7 @@ public final class RedisDatabase implements Database {
 
   private static final String TRANSFER =
       "if redis.call('GET', KEYS[1]) - ARGV[1] < 0 then return redis.error_reply('"
-          + RedisErrors.TOO_LITTLE
+          + ErrorReplies.TOO_LITTLE
           + "') end"
           + " redis.call('DECRBY', KEYS[1], ARGV[1]) redis.call('INCRBY', KEYS[2], ARGV[1])";
 
@@ -188,10 +188,15 @@ public final class RedisDatabase implements Database {
     boolean isOneCommand = !words[1].equals(TRANSACTION) && !words[1].equals(TRANSFER);
     String error = error(answer);
     if (error != null) {
-      boolean isSure = isRead || RedisErrors.didNothing(error, isOneCommand);
-      return new Reply(isSure ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE, null, error);
+      // A node without GET or SET, such as a witness, says nothing about the other nodes.
+      return ErrorReplies.isUnknownCommand(error) && !words[0].matches("GET|SET")
+          ? new Reply(ReplyStatus.UNSUPPORTED, null, error)
+          : ErrorReplies.ofRedis(isRead, error, isOneCommand);
     }
-    if (answer instanceof List<?> list && !list.isEmpty() && "mismatch".equals(list.getFirst())) {
+    if (words[1].equals(CAS)
+        && answer instanceof List<?> list
+        && !list.isEmpty()
+        && "mismatch".equals(list.getFirst())) {
       return new Reply(ReplyStatus.MISMATCH, list.size() < 2 ? null : text(list.get(1)), "");
     }
     boolean hasValue = isRead || words[0].equals("LPOP") || words[1].equals(TRANSACTION);

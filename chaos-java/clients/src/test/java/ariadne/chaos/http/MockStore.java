@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIServerName;
@@ -51,6 +52,10 @@ public final class MockStore implements AutoCloseable {
 
   volatile String absent = "404 ";
   volatile String mismatch = "409 ";
+  volatile String deleted = "204 ";
+
+  /** The keys that get the answer {@link #always}, if that is set. */
+  volatile Predicate<String> refuses = key -> true;
 
   /** Unless it is null, the answer to every request, which then has no effect. */
   volatile String always;
@@ -183,7 +188,7 @@ public final class MockStore implements AutoCloseable {
                   exchange.getRequestHeaders().getFirst("Content-Type"),
                   exchange.getRequestHeaders().getFirst("Authorization"));
       String answer =
-          always != null
+          always != null && refuses.test(key)
               ? always
               : execute(exchange, key, body.replaceAll("^\\{\"v\":|}$|^v=", ""));
       String value = values.getOrDefault(key, "");
@@ -240,7 +245,7 @@ public final class MockStore implements AutoCloseable {
       value = values.containsKey(key) ? appending.apply(values.get(key), value) : value;
     } else if (exchange.getRequestMethod().equals("DELETE")) {
       versions.computeIfPresent(key, (same, old) -> reusesVersions ? null : old);
-      return values.remove(key) == null ? absent : "204 ";
+      return values.remove(key) == null ? absent : deleted;
     } else if (actual.entrySet().stream()
         .anyMatch(
             it -> !conditions.getOrDefault(it.getKey(), it.getValue()).equals(it.getValue()))) {

@@ -154,4 +154,15 @@ final class ProgramDatabaseTest {
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("exited before it was ready");
   }
+
+  @Test
+  void aRejectedWriteAlwaysHasAnError() throws Exception {
+    for (String answer : List.of("{\"fail\":\"\"}", "{\"fail\":null}", "{\"mismatch\":null}")) {
+      try (ProgramDatabase client = client(READY + "read line; echo '" + answer + "'")) {
+        Reply reply = client.put("r1", "5");
+        assertThat(reply.status()).isEqualTo(ReplyStatus.FAILED);
+        assertThat(reply.reason()).isNotEmpty();
+      }
+    }
+  }
 }
