@@ -65,15 +65,6 @@ public enum FaultKind implements NamedOption {
     };
   }
 
-  /** Whether the final reads must cover old keys too, because it can damage them. */
-  public boolean endangersOldKeys() {
-    return switch (this) {
-      case POWER, RESTART, LAG, MAINTAIN, UPGRADE -> true;
-      case PARTITION, DELAY, LOSS, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> false;
-      case KILL, PAUSE, CLOCK, MEMBERSHIP, DISK, CORRUPTION, PROGRAM, LEAD -> false;
-    };
-  }
-
   /** What tells it from the others. */
   public FaultTraits traits() {
     return traits;

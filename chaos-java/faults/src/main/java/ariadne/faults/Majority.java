@@ -11,16 +11,16 @@ public final class Majority {
 
   /** Whether a majority of the nodes run and can all reach each other, in both directions. */
   public static boolean isConnected(Collection<String> nodes, Collection<Fault> faults) {
-    return isConnected(nodes, faults, false);
+    return hasQuorum(nodes.size() / 2 + 1, nodes, faults, false);
   }
 
-  /** Whether they also lose no packets between them. Else nobody can expect them to serve. */
-  public static boolean isUndisturbed(Collection<String> nodes, Collection<Fault> faults) {
-    return isConnected(nodes, faults, true);
-  }
-
-  private static boolean isConnected(
-      Collection<String> nodes, Collection<Fault> faults, boolean withoutLoss) {
+  /**
+   * Whether so many nodes run and can all reach each other, in both directions.
+   *
+   * @param withoutLoss whether a link that loses packets counts as cut
+   */
+  public static boolean hasQuorum(
+      int size, Collection<String> nodes, Collection<Fault> faults, boolean withoutLoss) {
     Set<String> running = new TreeSet<>(nodes);
     Grudge grudge = new Grudge(new TreeSet<>());
     for (Fault fault : faults) {
@@ -32,7 +32,7 @@ public final class Majority {
         grudge = grudge.plus(loss.links());
       }
     }
-    return hasGroup(nodes.size() / 2 + 1, List.copyOf(running), grudge);
+    return hasGroup(size, List.copyOf(running), grudge);
   }
 
   /** Whether so many of these nodes can all reach each other. */

@@ -1,10 +1,12 @@
 package ariadne.chaos.workload;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The keys that clients use now: few at a time, each for a limited number of operations. So a
@@ -13,6 +15,7 @@ import java.util.regex.Pattern;
 final class ActiveKeys {
   private static final Pattern COUNT = Pattern.compile("keys=([1-9]\\d{0,3})");
   private static final int DEFAULT_SKEWED_KEYS = 100;
+  static final int MAX_RETIRED_KEYS_READ = 5_000;
 
   private int active;
   private boolean isCountGiven;
@@ -66,19 +69,23 @@ final class ActiveKeys {
     return uses / usesPerKey;
   }
 
-  /**
-   * The newest keys: {@code count} of them, or all keys in use if those are more. Fewer if the test
-   * has not used as many.
-   */
-  synchronized List<Long> latest(int count) {
-    if (skewed != null) {
-      return skewed.latest(count);
-    }
-    List<Long> keys = new ArrayList<>();
-    long newest = oldest() + active - 1;
-    for (long key = Math.max(0, newest - Math.max(count, active) + 1); key <= newest; key++) {
-      keys.add(key);
-    }
-    return keys;
+  /** The keys in use, and all retired keys or an even sample of them, in ascending order. */
+  synchronized List<Long> forFinalReads() {
+    List<Long> inUse = skewed != null ? skewed.inUse() : range(oldest(), oldest() + active);
+    List<Long> retired = skewed != null ? skewed.retired() : range(0, oldest());
+    return Stream.concat(inUse.stream(), sample(retired)).sorted().toList();
+  }
+
+  private static List<Long> range(long from, long until) {
+    return LongStream.range(from, until).boxed().toList();
+  }
+
+  /** Draws one key from each of equally long parts. A fixed stride could skip a whole shard. */
+  private static Stream<Long> sample(List<Long> keys) {
+    long parts = Math.min(keys.size(), MAX_RETIRED_KEYS_READ);
+    SplittableRandom random = new SplittableRandom(0); // All nodes must get the same sample.
+    return LongStream.range(0, parts)
+        .map(part -> random.nextLong(part * keys.size() / parts, (part + 1) * keys.size() / parts))
+        .mapToObj(index -> keys.get((int) index));
   }
 }

@@ -41,8 +41,8 @@ final class AppendedKeys {
     return done.withNode(database.node());
   }
 
-  Stream<String> latest(int count) {
-    return keys.latest(count).stream().map(AppendedKeys::name);
+  Stream<String> forFinalReads() {
+    return keys.forFinalReads().stream().map(AppendedKeys::name);
   }
 
   private static String name(long number) {

@@ -4,6 +4,7 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
@@ -50,6 +51,11 @@ final class CounterWorkload implements Workload {
         .call(op.f(), "c" + op.key(), isRead ? null : Edn.print(op.value()))
         .completion(op, !isRead, clock.getAsLong())
         .withNode(database.node());
+  }
+
+  @Override
+  public Optional<TrialOperation> updateProbe(Object key) {
+    return Optional.of(TrialOperation.call("increment", "c" + key, "1"));
   }
 
   @Override

@@ -6,6 +6,7 @@ import ariadne.checker.model.SequentialModel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +28,6 @@ final class RegisterWorkload implements Workload {
   private static final int LEAST_ACTIVE_KEYS = 6;
   private static final int CLIENTS_PER_KEY = 3;
   private static final int USES_PER_KEY = 120;
-  private static final int FINAL_KEYS = 30;
   private static final long PROBE_KEY = 999_999_999;
   private static final int UPDATES_PER_DELETE = 3;
   private static final int COLD_UPDATES_PER_DELETE = 3;
@@ -86,7 +86,6 @@ final class RegisterWorkload implements Workload {
   private int readPercent = 50;
 
   private boolean rejects;
-  private int finalKeys = FINAL_KEYS;
   private volatile boolean hasCas = true;
   private volatile boolean deletes;
   private volatile boolean deletesColdKeys;
@@ -264,14 +263,19 @@ final class RegisterWorkload implements Workload {
   }
 
   @Override
-  public void expectLosses() {
-    finalKeys = KEYS_AFTER_LOSSES;
+  public Optional<TrialOperation> updateProbe(Object key) {
+    return AppendedKeys.owns(key)
+        ? Optional.empty() // A store may limit the length of a value.
+        : Optional.of(
+            TrialOperation.of(
+                "write",
+                client -> client.put("r" + key, StoredValues.text(values.incrementAndGet()))));
   }
 
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
     return Stream.<Object>concat(
-            keys.latest(finalKeys).stream(), appends ? appended.latest(finalKeys) : Stream.empty())
+            keys.forFinalReads().stream(), appends ? appended.forFinalReads() : Stream.empty())
         .map(key -> Op.invoke(process, "read", key, null, timeNanos))
         .toList();
   }

@@ -7,6 +7,7 @@ import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -22,7 +23,6 @@ final class SetWorkload implements Workload {
   private static final int LEAST_ACTIVE_KEYS = 4;
   private static final int CLIENTS_PER_KEY = 5;
   private static final int USES_PER_KEY = 60;
-  private static final int FINAL_KEYS = 40;
   private static final int TRIES = 8;
 
   private static final String TRIAL_KEY = "lab-set";
@@ -33,7 +33,6 @@ final class SetWorkload implements Workload {
           .onEachNode();
 
   private final ActiveKeys keys;
-  private int finalKeys = FINAL_KEYS;
   private final AtomicLong elements = new AtomicLong();
   private volatile boolean hasSets;
 
@@ -157,13 +156,18 @@ final class SetWorkload implements Workload {
   }
 
   @Override
-  public void expectLosses() {
-    finalKeys = KEYS_AFTER_LOSSES;
+  public Optional<TrialOperation> updateProbe(Object key) {
+    long element = elements.incrementAndGet();
+    return Optional.of(
+        hasSets
+            ? TrialOperation.call("add", "s" + key, Edn.print(element))
+            : TrialOperation.of(
+                "write", client -> client.put("s" + key, Edn.print(List.of(element)))));
   }
 
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
-    return keys.latest(finalKeys).stream()
+    return keys.forFinalReads().stream()
         .map(key -> Op.invoke(process, "read", key, null, timeNanos))
         .toList();
   }

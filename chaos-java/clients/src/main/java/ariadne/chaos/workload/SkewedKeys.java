@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * A few hot keys and many cold ones. Hot keys expose brief stale reads. Cold keys are rarely
@@ -56,11 +55,12 @@ final class SkewedKeys {
     uses[rank] = 0;
   }
 
-  /** All keys in use, and the most recently retired ones up to a total of {@code count}. */
-  List<Long> latest(int count) {
-    return Stream.concat(Arrays.stream(keys).boxed(), retired.reversed().stream())
-        .limit(Math.max(count, keys.length))
-        .sorted()
-        .toList();
+  List<Long> inUse() {
+    return Arrays.stream(keys).boxed().toList();
+  }
+
+  /** The keys that are no longer in use, in the order of their retirement. */
+  List<Long> retired() {
+    return List.copyOf(retired);
   }
 }

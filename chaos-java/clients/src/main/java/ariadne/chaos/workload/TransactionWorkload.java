@@ -30,7 +30,6 @@ final class TransactionWorkload implements Workload {
   private static final int USES_PER_KEY = 60;
 
   private static final int MOST_STEPS = 4;
-  private static final int FINAL_KEYS = 2_000;
 
   private static final TrialOperation APPEND =
       trial("append", -3L)
@@ -185,7 +184,7 @@ final class TransactionWorkload implements Workload {
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
     List<Op> reads = new ArrayList<>();
-    List<Long> all = keys.latest(FINAL_KEYS);
+    List<Long> all = keys.forFinalReads();
     for (int i = 0; i < all.size(); i += MOST_STEPS) {
       List<Object> steps = new ArrayList<>();
       all.subList(i, Math.min(all.size(), i + MOST_STEPS)).forEach(key -> steps.add(read(key)));

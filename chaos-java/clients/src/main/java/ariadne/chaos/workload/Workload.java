@@ -4,6 +4,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -71,13 +72,15 @@ public interface Workload {
   /** Executes an invocation and returns its completion. */
   Op execute(Op invocation, Database database, LongSupplier clockNanos) throws InterruptedException;
 
-  /** How many of the newest keys are read in the end if older ones may have been lost. */
-  int KEYS_AFTER_LOSSES = 1_000;
+  /**
+   * A request that updates a key of the history after the final reads, to see whether it still
+   * accepts updates. Empty if this workload has no update that must succeed on that key.
+   */
+  default Optional<TrialOperation> updateProbe(Object key) {
+    return Optional.empty();
+  }
 
-  /** Makes {@link #finalReads} look at older keys, too: a loss of power can take those. */
-  default void expectLosses() {}
-
-  /** The reads after the last fault: one for each key that was in use lately, if there are keys. */
+  /** The reads after the last fault: of all keys, or of an even sample if there are too many. */
   default List<Op> finalReads(long process, long timeNanos) {
     return List.of(Op.invoke(process, "read", null, null, timeNanos));
   }

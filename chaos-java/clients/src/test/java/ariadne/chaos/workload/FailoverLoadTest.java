@@ -64,7 +64,6 @@ final class FailoverLoadTest {
 
   @Test
   void aDeletedKeyHadAValueIsNeverWrittenAgainAndIsReadInTheEnd() throws InterruptedException {
-    workload.expectLosses();
     Set<Object> written = new HashSet<>();
     Set<Object> deleted = new HashSet<>();
     for (Op op : updates()) {

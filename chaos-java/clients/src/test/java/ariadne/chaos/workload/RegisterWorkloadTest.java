@@ -92,18 +92,33 @@ final class RegisterWorkloadTest {
       keys.add(workload.next(3, random, i).key());
     }
     assertThat(keys).hasSizeBetween(200, 225);
-    assertThat(workload.finalReads(7, 5)).hasSize(200).extracting(Op::key).contains(25L, 224L);
+    assertThat(workload.finalReads(7, 5)).extracting(Op::key).containsAll(keys);
   }
 
   @Test
-  void theNewestKeysAreReadAtTheEnd() {
+  void allKeysAreReadAtTheEnd() {
     invocations(120 * 50);
     List<Op> reads = register.finalReads(77, 5);
     assertThat(reads)
-        .hasSize(30)
+        .hasSize(56)
         .allMatch(
             op -> op.f().equals("read") && op.process().equals(77L) && op.type() == OpType.INVOKE);
-    assertThat(reads).extracting(Op::key).doesNotHaveDuplicates().contains(50L, 55L, 26L);
+    assertThat(reads).extracting(Op::key).doesNotHaveDuplicates().contains(0L, 55L);
+  }
+
+  @Test
+  void aLongTestReadsAnEvenSampleOfItsKeys() {
+    ActiveKeys keys = new ActiveKeys(6, 1);
+    Random random = new Random(1);
+    for (int i = 0; i < 2 * ActiveKeys.MAX_RETIRED_KEYS_READ; i++) {
+      keys.next(random);
+    }
+
+    List<Long> sample = keys.forFinalReads();
+
+    assertThat(sample).hasSize(5_006).isEqualTo(keys.forFinalReads()).contains(10_000L, 10_005L);
+    assertThat(sample).filteredOn(key -> key < 100).hasSize(50);
+    assertThat(sample).filteredOn(key -> key % 2 == 1).hasSizeBetween(2_300, 2_700);
   }
 
   @Test

@@ -39,7 +39,7 @@ final class SetWorkloadTest {
       }
     }
     assertThat(reads).isBetween(3_300, 3_700);
-    assertThat(set.finalReads(9, 0)).hasSize(40).allMatch(op -> op.f().equals("read"));
+    assertThat(set.finalReads(9, 0)).hasSize(170).allMatch(op -> op.f().equals("read"));
   }
 
   @Test

@@ -39,8 +39,6 @@ final class WorkloadSettingsTest {
     assertThat(uses(ops.subList(0, 200)).get(0L)).isBetween(30L, 60L);
     assertThat(uses(ops).get(99L)).isBetween(5L, 30L);
     assertThat(Collections.max(uses(ops).values())).isEqualTo(maxUses);
-    assertThat(uses(workload.finalReads(0, 0))).hasSize(100).containsKey(99L).doesNotContainKey(0L);
-    workload.expectLosses();
     assertThat(workload.finalReads(0, 0))
         .extracting(Op::key)
         .containsExactlyInAnyOrderElementsOf(uses(ops).keySet());

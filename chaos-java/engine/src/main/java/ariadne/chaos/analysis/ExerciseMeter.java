@@ -6,19 +6,12 @@ import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
-import ariadne.faults.Fault;
-import ariadne.faults.Majority;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Measures what a test exercised, until its clients stopped. */
@@ -32,9 +25,6 @@ public final class ExerciseMeter {
    * less than this in one of a thousand tests.
    */
   private static final double LEAST_PART = 0.2;
-
-  /** A node needs some time until it serves again after a fault. */
-  private static final long RECOVERY_NANOS = 5_000_000_000L;
 
   private static final Set<String> READS =
       Set.of(
@@ -64,23 +54,25 @@ public final class ExerciseMeter {
   /** Windows for most of which the lab stalled. They count neither for nor against the database. */
   private final BitSet stalled = new BitSet();
 
-  private final long majorityNanos;
   private final SilenceMeter silences;
 
   private ExerciseMeter(
-      List<NemesisEvent> faults, List<String> nodes, long workedNanos, LabDelays delays) {
-    this.workedNanos = Math.max(1, workedNanos);
+      List<Op> ops, List<NemesisEvent> faults, QuorumTimes quorum, LabDelays delays) {
+    this.workedNanos = quorum.workedNanos();
     IntStream.range(0, windows())
         .filter(i -> delays.dominate(i * WINDOW_NANOS, (i + 1) * WINDOW_NANOS))
         .forEach(stalled::set);
-    List<TimeSpan> away = without(faults, 0, active -> Majority.isConnected(nodes, active));
-    List<TimeSpan> hindered =
-        without(faults, RECOVERY_NANOS, active -> Majority.isUndisturbed(nodes, active));
-    majorityNanos = this.workedNanos - away.stream().mapToLong(TimeSpan::lengthNanos).sum();
+    faults.forEach(fault -> unmet.add(fault.startNanos()));
+    add(ops);
     silences =
         new SilenceMeter(
-            WINDOW_NANOS, this.workedNanos, windowsOutside(away), windowsOutside(hindered));
-    faults.forEach(fault -> unmet.add(fault.startNanos()));
+            WINDOW_NANOS,
+            workedNanos,
+            asked,
+            windowsOutside(quorum.withoutQuorum()),
+            windowsOutside(quorum.excused()),
+            delays);
+    silences.measure(ops);
   }
 
   /**
@@ -94,30 +86,38 @@ public final class ExerciseMeter {
   public static Exercise measure(
       List<Op> ops,
       List<NemesisEvent> faults,
-      List<String> nodes,
+      QuorumTimes quorum,
       int elections,
       int restarts,
-      long workedNanos,
       LabDelays delays) {
-    ExerciseMeter meter = new ExerciseMeter(faults, nodes, workedNanos, delays);
-    meter.add(ops);
+    ExerciseMeter meter = new ExerciseMeter(ops, faults, quorum, delays);
     int windows = meter.windows();
-    double majority = (double) meter.majorityNanos / meter.workedNanos;
-    double possible = Math.min(majority, (double) meter.asked.cardinality() / windows);
+    double possible =
+        Math.min(
+            meter.shareOutside(quorum.withoutQuorum()),
+            (double) meter.asked.cardinality() / windows);
     boolean tooLittle = (double) meter.served.cardinality() / windows < LEAST_PART * possible;
     meter.served.andNot(meter.silences.silent());
     meter.stalled.andNot(meter.served);
     List<NemesisEvent> counted = faults.stream().filter(it -> it.notReal().isEmpty()).toList();
     return new Exercise(
         (double) meter.served.cardinality() / Math.max(1, windows - meter.stalled.cardinality()),
-        majority,
+        meter.shareOutside(quorum.withoutMajority()),
         tooLittle,
         counted.size(),
         (int) counted.stream().filter(fault -> !meter.unmet.contains(fault.startNanos())).count(),
         elections,
         restarts,
         meter.silences.servedShare(),
+        meter.silences.longestOfEachKind(),
+        (double) meter.served.cardinality()
+            / Math.max(1, meter.windowsOutside(List.of()).cardinality()),
         meter.silences.longest());
+  }
+
+  private double shareOutside(List<TimeSpan> spans) {
+    return (double) (workedNanos - spans.stream().mapToLong(TimeSpan::lengthNanos).sum())
+        / workedNanos;
   }
 
   private int windows() {
@@ -136,16 +136,12 @@ public final class ExerciseMeter {
       }
       if (op.type() == OpType.INVOKE) {
         open.put(op.process(), op);
-        if (op.timeNanos() < workedNanos) {
-          silences.begin(kind(op), op.timeNanos());
-        }
         continue;
       }
       Op invocation = open.remove(op.process());
       if (invocation.timeNanos() >= workedNanos) {
         continue; // A read after the test.
       }
-      silences.complete(kind(invocation), op.timeNanos(), isAnswer(op));
       asked.set(
           window(invocation.timeNanos()), window(Math.min(op.timeNanos(), workedNanos - 1)) + 1);
       if (isAnswer(op) && op.timeNanos() < workedNanos) {
@@ -155,17 +151,16 @@ public final class ExerciseMeter {
         unmet.subSet(invocation.timeNanos(), op.timeNanos()).clear();
       }
     }
-    silences.finish();
   }
 
   /** Whether the database did what it was asked, or found that it must not. */
-  private static boolean isAnswer(Op op) {
+  public static boolean isAnswer(Op op) {
     return op.type() == OpType.OK
         || op.type() == OpType.FAIL && (op.error() == null || op.error().equals(""));
   }
 
   /** What is asked, as a noun. */
-  private static String kind(Op op) {
+  static String kind(Op op) {
     return op.f().equals("txn")
         ? isWrite(op) ? "transaction that writes" : "transaction that only reads"
         : op.f();
@@ -179,37 +174,10 @@ public final class ExerciseMeter {
   }
 
   /**
-   * The times in which the nodes are not well.
-   *
-   * @param moreNanos how much longer than itself each fault counts
+   * The windows outside these spans in which the lab had a request in flight, and did not stall.
    */
-  private List<TimeSpan> without(
-      List<NemesisEvent> faults, long moreNanos, Predicate<List<Fault>> isWell) {
-    TreeSet<Long> changes = new TreeSet<>(List.of(0L, workedNanos));
-    Queue<NemesisEvent> later =
-        new PriorityQueue<>(Comparator.comparingLong(NemesisEvent::startNanos));
-    for (NemesisEvent fault : faults) {
-      changes.add(fault.startNanos());
-      changes.add(fault.endNanos().orElseThrow() + moreNanos);
-      later.add(fault);
-    }
-    List<TimeSpan> spans = new ArrayList<>();
-    List<NemesisEvent> active = new ArrayList<>();
-    for (long from : changes.headSet(workedNanos)) {
-      while (!later.isEmpty() && later.peek().startNanos() <= from) {
-        active.add(later.remove());
-      }
-      active.removeIf(fault -> fault.endNanos().orElseThrow() + moreNanos <= from);
-      if (!isWell.test(active.stream().map(NemesisEvent::fault).toList())) {
-        spans.add(new TimeSpan(from, Math.min(changes.higher(from), workedNanos)));
-      }
-    }
-    return spans;
-  }
-
   private BitSet windowsOutside(List<TimeSpan> spans) {
-    BitSet windows = new BitSet();
-    windows.set(0, windows());
+    BitSet windows = (BitSet) asked.clone();
     windows.andNot(stalled);
     spans.forEach(
         span -> windows.clear(window(span.startNanos()), window(span.endNanos() - 1) + 1));

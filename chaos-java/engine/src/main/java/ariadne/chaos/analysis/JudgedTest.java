@@ -28,6 +28,7 @@ import ariadne.checker.KeyFailure;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.io.IOException;
@@ -110,7 +111,7 @@ public record JudgedTest(
             checks.incidents(findings, workload.model()),
             findings,
             new FindingText(evidence, plan.contract()),
-            recorded.test()),
+            recorded),
         directory,
         Optional.empty());
   }
@@ -125,16 +126,24 @@ public record JudgedTest(
   }
 
   private static TestIncidents incidents(
-      TestIncidents ofHistory, List<TestFinding> findings, FindingText text, TestRecord test) {
-    List<Incident> others = new ArrayList<>(NodeIncidents.outages(test, text.evidence().runs()));
+      TestIncidents ofHistory,
+      List<TestFinding> findings,
+      FindingText text,
+      RecordedTest recorded) {
+    Exercise exercise = recorded.test().exercise();
+    List<Op> writes =
+        recorded.ops().stream()
+            .filter(op -> op.byClient() && op.type() == OpType.OK && ExerciseMeter.isWrite(op))
+            .toList();
+    List<Incident> others = new ArrayList<>(NodeIncidents.outages(exercise));
     if (others.isEmpty()
-        && (test.exercise().tooLittle()
+        && (exercise.tooLittle()
             || findings.stream().anyMatch(it -> it.type() == FindingType.LOW_AVAILABILITY))) {
-      NodeIncidents.longestOutage(test, text.evidence().runs()).ifPresent(others::add);
+      NodeIncidents.longestOutage(exercise).ifPresent(others::add);
     }
     findings.stream()
         .filter(TestFinding::affectsVerdict)
-        .forEach(finding -> NodeIncidents.of(finding, text).ifPresent(others::add));
+        .forEach(finding -> NodeIncidents.of(finding, text, writes).ifPresent(others::add));
     return ofHistory.plus(others).withLosses(text.evidence().history().lost().acknowledgedNanos());
   }
 

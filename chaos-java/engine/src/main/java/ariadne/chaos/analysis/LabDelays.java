@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 
 /**
  * The times during which the lab's clients could not run, because the lab got no processor or was
@@ -60,22 +59,6 @@ public record LabDelays(List<TimeSpan> stalls) {
   public boolean isOverload(long workedNanos) {
     return longestNanos() >= OVERLOAD_NANOS
         || totalNanos() >= Math.max(OVERLOAD_NANOS, OVERLOAD_SHARE * workedNanos);
-  }
-
-  /** The longest time of the workload without a successful operation, shortened by its stalls. */
-  public TimeSpan longestOutage(List<Op> ops, long workedNanos) {
-    LongStream successes =
-        ops.stream()
-            .filter(op -> op.byClient() && op.type() == OpType.OK && op.timeNanos() < workedNanos)
-            .mapToLong(Op::timeNanos);
-    TimeSpan longest = new TimeSpan(0, 0);
-    long from = 0;
-    for (long to : LongStream.concat(successes, LongStream.of(workedNanos)).toArray()) {
-      long length = to - from - within(from, to);
-      longest = length > longest.lengthNanos() ? new TimeSpan(from, from + length) : longest;
-      from = to;
-    }
-    return longest;
   }
 
   /** Counts the requests, except those that did not succeed while the lab stalled. */

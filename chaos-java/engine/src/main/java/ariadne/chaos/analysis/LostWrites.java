@@ -174,7 +174,7 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
 
   /**
    * The keys that lack a write in the final reads, or in all reads since their last write: the
-   * final reads begin with the newest keys only.
+   * final reads may cover only a sample of the keys.
    */
   public static List<Object> keysToReread(List<Op> ops, long finalReadsNanos) {
     return Stream.of(of(ops, finalReadsNanos), of(ops, Long.MIN_VALUE))

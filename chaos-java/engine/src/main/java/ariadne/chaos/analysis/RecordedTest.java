@@ -53,6 +53,7 @@ public record RecordedTest(
     RecoveryEvidence recovery,
     FinalReadPhase finalReads,
     ReplicaChecks replicas,
+    TestCoverage coverage,
     List<UnsyncedFile> unsynced,
     HostState host,
     LabException failure) {

@@ -1,116 +1,172 @@
 package ariadne.chaos.analysis;
 
 import ariadne.chaos.report.Silence;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * Looks for times in which no operation of a kind was answered. Reads may work while all writes
- * hang, so each kind counts by itself.
+ * Finds the outages of a workload. An outage begins with a request, and lasts until a request of
+ * the same kind is answered: reads may work while all writes hang. Its length excludes the time in
+ * which the lab stalled or had no request in flight.
  */
 final class SilenceMeter {
-  /** After this time without a call, nobody knows whether one would have been answered. */
+  /** Two failures that are further apart say nothing about the time between them. */
   private static final long REST_NANOS = 5_000_000_000L;
 
-  /** With a majority. Most databases need less to replace a leader. */
+  /** An outage is long if it has a quorum for this time. Most elections take less. */
   private static final long LONG_NANOS = 5_000_000_000L;
 
   private final long windowNanos;
   private final long workedNanos;
+  private final BitSet asked;
+  private final BitSet withQuorum;
+  private final BitSet judged;
+  private final LabDelays delays;
 
-  /** Windows in which a majority of the nodes ran and could all reach each other. */
-  private final BitSet majority;
-
-  /** Those of them in which a database should serve. */
-  private final BitSet possible;
-
-  /** Windows in which a kind was silent. */
   private final BitSet silent = new BitSet();
-
   private final Map<String, KindOfOperation> kinds = new TreeMap<>();
 
-  /** What is known of a kind so far. */
+  /** A few blocked clients may send each kind too rarely to show the whole outage. */
+  private final KindOfOperation anyKind = new KindOfOperation("operation");
+
+  private Silence longest = Silence.NONE;
+
+  /** The current outage of one kind of operation. */
   private final class KindOfOperation {
     final String name;
-    int underWay;
+    int inFlight;
 
-    /** When the silence began that lasts; -1 if none does. */
+    /** When the current outage began; -1 if there is none. */
     long sinceNanos = -1;
+
+    /** When the number of requests in flight last rose from zero. */
+    long busyNanos;
 
     long lastEndNanos;
     int answeredWindow = -1;
-    Silence longest;
+
+    /** The long outage that had a quorum for the longest time. */
+    Silence worst = Silence.NONE;
 
     KindOfOperation(String name) {
       this.name = name;
-      this.longest = new Silence(name, 0, 0, 0);
     }
 
     void begin(long timeNanos) {
-      if (underWay == 0 && sinceNanos >= 0 && timeNanos - lastEndNanos > REST_NANOS) {
-        end(lastEndNanos, nearestWindow(lastEndNanos));
+      if (inFlight++ == 0) {
+        busyNanos = timeNanos;
+        splitAtPause(REST_NANOS);
       }
-      underWay++;
       sinceNanos = sinceNanos < 0 ? timeNanos : sinceNanos;
     }
 
     void complete(long timeNanos, boolean isAnswered) {
-      underWay--;
-      lastEndNanos = timeNanos;
+      inFlight--;
       if (isAnswered) {
+        splitAtPause(windowNanos);
         end(timeNanos, window(timeNanos));
         answeredWindow = window(timeNanos);
-        sinceNanos = underWay > 0 ? timeNanos : -1;
+        sinceNanos = inFlight > 0 ? timeNanos : -1;
       }
+      lastEndNanos = timeNanos;
     }
 
     void finish() {
-      if (sinceNanos < 0) {
-        return;
+      busyNanos = inFlight > 0 ? busyNanos : workedNanos;
+      splitAtPause(windowNanos);
+      if (0 <= sinceNanos && sinceNanos < workedNanos) {
+        end(workedNanos, window(workedNanos - 1) + 1);
       }
-      boolean lasts = underWay > 0 || workedNanos - lastEndNanos <= REST_NANOS;
-      end(
-          lasts ? workedNanos : lastEndNanos,
-          lasts ? window(workedNanos - 1) + 1 : nearestWindow(lastEndNanos));
     }
 
-    /** Ends a silence before this window. */
-    private void end(long timeNanos, int untilWindow) {
-      int from = Math.max(answeredWindow + 1, nearestWindow(sinceNanos));
-      if (from < untilWindow) {
-        silent.set(from, untilWindow);
-        Silence silence =
-            new Silence(
-                name, sinceNanos, timeNanos - sinceNanos, nanos(majority, from, untilWindow));
-        if (nanos(possible, from, untilWindow) >= LONG_NANOS
-            && silence.majorityNanos() > longest.majorityNanos()) {
-          longest = silence;
-        }
+    /** Ends the outage at its last failure, if no request followed that within this time. */
+    private void splitAtPause(long pauseNanos) {
+      if (0 <= sinceNanos && sinceNanos <= lastEndNanos && busyNanos - lastEndNanos > pauseNanos) {
+        end(lastEndNanos, nearestWindow(lastEndNanos));
+        sinceNanos = busyNanos;
       }
-      sinceNanos = -1;
+    }
+
+    private void end(long timeNanos, int untilWindow) {
+      int from = Math.min(untilWindow, Math.max(answeredWindow + 1, nearestWindow(sinceNanos)));
+      silent.set(from, untilWindow);
+      Silence outage =
+          new Silence(
+              name,
+              sinceNanos,
+              observedNanos(sinceNanos, timeNanos),
+              nanos(withQuorum, from, untilWindow));
+      longest = outage.lengthNanos() > longest.lengthNanos() ? outage : longest;
+      if (nanos(judged, from, untilWindow) >= LONG_NANOS
+          && outage.majorityNanos() > worst.majorityNanos()) {
+        worst = outage;
+      }
     }
   }
 
   /**
-   * @param majority windows in which a majority was there
-   * @param possible those of them in which a database should serve
+   * @param asked the windows with a request in flight
+   * @param withQuorum those of them that had a quorum
+   * @param judged those of them in which {@code --served} expects answers
    */
-  SilenceMeter(long windowNanos, long workedNanos, BitSet majority, BitSet possible) {
+  SilenceMeter(
+      long windowNanos,
+      long workedNanos,
+      BitSet asked,
+      BitSet withQuorum,
+      BitSet judged,
+      LabDelays delays) {
     this.windowNanos = windowNanos;
     this.workedNanos = workedNanos;
-    this.majority = majority;
-    this.possible = possible;
+    this.asked = asked;
+    this.withQuorum = withQuorum;
+    this.judged = judged;
+    this.delays = delays;
+  }
+
+  /** Reads the history, once. An answer after the end of the workload does not count. */
+  void measure(List<Op> ops) {
+    Map<Object, KindOfOperation> open = new HashMap<>();
+    for (Op op : ops) {
+      if (!op.byClient() || op.timeNanos() >= workedNanos) {
+        continue;
+      }
+      if (op.type() == OpType.INVOKE) {
+        KindOfOperation kind = kinds.computeIfAbsent(ExerciseMeter.kind(op), KindOfOperation::new);
+        open.put(op.process(), kind);
+        anyKind.begin(op.timeNanos());
+        kind.begin(op.timeNanos());
+      } else {
+        anyKind.complete(op.timeNanos(), ExerciseMeter.isAnswer(op));
+        open.remove(op.process()).complete(op.timeNanos(), ExerciseMeter.isAnswer(op));
+      }
+    }
+    anyKind.finish();
+    kinds.values().forEach(KindOfOperation::finish);
+  }
+
+  private long observedNanos(long fromNanos, long toNanos) {
+    long sum = 0;
+    for (int i = window(fromNanos); i <= window(toNanos); i++) {
+      long from = Math.max(fromNanos, i * windowNanos);
+      long to = Math.min(toNanos, (i + 1) * windowNanos);
+      sum += asked.get(i) ? to - from - delays.within(from, to) : 0;
+    }
+    return sum;
   }
 
   private int window(long timeNanos) {
     return (int) (timeNanos / windowNanos);
   }
 
-  /** The one whose start is nearest. */
+  /** The window whose start is nearest. */
   private int nearestWindow(long timeNanos) {
     return window(timeNanos + windowNanos / 2);
   }
@@ -119,41 +175,29 @@ final class SilenceMeter {
     return windows.get(from, until).cardinality() * windowNanos;
   }
 
-  /** An operation of this kind begins. */
-  void begin(String kind, long timeNanos) {
-    kinds.computeIfAbsent(kind, KindOfOperation::new).begin(timeNanos);
-  }
-
-  /** It has ended. After the end of the test, an answer is none. */
-  void complete(String kind, long timeNanos, boolean isAnswered) {
-    if (timeNanos < workedNanos) {
-      kinds.get(kind).complete(timeNanos, isAnswered);
-    }
-  }
-
-  /** Call it after the last operation. */
-  void finish() {
-    kinds.values().forEach(KindOfOperation::finish);
-  }
-
-  /** Windows in which a kind was silent. */
+  /** The windows that lie in an outage. */
   BitSet silent() {
     return silent;
   }
 
-  /** Of the windows in which a database should serve, those in which no kind was silent. */
+  /** The share of the judged windows that lie in no outage. */
   OptionalDouble servedShare() {
-    BitSet served = (BitSet) possible.clone();
+    BitSet served = (BitSet) judged.clone();
     served.andNot(silent);
-    return possible.isEmpty()
+    return judged.isEmpty()
         ? OptionalDouble.empty()
-        : OptionalDouble.of((double) served.cardinality() / possible.cardinality());
+        : OptionalDouble.of((double) served.cardinality() / judged.cardinality());
   }
 
-  /** The longest silence of each kind that was silent for long. */
-  List<Silence> longest() {
+  /** The longest outage, with or without a quorum. */
+  Silence longest() {
+    return longest;
+  }
+
+  /** One outage for each kind that had a long one, the worst first. */
+  List<Silence> longestOfEachKind() {
     return kinds.values().stream()
-        .map(kind -> kind.longest)
+        .map(kind -> kind.worst)
         .filter(silence -> silence.lengthNanos() > 0)
         .sorted(Comparator.comparingLong(Silence::majorityNanos).reversed())
         .toList();

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -45,6 +46,9 @@ public final class NodeProber implements AutoCloseable {
 
   private final Map<String, EffortSample> samples = new ConcurrentHashMap<>();
   private final Map<String, NodeActivity> activities = new ConcurrentHashMap<>();
+
+  /** A further probe of each observation, until the prober is closed. */
+  private volatile List<NodeProbe> added = List.of();
 
   private record EffortSample(long nanos, NodeEffort effort) {}
 
@@ -90,6 +94,21 @@ public final class NodeProber implements AutoCloseable {
     Optional.ofNullable(clients.remove(node)).ifPresent(Database::close);
   }
 
+  /** Forgets all nodes, and includes this probe in their next observations. */
+  public void include(NodeProbe probe) {
+    forgetAll();
+    added = List.of(probe);
+  }
+
+  void forgetAll() {
+    lab.nodes().forEach(this::forget);
+  }
+
+  /** Sends one probe to one node. Blocks until the answer or the client's timeout. */
+  public boolean passes(String node, NodeProbe probe) throws InterruptedException {
+    return ask(node, probe).outcome() == ProbeOutcome.DONE;
+  }
+
   /** Whether observations of the node have its activity by now. */
   boolean hasMeasured(String node) {
     return activities.containsKey(node);
@@ -120,7 +139,7 @@ public final class NodeProber implements AutoCloseable {
 
   private List<ProbeAnswer> ask(String node) throws InterruptedException {
     List<ProbeAnswer> answers = new ArrayList<>();
-    for (NodeProbe probe : probes) {
+    for (NodeProbe probe : Stream.concat(probes.stream(), added.stream()).toList()) {
       answers.add(ask(node, probe));
     }
     if (answers.stream().allMatch(answer -> answer.outcome() == ProbeOutcome.DONE)) {
@@ -174,6 +193,7 @@ public final class NodeProber implements AutoCloseable {
   /** Closes its clients and forgets all nodes. It can be used again afterwards. */
   @Override
   public void close() {
-    lab.nodes().forEach(this::forget);
+    forgetAll();
+    added = List.of();
   }
 }

@@ -122,7 +122,7 @@ public final class Supervisor {
     while (!stuck.isEmpty()) {
       eventListener.accept(
           "restarting " + String.join(", ", stuck) + " once, to see whether that helps");
-      prober.close();
+      prober.forgetAll();
       stuck.forEach(lab::kill);
       stuck.forEach(lab::start);
       restarted.addAll(stuck);

@@ -5,34 +5,29 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
 import ariadne.chaos.incident.Incident.Nearness;
+import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.Silence;
-import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
-import ariadne.faults.FaultKind;
+import ariadne.checker.history.Op;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 /** The incidents that are no anomalies of the history: crashes, failed recoveries and outages. */
 public final class NodeIncidents {
   /** Under changing faults, several elections in a row may take nearly as long. */
   private static final long LONG_OUTAGE_NANOS = 10_000_000_000L;
 
-  private static final long STEP_NANOS = 100_000_000;
-
   private NodeIncidents() {}
 
   /** The incident of a finding about an exit or a recovery; otherwise empty. */
-  public static Optional<Incident> of(TestFinding finding, FindingText text) {
+  public static Optional<Incident> of(
+      TestFinding finding, FindingText text, List<Op> acknowledgedWrites) {
     String name = FindingText.capitalized(text.name(finding));
     if (finding.basis() instanceof ExitBasis(NodeRun run)) {
       return Optional.of(
@@ -46,7 +41,11 @@ public final class NodeIncidents {
       return Optional.empty();
     }
     String node = finding.nodes().getFirst();
-    Optional<Long> worked = text.evidence().lastWorkedNanos(node);
+    Optional<Long> worked =
+        acknowledgedWrites.reversed().stream()
+            .filter(op -> node.equals(op.responder()))
+            .map(Op::timeNanos)
+            .findFirst();
     long since =
         Math.min(
             finding.nanos(),
@@ -78,10 +77,10 @@ public final class NodeIncidents {
             proof));
   }
 
-  /** The long outages with a quorum. A node without known runs counts as running. */
-  public static List<Incident> outages(TestRecord test, List<NodeRun> runs) {
-    List<Silence> silences = new ArrayList<>(test.exercise().silences());
-    Silence total = longest(test, runs);
+  /** The long outages with a quorum. */
+  public static List<Incident> outages(Exercise exercise) {
+    List<Silence> silences = new ArrayList<>(exercise.silences());
+    Silence total = exercise.longestOutage();
     if (total.majorityNanos() >= LONG_OUTAGE_NANOS) {
       silences.add(total);
     }
@@ -96,38 +95,11 @@ public final class NodeIncidents {
     return outages;
   }
 
-  /** The longest time without any success, if it had a quorum for a second. */
-  public static Optional<Incident> longestOutage(TestRecord test, List<NodeRun> runs) {
-    return Optional.of(longest(test, runs))
+  /** The longest outage, if it had a quorum for a second. */
+  public static Optional<Incident> longestOutage(Exercise exercise) {
+    return Optional.of(exercise.longestOutage())
         .filter(it -> it.majorityNanos() >= 1_000_000_000L)
         .map(NodeIncidents::outage);
-  }
-
-  private static Silence longest(TestRecord test, List<NodeRun> runs) {
-    TimeSpan span = test.unavailable();
-    long steps =
-        LongStream.range(0, span.lengthNanos() / STEP_NANOS)
-            .filter(step -> hasQuorum(test, runs, span.startNanos() + step * STEP_NANOS))
-            .count();
-    return new Silence("operation", span.startNanos(), span.lengthNanos(), steps * STEP_NANOS);
-  }
-
-  /** Whether a majority of the nodes ran without a fault, apart from clock skew. */
-  private static boolean hasQuorum(TestRecord test, List<NodeRun> runs, long nanos) {
-    Set<String> disturbed =
-        test.faults().stream()
-            .filter(it -> it.startNanos() <= nanos && nanos <= it.endNanos())
-            .filter(it -> !it.kind().equals(FaultKind.CLOCK.label()))
-            .flatMap(it -> (it.lanes().isEmpty() ? test.nodes() : it.lanes()).stream())
-            .collect(Collectors.toCollection(HashSet::new));
-    Set<String> down =
-        runs.stream().map(NodeRun::node).collect(Collectors.toCollection(HashSet::new));
-    runs.stream()
-        .filter(it -> it.startNanos() <= nanos && nanos <= it.endNanos())
-        .map(NodeRun::node)
-        .forEach(down::remove);
-    disturbed.addAll(down);
-    return 2 * disturbed.size() < test.nodes().size();
   }
 
   private static Incident outage(Silence silence) {

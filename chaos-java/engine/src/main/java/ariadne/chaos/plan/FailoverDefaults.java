@@ -28,7 +28,7 @@ public final class FailoverDefaults {
 
   private FailoverDefaults() {}
 
-  /** A multiple of the number of nodes, so that a client stays with its node after a timeout. */
+  /** A multiple of the number of nodes, so that each node has equally many clients. */
   public static int concurrency(Target target, int nodes) {
     int clients = target.program().hasCostlyClients() ? PROCESS_CLIENTS : CLIENTS;
     return nodes < 1 ? clients : Math.ceilDiv(clients, nodes) * nodes;

@@ -125,11 +125,6 @@ public record TestSpec(
     return pace.isHunted();
   }
 
-  /** Whether the final reads cover all keys, whatever the faults. */
-  public boolean readsAllKeys() {
-    return pace == FaultPace.AIMED || pace == FaultPace.FAILOVER || contract().mayLagSeconds() > 0;
-  }
-
   /** Whether a stuck node is restarted before its time is up. A single failover test waits. */
   public boolean restartsEarly() {
     return isHunted() && (pace != FaultPace.FAILOVER || rounds > 1);

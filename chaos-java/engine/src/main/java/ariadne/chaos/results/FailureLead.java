@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.HistoryIncidents;
 import ariadne.chaos.page.CounterexampleOperations;
@@ -54,7 +55,7 @@ public record FailureLead(
                       test.counterexample().flatMap(found -> ofHistory(test, finding, found));
                   case ExitBasis exit when exit.run().end() == NodeRun.RunEnd.EXITED ->
                       Optional.of(ofExit(test, finding, exit.run()));
-                  case ProbeBasis probe -> Optional.of(ofRecovery(test, finding));
+                  case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
                   default -> Optional.empty();
                 });
   }
@@ -83,15 +84,23 @@ public record FailureLead(
         faultText(test).around(nodes, new TimeSpan(end, end), new TimeSpan(since, end)));
   }
 
-  private static FailureLead ofRecovery(JudgedTest test, TestFinding finding) {
+  private static FailureLead ofRecovery(JudgedTest test, TestFinding finding, ProbeBasis probe) {
+    boolean isPartial =
+        probe.shortfall().observation().answers().stream()
+            .anyMatch(it -> it.outcome() == ProbeOutcome.DONE);
+    String failure =
+        probe
+            .shortfall()
+            .answer()
+            .filter(it -> isPartial)
+            .map(it -> " failed every " + it.operation() + ".")
+            .orElse(" stayed unavailable.");
     String node = finding.nodes().getFirst();
     return new FailureLead(
         test.text().name(finding),
         finding.nodes(),
         ReportFormatter.listed(finding.nodes())
-            + (finding.type() == FindingType.FAILS_TO_START
-                ? " exited at every start."
-                : " stayed unavailable."),
+            + (finding.type() == FindingType.FAILS_TO_START ? " exited at every start." : failure),
         faultText(test).sinceSuccess(node, test.evidence().lastWorkedNanos(node), finding.fault()));
   }
 

@@ -12,7 +12,8 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
   List<CoverageNote> notes() {
     List<CoverageNote> notes = new ArrayList<>();
     checks.rotation().ifPresent(it -> notes.add(new CoverageNote("replicas", rotation(it))));
-    if (!inState(CopyState.EQUAL).isEmpty()) {
+    // If copies differ, the cluster may have answered from the wrong one.
+    if (!inState(CopyState.EQUAL).isEmpty() && inState(CopyState.DIVERGED).isEmpty()) {
       notes.add(
           new CoverageNote(
               "replicas",
@@ -25,7 +26,8 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
         notes.add(
             new CoverageNote(
                 "replicas",
-                "local reads of %s kept differing on %s, although that node had a later write"
+                ("local reads of %s kept differing on %s from the cluster's answers, although"
+                        + " that node had a later write; either side may be wrong")
                     .formatted(copy.node(), ReportFormatter.counted(copy.keys(), "key"))));
       } else if (copy.state() == CopyState.UNCHECKED) {
         notes.add(

@@ -48,6 +48,7 @@ final class ResultsMap {
         .filter(TestFinding::failsTest)
         .ifPresent(it -> map.put(Keyword.of("cause"), cause(it)));
     map.put(Keyword.of("exercised"), exercise(judged.test().exercise()));
+    map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
     map.put(
         Keyword.of("crashes"),
         judged.findings().stream().filter(ResultsMap::isCrash).map(summary::sentence).toList());
@@ -174,6 +175,7 @@ final class ResultsMap {
     Map<Keyword, Object> map = new LinkedHashMap<>();
     map.put(Keyword.of("words"), exercise.sentence());
     map.put(Keyword.of("served-share"), exercise.servedShare());
+    map.put(Keyword.of("available-share"), exercise.availableShare());
     map.put(Keyword.of("majority-share"), exercise.majorityShare());
     map.put(
         Keyword.of("possible-served-share"),

@@ -39,7 +39,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
 
   /** The most important conditions that the test did not create. */
   String untested(JudgedTest result) {
-    List<String> gaps = new ArrayList<>();
+    List<String> gaps = new ArrayList<>(new CoverageSummary(result).untested());
     for (Map.Entry<FaultKind, String> fault : BASIC_FAULTS) {
       FaultKind kind = fault.getKey();
       if (!injected.contains(kind) && (plan.nodes() > 1 || !kind.traits().needsOthers())) {

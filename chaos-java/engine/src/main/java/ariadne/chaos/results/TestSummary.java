@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.KeyEnding;
+import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.SeparateNodes;
 import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.analysis.StaleReads;
@@ -211,6 +212,9 @@ public final class TestSummary {
       return notes;
     }
     boolean passed = result.validity() == Validity.VALID;
+    new CoverageSummary(result)
+        .warnings()
+        .forEach(it -> notes.add(new CoverageNote("warning", it)));
     judgedAvailability().ifPresent(text -> notes.add(new CoverageNote("--served", text)));
     if (!passed || !warning().isEmpty() || faultCounts().isEmpty()) {
       errors().lines().forEach(line -> notes.add(new CoverageNote("errors", line)));
@@ -351,7 +355,14 @@ public final class TestSummary {
                     String.format(
                         "not every node must accept a %s: %s accepted none before the faults (%s)",
                         it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())));
-    return Stream.concat(lag, roles).toList();
+    Stream<String> local =
+        result.recorded().replicas().copies().stream()
+            .filter(copy -> copy.state() == ReplicaChecks.CopyState.EQUAL && plan.nodes() > 1)
+            .limit(1)
+            .map(
+                copy ->
+                    "each node answers --local-read from its own copy; the lab cannot see whether it forwards that request");
+    return Stream.of(lag, roles, local).flatMap(it -> it).toList();
   }
 
   /** How the key of the counterexample ended. */

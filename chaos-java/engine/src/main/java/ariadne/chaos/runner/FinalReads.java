@@ -48,6 +48,8 @@ record FinalReads(
   static final int ROTATION_PASS = EARLY_PASS + 1;
   private static final int LOCAL_PASS = EARLY_PASS + 2;
   private static final int REFERENCE_PASS = EARLY_PASS + 3;
+  private static final int UNREAD_PASS = EARLY_PASS + 4;
+  private static final int SECOND_LOCAL_PASS = EARLY_PASS + 5;
 
   /** A replica may lag for this long, or for {@code may-lag} if that is longer. */
   private static final long LOCAL_LAG_SECONDS = 10;
@@ -94,8 +96,8 @@ record FinalReads(
   }
 
   private void readAll(List<String> nodes, int pass) throws InterruptedException {
-    if (plan.isHunted() && areRepeatable()) {
-      readInParallel(nodes, pass);
+    if (areRepeatable()) {
+      readInParallel(nodes, pass, read -> true);
       return;
     }
     for (String node : nodes) {
@@ -103,12 +105,18 @@ record FinalReads(
     }
   }
 
-  private void readInParallel(List<String> nodes, int pass) throws InterruptedException {
+  /** Repeats a selection of the final reads. Call it at most once. */
+  void repeat(List<String> nodes, Predicate<Op> isSelected) throws InterruptedException {
+    readInParallel(nodes, UNREAD_PASS, isSelected);
+  }
+
+  private void readInParallel(List<String> nodes, int pass, Predicate<Op> isSelected)
+      throws InterruptedException {
     List<Callable<Void>> readers = new ArrayList<>();
     for (String node : nodes) {
       readers.add(
           () -> {
-            reader(node, pass).finalReads();
+            reader(node, pass).finalReads(isSelected);
             return null;
           });
     }
@@ -165,9 +173,11 @@ record FinalReads(
     for (CopyComparison.CopyDifference copy : results) {
       if (copy.state() == ReplicaChecks.CopyState.DIVERGED) {
         List<Object> keys = copy.reads().stream().map(Op::key).toList();
-        reader(copy.node(), LOCAL_PASS, () -> client(copy.node()).localView().orElseThrow())
-            .readAgain(keys);
+        Supplier<Database> local = () -> client(copy.node()).localView().orElseThrow();
+        reader(copy.node(), LOCAL_PASS, local).readAgain(keys);
         reference.readAgain(keys);
+        // An indeterminate update could explain one change of the value, but not its return.
+        reader(copy.node(), SECOND_LOCAL_PASS, local).readAgain(keys);
       }
     }
     return results.stream()

@@ -12,7 +12,6 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
-import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -76,12 +75,6 @@ final class TestRounds {
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
-        if (now.readsAllKeys()
-            || serving.hasLocalReads()
-            || NemesisRecorder.schedule(now, lab.nodes()).kinds().stream()
-                .anyMatch(FaultKind::endangersOldKeys)) {
-          workload.expectLosses();
-        }
         TestRunner runner =
             new TestRunner(now, lab, serving, operator, number, workload, clock, runs, output);
         RoundRecord round =

@@ -2,11 +2,14 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.ExerciseMeter;
 import ariadne.chaos.analysis.FinalReadPhase;
-import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.LinkEffects;
+import ariadne.chaos.analysis.QuorumTimes;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
+import ariadne.chaos.analysis.TestCoverage;
+import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.Supervisor;
@@ -91,6 +94,7 @@ final class TestRunner {
 
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
+  private int unprobedKeys;
   private volatile boolean interrupted;
 
   /** When the faults were ended, by the clock of the test. */
@@ -188,6 +192,7 @@ final class TestRunner {
     if (round == 0) { // Later ones would hold what no client of the round has written.
       attempt(() -> chains.addAll(cluster.chains()));
     }
+    attempt(() -> probeKeys(nemesis.injected(), workedNanos));
     if (!interrupted && !recovery.afterFaults().isEmpty()) {
       attempt(() -> recovery = supervisor.restartStuckNodes(recovery));
     }
@@ -215,8 +220,8 @@ final class TestRunner {
     List<NemesisEvent> faults = nemesis.occurred().stream().map(links::judged).toList();
     Map<InjectedFault, Grudge> cutLinks = new HashMap<>(nemesis.cutLinks());
     cutLinks.values().removeIf(links::isBypassed);
-    LabDelays delays = stalls.between(0, workedNanos);
 
+    Exercise exercise = exercise(ops, faults, runs, workedNanos);
     TestRecord test =
         new TestRecord(
             start,
@@ -227,8 +232,8 @@ final class TestRunner {
             leaders,
             cluster.samples(),
             finalStates,
-            delays.longestOutage(ops, workedNanos),
-            exercise(ops, faults, runs, workedNanos));
+            exercise.longestOutage().span(),
+            exercise);
     return new RecordedTest(
         test,
         ops,
@@ -239,7 +244,7 @@ final class TestRunner {
         nemesis.freezes(),
         clockSteps(faults),
         links,
-        delays,
+        stalls.between(0, workedNanos),
         events.counts(),
         chains,
         cluster.messages(),
@@ -249,6 +254,7 @@ final class TestRunner {
         recovery,
         finalReads,
         replicas,
+        coverage(ops, nemesis.injected(), workedNanos),
         unsynced,
         hostState(sound, nemesis).withLeakingCuts(links.leakingCuts(faults)),
         failure);
@@ -331,6 +337,40 @@ final class TestRunner {
     }
   }
 
+  private void probeKeys(List<InjectedFault> faults, long workedNanos) throws InterruptedException {
+    if (cluster instanceof AnyCluster && hasRecovered()) {
+      unprobedKeys =
+          new KeyProbes(reads(), lab.nodes(), probe -> awaitKey(probe, faults))
+              .run(workedNanos, finalReads.startNanos());
+    }
+  }
+
+  /** Gives a key as much time to recover as a node. */
+  private boolean awaitKey(NodeProbe probe, List<InjectedFault> faults)
+      throws InterruptedException {
+    if (hasRecovered()) {
+      output.status("waiting for the " + probe.name());
+      serving.prober().include(probe);
+      recovery = supervisor.awaitRecovery(recovery.baseline(), faults, healingNanos);
+    }
+    return hasRecovered();
+  }
+
+  private boolean hasRecovered() {
+    return !interrupted
+        && failure == null
+        && new Baseline(recovery.baseline()).shortfalls(recovery.afterFaults()).isEmpty();
+  }
+
+  private TestCoverage coverage(List<Op> ops, List<InjectedFault> faults, long workedNanos) {
+    FinalKeys keys = new FinalKeys(ops, workedNanos, finalReads.startNanos());
+    return new TestCoverage(
+        TestCoverage.ofNodes(lab.nodes(), ops, faults, workedNanos),
+        reads().areRepeatable()
+            ? keys.coverage(workload.finalReads(0, 0), unprobedKeys)
+            : keys.coverage(unprobedKeys));
+  }
+
   private FinalReads reads() {
     return new FinalReads(plan, serving, round, workload, recorder, clock, output);
   }
@@ -343,8 +383,7 @@ final class TestRunner {
         || nemesis.failovers().failovers() == 0
         || !reads().areRepeatable()
         || !recorder.isOpen()
-        || failure != null
-        || !new Baseline(recovery.baseline()).shortfalls(recovery.afterFaults()).isEmpty()) {
+        || !hasRecovered()) {
       return;
     }
     ReplicaChecks.RotationResult result =
@@ -410,13 +449,13 @@ final class TestRunner {
   private Exercise exercise(
       List<Op> ops, List<NemesisEvent> faults, List<NodeRun> runs, long workedNanos) {
     int restarts = (int) runs.stream().filter(run -> run.startNanos() > 0).count();
+    List<NemesisEvent> hindering = faults.stream().filter(links::mayHaveHindered).toList();
     return ExerciseMeter.measure(
         ops,
-        faults.stream().filter(links::mayHaveHindered).toList(),
-        lab.nodes(),
+        hindering,
+        new QuorumTimes(lab.nodes(), plan.contract(), hindering, runs, workedNanos),
         leaders.isEmpty() ? Exercise.UNKNOWN : leaders.size() - 1,
         restarts,
-        workedNanos,
         stalls.between(0, workedNanos));
   }
 

@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
  * One thread of a workload. It runs one client process at a time. An indeterminate operation ends
- * the process, as in Jepsen: the worker continues as a new process with a new client.
+ * the process, as in Jepsen: the worker continues as a new process, with a new client of the same
+ * node.
  */
 final class Worker implements Runnable, AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(Worker.class);
@@ -46,9 +48,6 @@ final class Worker implements Runnable, AutoCloseable {
   private final long first;
   private long process;
   private Database database;
-
-  /** Whether it runs after the time limit, and so stays with its node. */
-  private boolean isLate;
 
   /** Whether its operations are marked as final reads. */
   private boolean readsLast;
@@ -102,7 +101,11 @@ final class Worker implements Runnable, AutoCloseable {
 
   /** Executes the final reads of the workload, unless the node answers none for a long time. */
   void finalReads() throws InterruptedException {
-    isLate = true;
+    finalReads(read -> true);
+  }
+
+  /** The same for a selection of the final reads. */
+  void finalReads(Predicate<Op> isSelected) throws InterruptedException {
     readsLast = true;
     openEarly();
     int failures = 0;
@@ -110,7 +113,7 @@ final class Worker implements Runnable, AutoCloseable {
     try {
       List<Op> reads = workload.finalReads(process, clock.getAsLong());
       while (!reads.isEmpty()) {
-        for (Op read : reads) {
+        for (Op read : reads.stream().filter(isSelected).toList()) {
           boolean isOk = performFinal(read);
           long now = clock.getAsLong();
           failures = isOk ? 0 : failures + 1;
@@ -140,7 +143,6 @@ final class Worker implements Runnable, AutoCloseable {
 
   /** Reads these keys once more, until a read fails. */
   void readAgain(List<Object> keys) throws InterruptedException {
-    isLate = true;
     readsLast = true;
     openEarly();
     try {
@@ -156,7 +158,6 @@ final class Worker implements Runnable, AutoCloseable {
 
   /** Performs one operation after the time limit, and returns its completion. */
   Op performLate(Op op) throws InterruptedException {
-    isLate = true;
     readsLast = !ExerciseMeter.isWrite(op);
     openEarly();
     return complete(Op.invoke(process, op.f(), op.key(), op.value(), clock.getAsLong()), false);
@@ -231,11 +232,10 @@ final class Worker implements Runnable, AutoCloseable {
       recorder.complete(invocation, isFinal ? completion.asFinal() : completion);
       if (completion.type() == OpType.INFO) {
         close();
-        process += concurrency;
-        // In the end each node is asked by a process of its own, and that is a client of p mod n.
-        while (isLate && (process - first) % nodes != 0) {
+        // Process p belongs to worker p mod concurrency, and is a client of node p mod n.
+        do {
           process += concurrency;
-        }
+        } while ((process - first) % nodes != 0);
       }
     }
     return completion;

@@ -3,14 +3,18 @@ package ariadne.chaos.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.verdict.Contract;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
 import ariadne.faults.FaultSchedule;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -21,6 +25,8 @@ final class ExerciseMeterTest {
   private static final int SECONDS = 20;
 
   private final List<Op> ops = new ArrayList<>();
+  private final List<NodeRun> runs = new ArrayList<>();
+  private Contract contract = Contract.NONE;
 
   @Test
   void aHalfSecondWithASuccessIsServed() {
@@ -155,6 +161,58 @@ final class ExerciseMeterTest {
     assertThat(measured("").servedShare()).isEqualTo(1);
   }
 
+  @Test
+  void theDeclaredQuorumDecidesWhichOutagesCount() {
+    writes(0, 5_000, 100);
+    calls("write", 5_000, 14_000, this::unanswered);
+    writes(14_000, 20_000, 100);
+
+    contract = Contract.of(Map.of("quorum", "all"));
+    assertThat(measured("5 kill n1 for 9").possibleServedShare()).hasValue(1);
+    assertThat(measured("5 kill n1 for 9").longestOutage().majorityNanos()).isZero();
+    assertThat(majority("5 kill n1 for 9")).isEqualTo(1);
+    contract = Contract.of(Map.of("quorum", "4"));
+    assertThat(measured("5 kill n1 for 9").possibleServedShare()).hasValue(0.55);
+    contract = Contract.of(Map.of("quorum", "1"));
+    assertThat(measured("5 kill n1 n2 n3 n4 for 9").possibleServedShare()).hasValue(0.55);
+  }
+
+  @Test
+  void aNodeThatExitedIsMissingFromTheQuorumUntilItsNextStart() {
+    calls("write", 0, 20_000, this::unanswered);
+    runs.add(TestFixture.exit(1, "")); // n2, at 9 s.
+
+    assertThat(measured("0 kill n1 for 20").longestOutage().majorityNanos())
+        .isEqualTo(20_000 * MILLI);
+    assertThat(measured("0 kill n1 n3 for 20").longestOutage().majorityNanos())
+        .isEqualTo(9_000 * MILLI);
+    runs.add(TestFixture.exit(1, "").shifted(16_000 * MILLI)); // It starts at 15 s.
+    assertThat(majority("0 kill n1 n3 for 20")).isEqualTo(0.7);
+  }
+
+  @Test
+  void theLongestOutageMayConcernOnlyWrites() {
+    calls("read", 0, 20_000, op -> op.ok(op.timeNanos() + MILLI));
+    writes(0, 17_000, 100);
+    calls("write", 17_000, 20_000, this::unanswered);
+
+    assertThat(measured("").longestOutage())
+        .isEqualTo(new Silence("write", 17_000 * MILLI, 3_000 * MILLI, 3_000 * MILLI));
+  }
+
+  @Test
+  void timeWithoutRequestsIsNoOutage() {
+    writes(0, 4_000, 100);
+    calls("write", 4_000, 4_500, this::unanswered);
+    calls("write", 8_000, 8_500, this::unanswered);
+    writes(12_000, 17_000, 100);
+
+    assertThat(measured("").longestOutage().lengthNanos()).isEqualTo(950 * MILLI);
+    assertThat(measured("").availableShare()).isEqualTo(0.9);
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+    assertThat(measured("").servedShare()).isEqualTo(0.45);
+  }
+
   private Op unanswered(Op op) {
     return op.info("no answer", op.timeNanos() + 50 * MILLI);
   }
@@ -185,8 +243,9 @@ final class ExerciseMeterTest {
                         "",
                         ""))
             .toList();
-    return ExerciseMeter.measure(
-        ops, faults, NODES, Exercise.UNKNOWN, 0, SECONDS * 1000 * MILLI, LabDelays.NONE);
+    ops.sort(Comparator.comparingLong(Op::timeNanos));
+    QuorumTimes quorum = new QuorumTimes(NODES, contract, faults, runs, SECONDS * 1000 * MILLI);
+    return ExerciseMeter.measure(ops, faults, quorum, Exercise.UNKNOWN, 0, LabDelays.NONE);
   }
 
   private void writes(long fromMillis, long untilMillis, long periodMillis) {

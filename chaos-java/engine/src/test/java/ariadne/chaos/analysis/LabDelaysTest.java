@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.verdict.Contract;
 import ariadne.checker.history.Op;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,9 @@ final class LabDelaysTest {
   }
 
   private static Exercise exercise(LabDelays delays) {
-    return ExerciseMeter.measure(withGap(), List.of(), List.of("n1"), 0, 0, 20 * SECOND, delays);
+    QuorumTimes quorum =
+        new QuorumTimes(List.of("n1"), Contract.NONE, List.of(), List.of(), 20 * SECOND);
+    return ExerciseMeter.measure(withGap(), List.of(), quorum, 0, 0, delays);
   }
 
   @Test
@@ -40,7 +43,7 @@ final class LabDelaysTest {
     assertThat(exercise(delays).silences()).isEmpty();
     assertThat(exercise(delays).possibleServedShare()).hasValue(1);
     assertThat(exercise(delays).servedShare()).isEqualTo(1);
-    assertThat(delays.longestOutage(withGap(), 20 * SECOND).lengthNanos()).isEqualTo(SECOND / 10);
+    assertThat(exercise(delays).longestOutage().lengthNanos()).isEqualTo(SECOND / 10);
     assertThat(delays.tally(withGap())).isEqualTo(new Evidence.RequestTally(100, 100));
     assertThat(delays.isOverload(20 * SECOND)).isTrue();
   }
@@ -53,19 +56,7 @@ final class LabDelaysTest {
         .extracting(Silence::majorityNanos)
         .containsExactly(8 * SECOND);
     assertThat(exercise(delays).possibleServedShare()).hasValue(0.5);
-    assertThat(delays.longestOutage(withGap(), 20 * SECOND).lengthNanos())
-        .isEqualTo(81 * SECOND / 10);
+    assertThat(exercise(delays).longestOutage().lengthNanos()).isEqualTo(81 * SECOND / 10);
     assertThat(delays.tally(withGap())).isEqualTo(new Evidence.RequestTally(100, 101));
-  }
-
-  @Test
-  void anOutageLastsFromTheStartOrUntilTheEndOfTheWorkload() {
-    assertThat(LabDelays.NONE.longestOutage(List.of(READ.ok(80), READ.ok(90), READ.ok(9_000)), 100))
-        .isEqualTo(new TimeSpan(0, 80));
-    assertThat(
-            LabDelays.NONE.longestOutage(
-                List.of(READ.ok(10), READ.info("timeout", 30), Op.nemesis("start-kill", "n1", 35)),
-                100))
-        .isEqualTo(new TimeSpan(10, 100));
   }
 }

@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.report.FaultRecord;
-import ariadne.chaos.report.TestRecord;
-import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.Silence;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -19,6 +18,7 @@ import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -148,28 +148,13 @@ final class TestIncidentsTest {
 
   @Test
   void anOutageWithoutAQuorumIsNoIncident() {
-    TestRecord usual = TestFixture.valid().result(Path.of("store")).test();
-    FaultRecord one = TestFixture.fault("kill", "n1", 0, 15, "");
-    TestRecord test =
-        new TestRecord(
-            usual.start(),
-            usual.workedNanos(),
-            "",
-            usual.nodes(),
-            List.of(one),
-            List.of(),
-            List.of(),
-            List.of(),
-            new TimeSpan(0, 15 * SECOND),
-            usual.exercise());
+    assertThat(NodeIncidents.outages(withOutage(10 * SECOND))).hasSize(1);
+    assertThat(NodeIncidents.outages(withOutage(9 * SECOND))).isEmpty();
+  }
 
-    assertThat(NodeIncidents.outages(test, List.of())).hasSize(1);
-    assertThat(NodeIncidents.outages(test, List.of(TestFixture.exit(1, "")))).isEmpty();
-    assertThat(
-            NodeIncidents.outages(
-                test.withFaults(List.of(one, TestFixture.fault("pause", "n2", 0, 8, ""))),
-                List.of()))
-        .isEmpty();
+  private static Exercise withOutage(long quorumNanos) {
+    Silence outage = new Silence("write", 0, 15 * SECOND, quorumNanos);
+    return new Exercise(0, 1, false, 1, 0, 0, 0, OptionalDouble.empty(), List.of(), 0, outage);
   }
 
   @Test

@@ -21,7 +21,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +118,27 @@ final class EachNodeIsJudgedTest {
         .content()
         .contains("at first, and showed them later")
         .doesNotContain("are gone");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read", "write"})
+  void aKeyMayRecoverLateAndOnOneNodeOnly(String failing) throws Exception {
+    Map<String, Integer> attempts = new ConcurrentHashMap<>();
+    NodesInMemory nodes =
+        new NodesInMemory("") {
+          @Override
+          boolean rejects(String node, String function, String key) {
+            if (!function.equals(failing) || key.startsWith("lab-")) {
+              return false;
+            }
+            return !node.equals("n2") || attempts.merge(key, 1, Integer::sum) < 4;
+          }
+        };
+
+    assertThat(verdict(nodes, "0 cut n1-n2 for 60\n")).isEqualTo(Validity.VALID);
+
+    assertThat(Collections.max(attempts.values())).isGreaterThanOrEqualTo(4);
+    assertThat(directory.resolve("store/latest/results.edn")).content().contains(":unread 0");
   }
 
   /** The pauses would last for longer than the test. */

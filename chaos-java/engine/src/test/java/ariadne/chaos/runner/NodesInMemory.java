@@ -66,6 +66,11 @@ class NodesInMemory extends RecordingLab implements TestedStore {
     return node.equals(staleNode);
   }
 
+  /** Asked for each request after the faults. */
+  boolean rejects(String node, String function, String key) {
+    return false;
+  }
+
   private final class Client implements StoreClient {
     private final String node;
     private final boolean isLast;
@@ -78,7 +83,7 @@ class NodesInMemory extends RecordingLab implements TestedStore {
     @Override
     public String read(String key) {
       synchronized (NodesInMemory.this) {
-        List<String> all = all(key);
+        List<String> all = all("read", key);
         (isLast ? readInTheEnd : readDuringTheTest).add(node);
         return all.isEmpty() ? null : isLast && isStale(node) ? all.getFirst() : all.getLast();
       }
@@ -87,12 +92,12 @@ class NodesInMemory extends RecordingLab implements TestedStore {
     @Override
     public void write(String key, String value) {
       synchronized (NodesInMemory.this) {
-        all(key).add(value);
+        all("write", key).add(value);
       }
     }
 
-    private List<String> all(String key) {
-      if (absent.contains(node)) {
+    private List<String> all(String function, String key) {
+      if (absent.contains(node) || (isLast && rejects(node, function, key))) {
         throw new IllegalStateException(node + " does not answer");
       }
       return values.computeIfAbsent(key, isNew -> new ArrayList<>());

@@ -197,6 +197,18 @@ final class WorkerTest {
     assertThat(processes()).startsWith(7L, 67L, 127L);
   }
 
+  @Test
+  void aClientStaysWithItsNodeAfterAnIndeterminateOperation() {
+    script.addAll(List.of("info", "info", "ok"));
+    TestSpec plan =
+        TestFixture.plan(
+            "register", 3, 20, 15, 20, List.of(), TestSpec.DEFAULT_STORE, Contract.NONE);
+
+    new Worker(7, plan, workload(3), Client::new, recorder, clock, () -> Long.MAX_VALUE).run();
+
+    assertThat(processes()).containsExactly(7L, 67L, 127L);
+  }
+
   /** Else a node that never answers would take a minute and more. */
   @Test
   void aNodeThatFailsAllFinalReadsIsAskedNoMore() throws Exception {

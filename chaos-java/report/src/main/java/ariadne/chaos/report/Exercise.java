@@ -22,6 +22,8 @@ import java.util.StringJoiner;
  * @param possibleServedShare of the half-seconds in which a majority was there and had been given
  *     time to start, those in which no kind of operation was silent; empty if there were none
  * @param silences the longest one of each kind of operation, if it was long; the longest first
+ * @param availableShare as {@code servedShare}, but of the half-seconds with a request in flight
+ * @param longestOutage of any kind of operation, with or without a quorum
  */
 public record Exercise(
     double servedShare,
@@ -32,7 +34,9 @@ public record Exercise(
     int elections,
     int restarts,
     OptionalDouble possibleServedShare,
-    List<Silence> silences) {
+    List<Silence> silences,
+    double availableShare,
+    Silence longestOutage) {
   /** The {@code elections} of a database that does not say who leads. */
   public static final int UNKNOWN = -1;
 
@@ -42,6 +46,31 @@ public record Exercise(
 
   public Exercise {
     silences = List.copyOf(silences);
+  }
+
+  /** For a test that always had a request in flight. */
+  public Exercise(
+      double servedShare,
+      double majorityShare,
+      boolean tooLittle,
+      int faults,
+      int faultsThatMetAWrite,
+      int elections,
+      int restarts,
+      OptionalDouble possibleServedShare,
+      List<Silence> silences) {
+    this(
+        servedShare,
+        majorityShare,
+        tooLittle,
+        faults,
+        faultsThatMetAWrite,
+        elections,
+        restarts,
+        possibleServedShare,
+        silences,
+        servedShare,
+        silences.isEmpty() ? Silence.NONE : silences.getFirst());
   }
 
   /** One without silences. */
@@ -71,7 +100,7 @@ public record Exercise(
 
   /** {@code 62 % of the time}. */
   public String served() {
-    return percent(servedShare) + " of the time";
+    return percent(availableShare) + " of the time";
   }
 
   /**
@@ -80,8 +109,8 @@ public record Exercise(
    */
   public String warning() {
     return silences.isEmpty()
-        ? servedShare < 0.5
-            ? " But the database was available only " + percent(servedShare) + " of the time."
+        ? availableShare < 0.5
+            ? " But the database was available only " + percent(availableShare) + " of the time."
             : ""
         : " But " + silences.getFirst().words() + ".";
   }

@@ -60,7 +60,7 @@ final class PageHead {
     tile(tiles, count(facts.indeterminate()), "info", indeterminate(facts));
     Exercise exercise = page.test().exercise();
     if (exercise.isMeasured()) {
-      tile(tiles, Exercise.percent(exercise.servedShare()), "", "of the time available");
+      tile(tiles, Exercise.percent(exercise.availableShare()), "", "of the time available");
     }
     silence(tiles, page.test());
     List<FaultRecord> real =
@@ -110,7 +110,7 @@ final class PageHead {
           tiles,
           ReportFormatter.duration(unavailable.lengthNanos()),
           "",
-          "longest time without a successful operation"
+          "longest outage"
               + (unavailable.lengthNanos() > 0
                   ? ", from " + ReportFormatter.time(unavailable.startNanos(), 1)
                   : ""));

@@ -7,9 +7,15 @@ import java.util.Locale;
  *
  * @param kind of the operations, as a noun: {@code write}
  * @param startNanos of the test
- * @param majorityNanos how much of it a majority of the nodes ran and could all reach each other
+ * @param majorityNanos for how much of it a quorum existed
  */
 public record Silence(String kind, long startNanos, long lengthNanos, long majorityNanos) {
+  public static final Silence NONE = new Silence("operation", 0, 0, 0);
+
+  public TimeSpan span() {
+    return new TimeSpan(startNanos, startNanos + lengthNanos);
+  }
+
   /** {@code no write succeeded for 55 s, though a majority ran and reached each other}. */
   public String words() {
     long seconds = seconds(lengthNanos);

@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param leaders in the order of time; empty if they are not known
  * @param samples of all nodes, ordered by time
  * @param finalStates of the nodes at the end
- * @param unavailable the longest time without a successful operation
+ * @param unavailable the longest outage
  * @param exercise how much was served, and what the faults met
  */
 public record TestRecord(

@@ -14,7 +14,8 @@ import java.util.Optional;
  *
  * <p>An operation that every node did is expected of every node. One that only some did belongs to
  * a role such as leader, and roles move: some node must do it, and the others must respond at least
- * as well as the worst node did before.
+ * as well as the worst node did before. An operation without a baseline is the probe of a key, and
+ * some node must do it.
  */
 public record Baseline(List<NodeObservation> observations) {
 
@@ -47,9 +48,26 @@ public record Baseline(List<NodeObservation> observations) {
             .filter(it -> it.operation().equals(answer.operation()))
             .map(ProbeAnswer::outcome)
             .toList();
+    boolean isOfKey =
+        before.isEmpty() && observations.stream().anyMatch(node -> !node.answers().isEmpty());
     return !before.isEmpty() && answer.outcome().compareTo(Collections.min(before)) < 0
-        || before.contains(ProbeOutcome.DONE)
+        || (isOfKey || before.contains(ProbeOutcome.DONE))
             && all.stream().noneMatch(node -> node.did(answer.operation()));
+  }
+
+  /** The nodes that fail a probe that they passed before the faults, and yet do not fall short. */
+  public List<Shortfall> lostRoles(List<NodeObservation> now) {
+    return now.stream()
+        .filter(node -> shortfall(node, now).isEmpty())
+        .flatMap(
+            node ->
+                node.answers().stream()
+                    .filter(answer -> answer.outcome() != ProbeOutcome.DONE)
+                    .filter(answer -> answer.outcome() != ProbeOutcome.NOT_SENT)
+                    .map(answer -> new Shortfall(node, symptom(answer), Optional.of(answer)))
+                    .filter(this::didBefore)
+                    .limit(1))
+        .toList();
   }
 
   /** Whether this node did the operation that it fails now. */

@@ -270,6 +270,13 @@ public record FindingText(Evidence evidence, Contract contract) {
         (shortfall.observation().nanos() - evidence.recovery().healedNanos()) / 1e9);
   }
 
+  /** Names a node that no longer does what it did, although that is no finding. */
+  public static String lostRole(Shortfall node) {
+    return plain(
+        "%s %s at the end, but had accepted one before the faults. This is correct only if its role has moved to another node"
+            .formatted(node.node(), symptom(node, List.of())));
+  }
+
   private static String symptom(Shortfall shortfall, List<NodeRun> runs) {
     return switch (shortfall.symptom()) {
       case DOWN ->

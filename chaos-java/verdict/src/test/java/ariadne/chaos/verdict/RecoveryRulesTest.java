@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.faults.FaultKind;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +50,41 @@ final class RecoveryRulesTest {
       scenario.restarted(restarted, afterRestart);
     }
     assertThat(scenario.verdict()).startsWith(verdict).matches("[^;]*(;[^;]*)?");
+  }
+
+  /** One node for each sign: + passes the probe, and - rejects it. */
+  private static List<NodeObservation> probed(String operation, String signs) {
+    List<NodeObservation> nodes = new ArrayList<>();
+    for (int i = 0; i < signs.length(); i++) {
+      ProbeOutcome outcome = signs.charAt(i) == '+' ? ProbeOutcome.DONE : ProbeOutcome.REJECTED;
+      nodes.add(
+          new NodeObservation(
+              "n" + (i + 1),
+              0,
+              true,
+              true,
+              List.of(new ProbeAnswer(operation, outcome, "")),
+              NodeActivity.IDLE));
+    }
+    return nodes;
+  }
+
+  @Test
+  void someNodeMustPassTheProbeOfAKey() {
+    Baseline baseline = new Baseline(probed("write", "+++"));
+
+    assertThat(baseline.shortfalls(probed("write of key 7", "-+-"))).isEmpty();
+    assertThat(baseline.shortfalls(probed("write of key 7", "---"))).hasSize(3);
+  }
+
+  @Test
+  void aNodeThatLostItsRoleIsNamedUnlessItFails() {
+    Baseline baseline = new Baseline(probed("write", "-++"));
+
+    assertThat(baseline.lostRoles(probed("write", "-+-")))
+        .extracting(Shortfall::node)
+        .containsExactly("n3");
+    assertThat(baseline.lostRoles(probed("write", "---"))).isEmpty();
   }
 
   private static Scenario withCorruptedNode(String after) {

@@ -1,0 +1,70 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.TestCoverage;
+import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.verdict.FindingText;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the nodes and keys that the requests of a test did not reach. */
+record CoverageSummary(TestCoverage coverage, RecoveryEvidence recovery) {
+  CoverageSummary(JudgedTest test) {
+    this(test.recorded().coverage(), test.evidence().recovery());
+  }
+
+  /** The gaps that the user should look into, a sentence each. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    List<String> idle =
+        coverage.nodes().stream().filter(it -> it.requests() == 0).map(it -> it.node()).toList();
+    if (!idle.isEmpty()) {
+      warnings.add(
+          ReportFormatter.listed(idle)
+              + " got no request during the workload. Each client stays with one node, so raise --concurrency or --rate");
+    }
+    if (coverage.keys().unread() > 0) {
+      warnings.add(
+          "no node answered the final read of "
+              + keys(coverage.keys().unread())
+              + ", so a loss there would go unnoticed");
+    }
+    new Baseline(recovery.baseline())
+        .lostRoles(recovery.last())
+        .forEach(node -> warnings.add(FindingText.lostRole(node)));
+    return warnings;
+  }
+
+  /** The entries for the list "not tested". */
+  List<String> untested() {
+    List<String> gaps = new ArrayList<>();
+    for (TestCoverage.NodeCoverage node : coverage.nodes()) {
+      List<String> times = new ArrayList<>();
+      if (node.missedCuts() > 0) {
+        times.add("during " + ReportFormatter.counted(node.missedCuts(), "partition"));
+      }
+      if (node.missedHeals() > 0) {
+        times.add("after " + ReportFormatter.counted(node.missedHeals(), "partition"));
+      }
+      if (!times.isEmpty()) {
+        gaps.add("requests to " + node.node() + " " + String.join(" and ", times));
+      }
+    }
+    TestCoverage.KeyCoverage keys = coverage.keys();
+    if (keys.sampled() < keys.total()) {
+      gaps.add("final reads beyond an even sample of " + keys(keys.sampled()));
+    }
+    if (keys.unprobed() > 0) {
+      gaps.add("a final write to " + ReportFormatter.counted(keys.unprobed(), "key"));
+    }
+    return gaps;
+  }
+
+  private String keys(int count) {
+    return ReportFormatter.count(count)
+        + " of "
+        + ReportFormatter.counted(coverage.keys().total(), "key");
+  }
+}
