@@ -2,82 +2,57 @@ package ariadne.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.checker.edn.Keyword;
+import ariadne.checker.edn.Edn;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+/** Enumerates the methods of {@link Database}, so that a new one cannot be forgotten. */
 final class RoundDatabaseTest {
-  private final List<Object> sent = new ArrayList<>();
+  private static final Map<Class<?>, Object> ARGUMENTS =
+      Map.of(String.class, "x", long.class, 7L, List.class, Edn.parse("[[:w 7 1] [:w -2 1]]"));
+
+  private final List<Object> received = new ArrayList<>();
 
   private final Database client =
-      new Database() {
-        private Reply note(Object... what) {
-          sent.add(List.of(what));
-          return new Reply(ReplyStatus.OK, null, "");
-        }
+      (Database)
+          Proxy.newProxyInstance(
+              Database.class.getClassLoader(),
+              new Class<?>[] {Database.class},
+              (proxy, method, arguments) -> {
+                received.add(List.of(method, arguments == null ? List.of() : List.of(arguments)));
+                return method.getReturnType() == Optional.class ? Optional.of(proxy) : null;
+              });
 
-        @Override
-        public Reply get(String key) {
-          return note(key);
-        }
-
-        @Override
-        public Reply put(String key, String value) {
-          return note(key, value);
-        }
-
-        @Override
-        public Reply cas(String key, String expected, String value) {
-          return note(key, expected, value);
-        }
-
-        @Override
-        public Reply call(String function, String key, String value) {
-          return note(function, key, value);
-        }
-
-        @Override
-        public Reply transaction(List<?> steps) {
-          return note(steps);
-        }
-
-        @Override
-        public Reply transfer(long from, long to, long amount) {
-          return note(from, to, amount);
-        }
-
-        @Override
-        public String node() {
-          return "n1";
-        }
-
-        @Override
-        public void close() {}
-      };
-
-  private void askAll(Database database) throws InterruptedException {
-    Keyword write = Keyword.of("w");
-    database.get("r7");
-    database.put("r7", "1");
-    database.cas("r7", "1", "2");
-    database.call("add", "s7", "1");
-    database.transaction(List.of(List.of(write, 7L, 1L), List.of(write, -2L, 1L)));
-    database.transfer(7, 8, 5);
+  static Method[] methods() {
+    return Database.class.getMethods();
   }
 
-  @Test
-  void noRoundUsesTheKeysOfAnother() throws InterruptedException {
-    for (int round = 0; round < 3; round++) {
-      askAll(RoundDatabase.of(client, round));
+  @ParameterizedTest
+  @MethodSource("methods")
+  void everyMethodIsForwardedWithTheKeysOfItsRound(Method method) throws Exception {
+    Object[] arguments = Stream.of(method.getParameterTypes()).map(ARGUMENTS::get).toArray();
+    Object[] renamed = arguments.clone();
+    switch (method.getName()) {
+      case "call" -> renamed[1] = "round2-x";
+      case "transfer" -> Arrays.fill(renamed, 0, 2, 200_007L);
+      case "transaction" -> renamed[0] = Edn.parse("[[:w 200007 1] [:w -200002 1]]");
+      default -> Arrays.fill(renamed, 0, Math.min(1, renamed.length), "round2-x");
     }
-    assertThat(sent).doesNotHaveDuplicates().hasSize(18);
-    Keyword write = Keyword.of("w");
-    assertThat(sent)
-        .contains(
-            List.of("r7", "1"),
-            List.of("round2-r7", "1"),
-            List.of(List.of(List.of(write, 200_007L, 1L), List.of(write, -200_002L, 1L))),
-            List.of(100_007L, 100_008L, 5L));
+    Database later = RoundDatabase.of(client, 2);
+    Database local = later.localView().orElseThrow();
+    received.clear();
+    for (Database database : List.of(RoundDatabase.of(client, 0), later, local)) {
+      method.invoke(database, arguments);
+    }
+    List<Object> inRound = List.of(method, List.of(renamed));
+    assertThat(received).containsExactly(List.of(method, List.of(arguments)), inRound, inRound);
   }
 }

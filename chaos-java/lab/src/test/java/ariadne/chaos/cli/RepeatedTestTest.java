@@ -103,4 +103,14 @@ final class RepeatedTestTest {
     assertThat(atKill).content().contains("tests=\"3\" failures=\"0\" errors=\"1\"", "seed 8");
     assertThat(suite(report).getAttribute("errors")).isEqualTo("0");
   }
+
+  @Test
+  void anUnknownSeedEndsTheRunWithItsExitCode() throws Exception {
+    var codes = List.of(Main.DONE, Main.UNKNOWN, Main.NOT_DONE).iterator();
+    RepeatedTest repeated =
+        new RepeatedTest(
+            plan(), (test, listener) -> new TestProcess.TestResult(codes.next(), "", 5, place));
+    assertThat(new JunitReport(place.resolve("report.xml"), "test").run(it -> repeated.run(10, it)))
+        .isEqualTo(Main.UNKNOWN);
+  }
 }
