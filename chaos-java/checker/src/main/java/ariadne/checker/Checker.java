@@ -371,6 +371,16 @@ public final class Checker {
 
   private CheckerReport run() {
     StartState start = StartState.of(history, model);
+    CheckerReport report = run(start);
+    return report.linearizability() instanceof Verdict.Invalid
+        ? start
+            .explicit(history, model)
+            .map(new Checker(history, model, budget, options, level)::run)
+            .orElse(report)
+        : report;
+  }
+
+  private CheckerReport run(StartState start) {
     remarks.addAll(start.remarks());
     List<KeyHistory> keys = start.keys();
     List<Call> calls = Calls.inOrder(keys, history.size());

@@ -51,6 +51,23 @@ public record StartState(List<KeyHistory> keys, Object value, List<String> remar
         known.isPresent() ? List.of() : List.of(assumed(value)));
   }
 
+  /**
+   * The same state as a first transaction, if a read may have seen either the initial value or a
+   * later write of it. {@link #of} assumes the later write, which can only prove a history valid.
+   */
+  Optional<StartState> explicit(History history, SequentialModel model) {
+    if (model != SequentialModel.RW_REGISTER
+        || value == null
+        || keys.stream().noneMatch(key -> TransactionStart.isRead(key, value))) {
+      return Optional.empty();
+    }
+    List<KeyHistory> written =
+        Calls.byKey(history, model).stream()
+            .map(key -> TransactionStart.asWrite(key, value))
+            .toList();
+    return Optional.of(new StartState(written, value, remarks));
+  }
+
   private static boolean isRegister(SequentialModel model) {
     return model == SequentialModel.REGISTER || model == SequentialModel.CAS_REGISTER;
   }

@@ -78,7 +78,7 @@ public final class Certificate {
     return report.orders().stream()
         .filter(order -> !order.isEmpty() && order.getFirst().isStartValue())
         .findFirst()
-        .map(order -> order.getFirst().valueAfter())
+        .map(order -> order.getFirst().invocation().value())
         .orElseGet(() -> StartState.of(history, model).value());
   }
 

@@ -32,7 +32,13 @@ public final class TransactionStart {
           }
           if (found == null && USUAL.contains(step.value())) {
             Map<Object, Integer> places =
-                written.computeIfAbsent(step.value(), value -> firstWrites(history, value));
+                written.computeIfAbsent(
+                    step.value(),
+                    value ->
+                        firstWrites(
+                            Stream.concat(
+                                history.calls().stream(), history.failedUpdates().stream()),
+                            value));
             found = call.end() < places.getOrDefault(step.key(), Call.NEVER) ? step.value() : null;
           }
         }
@@ -43,7 +49,7 @@ public final class TransactionStart {
 
   /** Replaces the value at the beginning by nil, wherever a read can't have seen a write of it. */
   public static KeyHistory asNil(KeyHistory history, Object value) {
-    Map<Object, Integer> written = firstWrites(history, value);
+    Map<Object, Integer> written = firstWrites(history.calls().stream(), value);
     return history.withCalls(
         history.calls().stream()
             .map(
@@ -63,15 +69,38 @@ public final class TransactionStart {
             .toList());
   }
 
-  /** Where the first write of a value to each key began. Failed ones count, too. */
-  private static Map<Object, Integer> firstWrites(KeyHistory history, Object value) {
+  /**
+   * Adds a first transaction that writes the initial value to every key. Unlike {@link #asNil} this
+   * is exact, but it needs a search if the value is written again.
+   */
+  public static KeyHistory asWrite(KeyHistory history, Object value) {
+    List<Step> writes =
+        history.calls().stream()
+            .flatMap(call -> steps(call).stream())
+            .map(Step::key)
+            .distinct()
+            .map(key -> new Step(Step.StepKind.WRITE, key, value))
+            .toList();
+    Call first =
+        Call.startValue(history.key(), value).withAction(new Action.TransactionSteps(writes));
+    return history.withCalls(Stream.concat(Stream.of(first), history.calls().stream()).toList());
+  }
+
+  /** Whether a transaction reads this value from any key. */
+  public static boolean isRead(KeyHistory history, Object value) {
+    return history.calls().stream()
+        .flatMap(call -> steps(call).stream())
+        .anyMatch(step -> step.isRead() && value.equals(step.value()));
+  }
+
+  /** Where the first write of a value to each key began. */
+  private static Map<Object, Integer> firstWrites(Stream<Call> calls, Object value) {
     Map<Object, Integer> places = new HashMap<>();
-    Stream.concat(history.calls().stream(), history.failedUpdates().stream())
-        .forEach(
-            call ->
-                steps(call).stream()
-                    .filter(step -> !step.isRead() && value.equals(step.value()))
-                    .forEach(step -> places.merge(step.key(), call.start(), Math::min)));
+    calls.forEach(
+        call ->
+            steps(call).stream()
+                .filter(step -> !step.isRead() && value.equals(step.value()))
+                .forEach(step -> places.merge(step.key(), call.start(), Math::min)));
     return places;
   }
 
