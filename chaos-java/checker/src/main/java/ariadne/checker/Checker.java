@@ -387,8 +387,11 @@ public final class Checker {
     List<ChainIntegrity.Finding> findings = new ArrayList<>();
     List<Counterexample> lostWrites = new ArrayList<>();
     checkChains(calls, findings, lostWrites);
-    // The witness replays all keys under one model.
-    boolean witnessPassed = model != SequentialModel.REGISTERS_AND_SETS && checkWitness(calls);
+    // The witness replays all keys under one model, and ignores the order of elements.
+    boolean witnessPassed =
+        model != SequentialModel.REGISTERS_AND_SETS
+            && (model != SequentialModel.SET || history.ops().stream().noneMatch(Op::isOrdered))
+            && checkWitness(calls);
     String exactCheck =
         model.isTransactional() ? TRANSACTIONS : model == SequentialModel.SET ? SET_ORDER : ZONES;
     if (!witnessPassed) {

@@ -6,6 +6,7 @@ import ariadne.checker.certificate.ProofSearch.ProofStep;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.Calls;
 import ariadne.checker.model.KeyHistory;
@@ -33,7 +34,9 @@ public final class Certificate {
    * @param report of this history by this model
    */
   public static Optional<String> of(History history, SequentialModel model, CheckerReport report) {
-    if (!model.isOrdered() || model == SequentialModel.REGISTERS_AND_SETS) {
+    if (!model.isOrdered()
+        || model == SequentialModel.REGISTERS_AND_SETS
+        || history.ops().stream().anyMatch(Op::isOrdered)) {
       return Optional.empty();
     }
     Map<Keyword, Object> certificate = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package ariadne.checker.checks;
 
+import ariadne.checker.history.Op;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.KeyHistory;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -50,7 +52,13 @@ public final class SetOrder {
 
   /** Checks one key, which must be a set. The verdict is never unknown. */
   public static Verdict check(KeyHistory history) {
-    return new SetOrder(history).check();
+    Verdict asSet = new SetOrder(history).check();
+    AppendOrder order = new AppendOrder(history, Op::isOrdered);
+    return order
+        .reordering()
+        .or(() -> asSet instanceof Verdict.Valid ? order.insertion() : Optional.empty())
+        .<Verdict>map(Verdict.Invalid::new)
+        .orElse(asSet);
   }
 
   static Set<Object> elements(Call read) {

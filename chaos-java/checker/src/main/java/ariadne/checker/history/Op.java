@@ -48,6 +48,7 @@ public record Op(
   private static final Keyword RAW = Keyword.of("raw");
   private static final Keyword ANSWERED_BY = Keyword.of("answered-by");
   private static final Keyword DOUBT = Keyword.of("doubt");
+  private static final Keyword ORDERED = Keyword.of("ordered?");
   private static final Keyword FINAL = Keyword.of("final?");
   private static final Keyword LAST_READ = Keyword.of("last-read?");
   private static final Keyword LACKS_NIL_READS = Keyword.of("lacks-nil-reads");
@@ -210,6 +211,16 @@ public record Op(
   /** A copy of a read that was made when all nodes had had time to learn everything. */
   public Op asFinal() {
     return withExtra(FINAL, true);
+  }
+
+  /** A copy of a read of a set whose elements must be in the order in which they were added. */
+  public Op asOrdered() {
+    return withExtra(ORDERED, true);
+  }
+
+  /** Whether {@link #asOrdered} has marked this read. */
+  public boolean isOrdered() {
+    return Boolean.TRUE.equals(extra.get(ORDERED));
   }
 
   /** A copy of a completion from the final reads. Unlike {@link #asFinal}, it affects no check. */

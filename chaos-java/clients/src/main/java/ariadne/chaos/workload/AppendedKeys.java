@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * The part of the register workload that appends unique elements to keys of its own. Unlike a
- * write, an append that is applied twice stays visible. The checker treats these keys as sets.
+ * write, an append that is applied twice stays visible. The checker treats these keys as sets, and
+ * checks their order only on request.
  */
 final class AppendedKeys {
   private static final int ACTIVE_KEYS = 6;
@@ -17,6 +18,12 @@ final class AppendedKeys {
 
   private final ActiveKeys keys = new ActiveKeys(ACTIVE_KEYS, USES_PER_KEY);
   private final AtomicLong elements = new AtomicLong(AppendedElements.FIRST);
+
+  private volatile boolean checksOrder;
+
+  void checkOrder() {
+    checksOrder = true;
+  }
 
   /** The keys of registers are numbers. */
   static boolean owns(Object key) {
@@ -30,19 +37,25 @@ final class AppendedKeys {
         : Op.invoke(process, "add", key, elements.incrementAndGet(), timeNanos);
   }
 
-  static Op execute(Op op, Database database, LongSupplier clock) throws InterruptedException {
+  Op execute(Op op, Database database, LongSupplier clock) throws InterruptedException {
     String key = (String) op.key();
     boolean isRead = op.f().equals("read");
     Database.Reply reply = isRead ? database.get(key) : database.append(key, op.value().toString());
     Op done =
         isRead && reply.status() == Database.ReplyStatus.OK
-            ? op.ok(AppendedElements.recorded(reply.value()), clock.getAsLong())
+            ? read(op, reply.value(), clock.getAsLong())
             : reply.completion(op, !isRead, clock.getAsLong());
     return done.withNode(database.node());
   }
 
   Stream<String> forFinalReads() {
     return keys.forFinalReads().stream().map(AppendedKeys::name);
+  }
+
+  private Op read(Op invocation, String value, long nowNanos) {
+    return checksOrder
+        ? invocation.ok(AppendedElements.in(value), nowNanos).asOrdered()
+        : invocation.ok(AppendedElements.recorded(value), nowNanos);
   }
 
   private static String name(long number) {

@@ -128,6 +128,11 @@ final class RegisterWorkload implements Workload {
   }
 
   @Override
+  public void checkAppendOrder() {
+    appended.checkOrder();
+  }
+
+  @Override
   public List<TrialOperation> trials() {
     return List.of(
         WRITE, READ, CAS, CAS_ABSENT, CAS_OTHER, DeleteTrial.OPERATION, OptionalTrials.APPEND);
@@ -198,7 +203,7 @@ final class RegisterWorkload implements Workload {
   public Op execute(Op op, Database database, LongSupplier clock) throws InterruptedException {
     Op done =
         AppendedKeys.owns(op.key())
-            ? AppendedKeys.execute(op, database, clock)
+            ? appended.execute(op, database, clock)
             : executeOnRegister(op, database, clock);
     if (readsKeysAtRisk && done.type() == OpType.OK && !op.f().equals("read")) {
       atRisk.onAcknowledged(op.key(), done.timeNanos());

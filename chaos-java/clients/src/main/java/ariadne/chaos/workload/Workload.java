@@ -48,6 +48,9 @@ public interface Workload {
     return trials().stream().allMatch(databaseHas);
   }
 
+  /** Makes the history require that appends to a value keep their order, if there are any. */
+  default void checkAppendOrder() {}
+
   /** Whether no database can pass if most of its nodes have wrong clocks. */
   default boolean needsMostClocks() {
     return false;

@@ -26,9 +26,12 @@ import ariadne.checker.Checker;
 import ariadne.checker.CheckerReport;
 import ariadne.checker.KeyFailure;
 import ariadne.checker.OperationCounts;
+import ariadne.checker.checks.AppendOrder;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.model.Calls;
+import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.io.IOException;
@@ -218,6 +221,19 @@ public record JudgedTest(
             History.of(ops), workload.model(), CheckBudget.ofSeconds(1), CheckOptions.standard())
         .counterexample()
         .isEmpty();
+  }
+
+  /** An order of appended elements that would fail the test under {@code --append-order}. */
+  public Optional<Counterexample> uncheckedOrder() {
+    if (workload.model() != SequentialModel.REGISTERS_AND_SETS) {
+      return Optional.empty();
+    }
+    boolean mayLackElements = plan.contract().mayLagSeconds() > 0 || counterexample.isPresent();
+    return Calls.byKey(observed(), workload.model()).stream()
+        .map(key -> new AppendOrder(key, read -> !read.isOrdered()))
+        .flatMap(
+            it -> it.reordering().or(mayLackElements ? Optional::empty : it::insertion).stream())
+        .findFirst();
   }
 
   /** The first incident of a finding. That of a loss has a write that stayed lost. */

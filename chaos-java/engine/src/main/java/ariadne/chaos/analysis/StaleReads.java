@@ -3,9 +3,12 @@ package ariadne.chaos.analysis;
 import ariadne.checker.CheckBudget;
 import ariadne.checker.CheckOptions;
 import ariadne.checker.Checker;
+import ariadne.checker.checks.AppendOrder;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.model.Call;
+import ariadne.checker.model.Calls;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -17,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Applies {@code may-lag} to a history of registers, sets or counters. A read during the workload
  * proves nothing if staleness can explain it. The final reads still show a loss, and a read of
- * something that nobody has written, or of an element twice, stays an anomaly.
+ * something that nobody has written, of an element twice, or of elements in a forbidden order,
+ * stays an anomaly.
  */
 public final class StaleReads {
   private static final Set<SequentialModel> MODELS =
@@ -65,6 +70,7 @@ public final class StaleReads {
     ops.stream()
         .filter(op -> op.type() == OpType.FAIL)
         .forEach(op -> written(op).ifPresent(failed::add));
+    Set<Op> reordered = reorderedReads(ops, model);
     Set<List<Object>> begun = new HashSet<>();
     Map<Object, Op> invocations = new HashMap<>();
     List<Op> excused = new ArrayList<>(ops.size());
@@ -74,7 +80,9 @@ public final class StaleReads {
         written(op).filter(write -> !failed.contains(write)).ifPresent(begun::add);
       }
       excused.add(
-          op.timeNanos() < finalReadsNanos && mayBeStale(op, model, begun)
+          op.timeNanos() < finalReadsNanos
+                  && mayBeStale(op, model, begun)
+                  && !reordered.contains(op)
               ? invocations
                   .get(op.process())
                   .fail("may be stale", op.timeNanos())
@@ -83,6 +91,17 @@ public final class StaleReads {
               : op);
     }
     return excused;
+  }
+
+  private static Set<Op> reorderedReads(List<Op> ops, SequentialModel model) {
+    Set<Object> keys = ops.stream().filter(Op::isOrdered).map(Op::key).collect(Collectors.toSet());
+    List<Op> ordered = ops.stream().filter(op -> keys.contains(op.key())).toList();
+    return Calls.byKey(History.of(ordered), model).stream()
+        .flatMap(key -> new AppendOrder(key, Op::isOrdered).reordering().stream())
+        .flatMap(found -> found.operations().stream())
+        .filter(Call::certain)
+        .map(call -> ordered.get(call.end()))
+        .collect(Collectors.toSet());
   }
 
   private static boolean mayBeStale(Op op, SequentialModel model, Set<List<Object>> begun) {

@@ -158,6 +158,9 @@ public final class ServingCluster {
   /** Makes a workload use what the database has. */
   public Workload adapted(Workload workload) {
     workload.adaptTo(served::contains);
+    if (plan.contract().keepsAppendOrder()) {
+      workload.checkAppendOrder();
+    }
     return workload;
   }
 

@@ -43,7 +43,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
                   + " failure version-at tls-ca tls-cert tls-key start-order log-file ports"
-                  + " keep-stdin append local-read"
+                  + " keep-stdin append append-order local-read"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"

@@ -55,6 +55,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
       }
     }
     duplicates(result.workload().model()).ifPresent(gaps::add);
+    gaps.addAll(operations(result));
     List<String> unchecked =
         new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).unchecked();
     if (result.recorded().replicas().equals(ReplicaChecks.NONE)) {
@@ -71,6 +72,24 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     }
     gaps.add("other workloads");
     return (plan.rounds() > 1 ? "in the last round: " : "") + String.join(", ", gaps);
+  }
+
+  /** The parts of the register workload that the database or the options left out. */
+  private List<String> operations(JudgedTest result) {
+    List<String> gaps = new ArrayList<>();
+    if (!plan.isOwnDatabase()
+        && result.workload().name().equals("register")
+        && result.recorded().ops().stream().noneMatch(op -> op.f().equals("cas"))) {
+      gaps.add("compare-and-set (cas)");
+    }
+    boolean appends = result.workload().model() == SequentialModel.REGISTERS_AND_SETS;
+    if (appends != plan.contract().keepsAppendOrder()) {
+      gaps.add(
+          appends
+              ? "the order of appends (--append-order)"
+              : "--append-order (it needs --workload register:appends and a working append)");
+    }
+    return gaps;
   }
 
   /** Writing a register twice leaves no trace. Ariadne's own chain would show it. */

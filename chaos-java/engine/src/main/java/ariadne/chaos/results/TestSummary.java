@@ -557,6 +557,10 @@ public final class TestSummary {
 
   private void printRemarks(TestOutput output) {
     result.analysis().report().remarks().forEach(remark -> output.print("checker", remark));
+    result
+        .uncheckedOrder()
+        .map(it -> "appends are out of order, which --append-order would reject. " + it.sentence())
+        .ifPresent(text -> output.print("warning", text));
     unforced().forEach(file -> output.print("unsynced", file));
     assumptions().forEach(assumption -> output.print("assumed", assumption));
     new EventCoverage(result.recorded().events())

@@ -6,12 +6,16 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -36,6 +40,9 @@ final class CopyComparison {
 
   /** The last answer of the cluster for each key. */
   private final Map<Object, Op> expected = new HashMap<>();
+
+  /** The nodes whose copy has the right elements in an order that the test does not check. */
+  private final Set<String> reordered = new TreeSet<>();
 
   /** The index of the client that asks the cluster. */
   private int asked;
@@ -63,6 +70,17 @@ final class CopyComparison {
       results.add(compare(client.localView().orElseThrow()));
     }
     return results;
+  }
+
+  /** Available after {@link #run}. */
+  Optional<String> orderWarning() {
+    return reordered.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "local reads of "
+                + String.join(" and ", reordered)
+                + " return appends in another order than the cluster, which --append-order would"
+                + " reject");
   }
 
   /** The node through which the cluster answered last. */
@@ -115,6 +133,12 @@ final class CopyComparison {
       }
       if (isExpected(own)) {
         reads.remove();
+        if (own.value() instanceof Set<?> elements
+            && workload.model() == SequentialModel.REGISTERS_AND_SETS
+            && !List.copyOf(elements)
+                .equals(List.copyOf((Set<?>) expected.get(read.key()).value()))) {
+          reordered.add(local.node());
+        }
       }
     }
     return true;

@@ -174,6 +174,18 @@ final class StaleReadsTest {
     return f.equals("add") ? Set.of(updates) : updates[updates.length - 1];
   }
 
+  @Test
+  void aWrongOrderIsNotExcused() {
+    update("add", 1, OpType.OK);
+    update("add", 2, OpType.OK);
+    read(List.of(2L), 0);
+    ops.add(ops.removeLast().asOrdered());
+    read(List.of(2L, 1L), 0);
+    assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isTrue();
+    ops.add(ops.removeLast().asOrdered());
+    assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isFalse();
+  }
+
   private void update(String f, long value, OpType outcome) {
     Op op =
         Op.invoke(

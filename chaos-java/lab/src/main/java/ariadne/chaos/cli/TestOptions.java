@@ -226,6 +226,13 @@ public final class TestOptions {
   String availability;
 
   @Option(
+      names = "--append-order",
+      description =
+          "Check that reads return appends to a value in their order (default: a conflicting order"
+              + " only gives a warning).")
+  private boolean appendOrder;
+
+  @Option(
       names = "--pace",
       paramLabel = "PACE",
       description =
@@ -359,7 +366,11 @@ public final class TestOptions {
     UnaryOperator<Contract> overrides =
         declared ->
             ContractOptions.with(
-                declarations.over(declared, served), ContractKey.AVAILABILITY, availability);
+                declarations.over(
+                    appendOrder ? declared.with(ContractKey.APPEND_ORDER, "yes") : declared,
+                    served),
+                ContractKey.AVAILABILITY,
+                availability);
     Target tested =
         maelstrom.isGiven()
             ? target.resolve(maelstrom, overrides)

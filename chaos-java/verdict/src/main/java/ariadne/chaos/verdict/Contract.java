@@ -39,6 +39,7 @@ public record Contract(
     SERVED,
     SURVIVES_CORRUPTION,
     CRASH,
+    APPEND_ORDER,
     /** Only an option sets this key. */
     AVAILABILITY;
 
@@ -68,6 +69,7 @@ public record Contract(
     require(value, ContractKey.QUORUM, "majority|all|[1-9]", "majority, all, or a number of nodes");
     require(value, ContractKey.MAY_LAG, "\\d{1,3}", "0 to 999 seconds");
     require(value, ContractKey.SURVIVES_CORRUPTION, "yes|unknown", "yes or unknown");
+    require(value, ContractKey.APPEND_ORDER, "yes|no|true|false", "yes or no");
     String share = "total|0?[.]\\d{1,9}|0|1([.]0{1,9})?";
     require(value, ContractKey.AVAILABILITY, share, "a fraction such as 0.99, or total");
     return new Contract(
@@ -117,6 +119,11 @@ public record Contract(
   /** How long a recovered node may still return stale reads; 0 if reads must never be stale. */
   public int mayLagSeconds() {
     return Integer.parseInt(keys.getOrDefault(ContractKey.MAY_LAG.label(), "0"));
+  }
+
+  /** Whether reads must return appended elements in the order of their appends. */
+  public boolean keepsAppendOrder() {
+    return keys.getOrDefault(ContractKey.APPEND_ORDER.label(), "no").matches("yes|true");
   }
 
   /** The fraction of requests that must succeed. */

@@ -107,4 +107,13 @@ final class ContractTest {
     }
     assertThat(parsed).isBetween(100, 4_000);
   }
+
+  @Test
+  void theOrderOfAppendsIsCheckedOnlyIfDeclared() {
+    assertThat(Contract.NONE.keepsAppendOrder()).isFalse();
+    assertThat(Contract.of(Map.of("append-order", "no")).keepsAppendOrder()).isFalse();
+    assertThat(Contract.of(Map.of("append-order", "yes")).keepsAppendOrder()).isTrue();
+    assertThatThrownBy(() -> Contract.of(Map.of("append-order", "1")))
+        .hasMessageContaining("yes or no");
+  }
 }
