@@ -18,7 +18,7 @@ def execute(op):
     if op["f"] == "read":
         try:
             response = ask("GET", op["key"])
-            value = response.read().decode()
+            value = response.read().decode(errors="backslashreplace")
             # A response that ends within its headers would look like an empty value.
             complete = value or response.chunked or response.length == 0
             return {"ok": value} if complete else {"fail": "the response was cut off"}

@@ -302,7 +302,7 @@ def serve_lines() -> None:
             continue
         try:
             connection.request("POST", "/", line.strip())
-            answer = connection.getresponse().read().decode()
+            answer = connection.getresponse().read().decode(errors="backslashreplace")
             if not answer:  # http.client accepts headers that are cut off.
                 raise ConnectionError("the connection was closed")
             print(answer, flush=True)

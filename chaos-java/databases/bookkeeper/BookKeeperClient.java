@@ -80,6 +80,16 @@ final class BookKeeperClient implements AutoCloseable {
     return found.find() ? found.group(1) : null;
   }
 
+  /** A JSON string. A corrupt value may contain any character. */
+  private static String quoted(String text) {
+    StringBuilder json = new StringBuilder("\"");
+    for (char c : text.toCharArray()) {
+      boolean isPlain = c >= ' ' && c <= '~' && c != '"' && c != '\\';
+      json.append(isPlain ? String.valueOf(c) : String.format("\\u%04x", (int) c));
+    }
+    return json.append('"').toString();
+  }
+
   private String execute(String op) throws InterruptedException, BKException, KeeperException {
     if (!REPLACED.isEmpty()) {
       awaitBookie(); // A write that fails would be the last one of its ledger.
@@ -88,7 +98,7 @@ final class BookKeeperClient implements AutoCloseable {
     switch (field(op, "f")) {
       case "read":
         String value = read(path);
-        return "{\"ok\":" + (value == null ? "null" : "\"" + value + "\"") + "}";
+        return "{\"ok\":" + (value == null ? "null" : quoted(value)) + "}";
       case "write":
         write(path, field(op, "value"));
         return "{\"ok\":null}";

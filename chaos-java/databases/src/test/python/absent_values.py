@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests bundled clients with absent accounts, and with the fields that etcd omits.
+"""Tests bundled clients with corrupt values, absent accounts, and the fields that etcd omits.
 
 Protobuf and its JSON form omit every field that has its default value. No database is needed.
 """
@@ -69,6 +69,11 @@ class EtcdClientTest(unittest.TestCase):
         self.assertEqual(
             {"ok": "\\xb1"}, self.ask({"f": "read", "key": "w"}, {"kvs": [{"value": "sQ=="}]}))
 
+    def test_a_transaction_reads_a_value_that_is_not_json(self) -> None:
+        self.assertEqual({"ok": [["r", 1, "\\xb1"]]}, self.ask(
+            {"f": "txn", "ops": [["r", 1]]},
+            {"responses": [{"response_range": {"kvs": [{"value": "sQ=="}]}}]}))
+
     def test_a_cas_sees_an_empty_value(self) -> None:
         self.assertEqual({"mismatch": ""}, self.ask(
             {"f": "cas", "key": "w", "old": "1", "value": "2"},
@@ -125,6 +130,28 @@ class AbsentAccountTest(unittest.TestCase):
         for balances in [None, 100], [100, None]:
             transaction = mock.Mock(**{"get.side_effect": balances})
             self.assertEqual(NO_ACCOUNT, execute(transaction, TRANSFER))
+
+
+class CorruptValueTest(unittest.TestCase):
+    def test_no_client_decodes_strictly(self) -> None:
+        for client in [*DATABASES.glob("*/client"), DATABASES.parent / "examples/client.py"]:
+            for line in client.read_text().splitlines():
+                if "b64encode" not in line:
+                    self.assertNotRegex(line, r'\.decode\(\)|"utf-8"\)', client)
+
+    def test_redis(self) -> None:
+        connection = mock.Mock(input=io.BytesIO(b"$2\r\n\xb17\r\n"))
+        self.assertEqual("\\xb17", load("redis")["Redis"].answer(connection))
+
+    def test_galera(self) -> None:
+        read = load("galera")["read"]
+        for text, value in ("q7", "q7"), ("", ""), (" 1 q", [1, "q"]), ("-3", -3):
+            self.assertEqual(value, read(mock.Mock(**{"query.return_value": [text]}), 1))
+
+    def test_mongodb(self) -> None:
+        client = load("mongodb")
+        data = client["encode"]({"w": "17"}).replace(b"17", b"\xb17")
+        self.assertIn("xb17", client["value_of"](client["decode"](data)))
 
 
 def load(database: str) -> dict[str, Any]:

@@ -19,6 +19,11 @@ record HttpAnswer(int status, String body, RequestValues request, Map<String, St
     return HttpStatus.isSuccess(status);
   }
 
+  /** Whether the body begins like JSON, but cannot be parsed. */
+  boolean hasBrokenJson() {
+    return body.matches("(?s)[\\s\\[{]*+\".*") && !JsonValues.isJson(body);
+  }
+
   /** The header with this name, or the scalar at this JSON pointer. */
   Optional<String> field(String place) {
     return Optional.ofNullable(

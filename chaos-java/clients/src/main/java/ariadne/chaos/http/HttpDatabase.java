@@ -8,6 +8,7 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.chaos.workload.ErrorReplies;
 import ariadne.chaos.workload.StoredValues;
 import java.util.Optional;
@@ -80,7 +81,12 @@ final class HttpDatabase implements Database {
               .place()
               .in(answer)
               .map(value -> new Reply(ReplyStatus.OK, StoredValues.large(value), ""))
-              .orElseGet(() -> error(answer, true));
+              .orElseGet(
+                  () ->
+                      answer.hasBrokenJson()
+                          ? new Reply(
+                              ReplyStatus.FAILED, null, DroppedAnswers.MALFORMED + rawAnswer)
+                          : error(answer, true));
         });
   }
 

@@ -1,5 +1,6 @@
 package ariadne.chaos.http;
 
+import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.chaos.workload.SocketDeadline;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -97,7 +98,7 @@ final class HttpLink extends DefaultBHttpClientConnection {
           .forEachRemaining(it -> headers.putIfAbsent(it.getName(), it.getValue()));
       return new WireResponse(response.getCode(), headers, body);
     } catch (HttpException | IllegalArgumentException e) {
-      throw new IOException("a malformed answer: " + e.getMessage(), e);
+      throw new IOException(DroppedAnswers.MALFORMED + e.getMessage(), e);
     } finally {
       if (!isReusable) {
         discard();

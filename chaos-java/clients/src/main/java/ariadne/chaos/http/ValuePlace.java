@@ -82,7 +82,13 @@ sealed interface ValuePlace {
       return Optional.ofNullable(leaf)
           .filter(value -> value instanceof String || value instanceof Number)
           .map(Object::toString)
-          .map(text -> isBase64 ? decoded(text) : text);
+          .map(text -> isBase64 ? decodedOrMarked(text) : text);
+    }
+
+    /** A field that is not base64 is a corrupt value. A whole body may be an error message. */
+    private String decodedOrMarked(String text) {
+      String decoded = decoded(text);
+      return decoded != null || pointer.isEmpty() ? decoded : "not base64: " + text;
     }
 
     /** Returns null if the text is not base64. */

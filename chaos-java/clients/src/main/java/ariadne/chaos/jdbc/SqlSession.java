@@ -3,6 +3,7 @@ package ariadne.chaos.jdbc;
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.DroppedAnswers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
@@ -76,7 +77,10 @@ final class SqlSession {
         failure instanceof SQLException sql && sql.getSQLState() != null
             ? sql.getSQLState() + " "
             : "";
-    String text = failure instanceof SQLException ? "" + failure.getMessage() : failure.toString();
+    String text =
+        failure instanceof SQLException
+            ? "" + failure.getMessage()
+            : DroppedAnswers.describe(failure);
     String line = (state + Secrets.mask(text)).replaceAll("\\R|\\p{Cc}", " ").strip();
     return line.length() <= MAX_REASON_CHARS ? line : line.substring(0, MAX_REASON_CHARS) + "...";
   }

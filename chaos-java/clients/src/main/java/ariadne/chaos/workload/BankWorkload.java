@@ -93,7 +93,7 @@ final class BankWorkload implements Workload {
 
   private static Map<Object, Object> balances(Database.Reply reply) {
     Map<Object, Object> balances = new LinkedHashMap<>();
-    for (Object read : TransactionWorkload.completed(READ_ALL, reply.value())) {
+    for (Object read : TransactionWorkload.completed(READ_ALL, reply.value(), false)) {
       balances.put(((List<?>) read).get(1), ((List<?>) read).get(2));
     }
     return balances;

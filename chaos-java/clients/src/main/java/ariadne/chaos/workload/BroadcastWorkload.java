@@ -61,6 +61,8 @@ final class BroadcastWorkload implements Workload {
         isRead
             ? database.call(isSet ? "members" : "messages", KEY, null)
             : database.call(isSet ? "add" : "broadcast", KEY, Edn.print(op.value()));
-    return reply.completion(op, !isRead, clock.getAsLong()).withNode(database.node());
+    Op done = reply.completion(op, !isRead, clock.getAsLong());
+    return (isRead ? done.withKey(done.key(), StoredValues.asList(done.value())) : done)
+        .withNode(database.node());
   }
 }

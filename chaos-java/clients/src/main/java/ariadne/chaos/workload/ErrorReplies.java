@@ -57,7 +57,8 @@ public final class ErrorReplies {
 
   private static final Pattern UNKNOWN_COMMAND =
       Pattern.compile(
-          "(?i)(ERR(OR)?:? )?((unknown|unknown or disabled|unsupported|unrecognized|invalid) command.*"
+          "(?i)(ERR(OR)?:? )?"
+              + "((unknown|unknown or disabled|unsupported|unrecognized|invalid) command.*"
               + "|(command )?(\\S+ )?(is )?(not (supported|implemented)|unsupported))");
 
   /** Until version 6 a script wraps the error that stopped it. */

@@ -85,7 +85,7 @@ public final class JavaDatabase implements Database {
       throw e;
     } catch (Exception e) {
       close();
-      return new Reply(ReplyStatus.FAILED, null, e.toString());
+      return new Reply(ReplyStatus.FAILED, null, DroppedAnswers.describe(e));
     }
   }
 
@@ -150,7 +150,9 @@ public final class JavaDatabase implements Database {
       close();
       boolean reached = connected && !(e instanceof ConnectException);
       return new Reply(
-          reached ? ReplyStatus.INDETERMINATE : ReplyStatus.FAILED, null, e.toString());
+          reached ? ReplyStatus.INDETERMINATE : ReplyStatus.FAILED,
+          null,
+          DroppedAnswers.describe(e));
     }
   }
 

@@ -134,9 +134,8 @@ final class LogWorkload implements Workload {
   private static Database.Reply poll(Op op, Database database, List<Object> elements)
       throws InterruptedException {
     Database.Reply reply = database.call("poll", name(op), Long.toString(nextOffset(op, elements)));
-    if (reply.status() == Database.ReplyStatus.OK
-        && StoredValues.answered(reply.value()) instanceof List<?> news) {
-      elements.addAll(news);
+    if (reply.status() == Database.ReplyStatus.OK) {
+      elements.addAll(StoredValues.answeredList(reply.value()));
     }
     return reply;
   }

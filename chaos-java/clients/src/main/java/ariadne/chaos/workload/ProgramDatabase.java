@@ -238,7 +238,7 @@ public final class ProgramDatabase implements Database {
     if (answer == null || answer.equals(END)) {
       close(); // The answer to this operation could be taken for that of the next.
       String reason =
-          answer == null ? "no answer within " + answerMillis + " ms" : "the client exited";
+          answer == null ? "no answer within " + answerMillis + " ms" : DroppedAnswers.EXITED;
       lastExchange = new Exchange(line.strip(), reason);
       return new Reply(isRead ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE, null, reason);
     }
@@ -383,7 +383,7 @@ public final class ProgramDatabase implements Database {
           switch (json.currentToken()) {
             case START_ARRAY -> list(json);
             case VALUE_NULL -> "nil";
-            default -> json.getText();
+            default -> StoredValues.element(json.getText());
           });
     }
     return list.toString();

@@ -2,6 +2,8 @@ package ariadne.chaos.workload;
 
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * The text that the database stores for a value. One in {@value #LARGE_ONE_IN} texts is large: the
@@ -40,6 +42,32 @@ public final class StoredValues {
     } catch (EdnException e) {
       return text;
     }
+  }
+
+  /**
+   * A text as one element of an EDN list. A corrupt one is quoted, so that the list stays readable.
+   */
+  static String element(String text) {
+    boolean isReadable = !text.contains(";") && !text.isBlank() && !text.equals(answered(text));
+    return isReadable ? text : Edn.print(text);
+  }
+
+  /**
+   * The list that a database answered; empty for no answer.
+   *
+   * @throws IllegalArgumentException if the answer is something else
+   */
+  static List<?> answeredList(String text) {
+    return switch (answered(text)) {
+      case null -> List.of();
+      case List<?> list -> list;
+      default -> throw new IllegalArgumentException("expected a list, but got " + value(text));
+    };
+  }
+
+  /** Turns a corrupt list into one with a single unknown element, which the checker reports. */
+  static Object asList(Object read) {
+    return read == null || read instanceof Collection<?> ? read : List.of(read.toString());
   }
 
   /** What a database answered, in EDN; null if nothing. Corrupt text is returned as it is. */

@@ -151,7 +151,7 @@ final class TransactionWorkload implements Workload {
     long now = clock.getAsLong();
     Op done =
         reply.status() == Database.ReplyStatus.OK
-            ? op.ok(completed(steps, reply.value()), now)
+            ? op.ok(completed(steps, reply.value(), model == SequentialModel.LIST_APPEND), now)
             : reply.completion(op, !steps.stream().allMatch(TransactionWorkload::isRead), now);
     return done.withNode(database.node());
   }
@@ -161,8 +161,10 @@ final class TransactionWorkload implements Workload {
    *
    * @param reads as {@link Database#transaction} returns them
    */
-  static List<Object> completed(List<?> steps, String reads) {
-    Iterator<?> values = ((List<?>) Edn.parse(reads)).iterator();
+  static List<Object> completed(List<?> steps, String reads, boolean areLists) {
+    Iterator<?> values =
+        ((List<?>) Edn.parse(reads))
+            .stream().map(it -> areLists ? StoredValues.asList(it) : it).iterator();
     List<Object> completed = new ArrayList<>();
     for (Object step : steps) {
       completed.add(

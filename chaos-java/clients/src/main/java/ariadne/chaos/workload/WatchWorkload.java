@@ -1,6 +1,5 @@
 package ariadne.chaos.workload;
 
-import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
@@ -139,9 +138,8 @@ final class WatchWorkload implements Workload {
   private static Database.Reply watch(Op op, Database database, List<Object> events)
       throws InterruptedException {
     Database.Reply reply = database.call("watch", PREFIX, Long.toString(nextRevision(op, events)));
-    if (reply.status() == Database.ReplyStatus.OK
-        && Edn.parse(reply.value()) instanceof List<?> news) {
-      events.addAll(news);
+    if (reply.status() == Database.ReplyStatus.OK) {
+      events.addAll(StoredValues.answeredList(reply.value()));
     }
     return reply;
   }

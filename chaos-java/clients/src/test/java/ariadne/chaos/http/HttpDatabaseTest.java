@@ -411,4 +411,16 @@ final class HttpDatabaseTest {
     store.comparesWeakly = true;
     assertThat(calibrated(options).cas("first", "1", "2").status()).isEqualTo(ReplyStatus.OK);
   }
+
+  @Test
+  void anUndecodableValueIsNotTakenForAnError() throws InterruptedException {
+    store.found = "200 {\"v\":\"BASE64\"}";
+    Database client = calibrated();
+    store.always = "200 {\"v\":\"M!==\"}";
+    assertThat(client.get("r1").value()).isEqualTo("not base64: M!==");
+    store.always = "200 {\"v\":\"M\"==\"}";
+    assertThat(client.get("r1").reason()).startsWith("a malformed answer");
+    store.always = "200 [error] no leader";
+    assertThat(client.get("r1").reason()).isEqualTo("HTTP 200 [error] no leader");
+  }
 }

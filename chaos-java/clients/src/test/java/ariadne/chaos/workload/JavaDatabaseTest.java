@@ -83,4 +83,13 @@ final class JavaDatabaseTest {
     failure = new ConnectException("refused");
     assertThat(client.cas("r1", null, "5").status()).isEqualTo(ReplyStatus.FAILED);
   }
+
+  @Test
+  void onlyAParseFailureIsADroppedAnswer() throws Exception {
+    JavaDatabase client = client(new NewClient());
+    failure = new IOException("timed out");
+    assertThat(DroppedAnswers.isReportedBy(client.cas("r1", null, "5").reason())).isFalse();
+    failure = new IOException(new NumberFormatException("q7"));
+    assertThat(DroppedAnswers.isReportedBy(client.cas("r1", null, "5").reason())).isTrue();
+  }
 }

@@ -165,4 +165,10 @@ final class ProgramDatabaseTest {
       }
     }
   }
+
+  @Test
+  void corruptElementsLeaveTheirListReadable() throws Exception {
+    assertThat(Edn.parse(answered("{\"ok\":[\"7\",\"\",\"1 2\",\"1;\",\"]\"]}").value()))
+        .isEqualTo(List.of(7L, "", "1 2", "1;", "]"));
+  }
 }

@@ -11,6 +11,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Verdict;
 import ariadne.testing.Scale;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -137,6 +138,34 @@ final class WorkloadsTest {
   @ValueSource(strings = {"register", "set"})
   void theSameSeedGivesTheSameHistory(String name) throws Exception {
     assertThat(run(name, Bug.NONE, 7)).isEqualTo(run(name, Bug.NONE, 7));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "register, q7",
+    "set, q7",
+    "queue, q7",
+    "counter, q7",
+    "final-counter, q7",
+    "broadcast, q7",
+    "append, [q q q q]",
+    "append, [[q] [q] [q] [q]]",
+    "wr, [q q q q]",
+    "bank, [q 1 1 1 1 1 1 1]"
+  })
+  void aCorruptValueIsInvalid(String name, String value) throws Exception {
+    var reply = new Database.Reply(Database.ReplyStatus.OK, value, "");
+    Database corrupt =
+        (Database)
+            Proxy.newProxyInstance(
+                Database.class.getClassLoader(),
+                new Class<?>[] {Database.class},
+                (proxy, method, arguments) ->
+                    method.getReturnType().isInstance(reply) ? reply : "n1");
+    Workload workload = Workloads.named(name, CLIENTS);
+    Op read = workload.finalReads(0, 0).getFirst();
+    assertThat(check(name, List.of(read, workload.execute(read, corrupt, () -> 1).asFinal())))
+        .isInstanceOf(Verdict.Invalid.class);
   }
 
   private static Verdict check(String name, List<Op> ops) {

@@ -116,7 +116,7 @@ public record JudgedTest(
             new FindingText(evidence, plan.contract()),
             recorded),
         directory,
-        Optional.empty());
+        ClientFailures.of(recorded.ops(), recorded.faults()).obstacle());
   }
 
   private static Availability availability(RecordedTest recorded) {

@@ -1,5 +1,6 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.analysis.ClientFailures;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.KeyEnding;
 import ariadne.chaos.analysis.ReplicaChecks;
@@ -560,6 +561,9 @@ public final class TestSummary {
     result
         .uncheckedOrder()
         .map(it -> "appends are out of order, which --append-order would reject. " + it.sentence())
+        .ifPresent(text -> output.print("warning", text));
+    ClientFailures.of(result.recorded().ops(), result.recorded().faults())
+        .warning()
         .ifPresent(text -> output.print("warning", text));
     unforced().forEach(file -> output.print("unsynced", file));
     assumptions().forEach(assumption -> output.print("assumed", assumption));

@@ -5,6 +5,7 @@ import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -223,7 +224,7 @@ final class Worker implements Runnable, AutoCloseable {
     } catch (BadAnswer e) {
       recorder.stop(e);
     } catch (RuntimeException e) {
-      completion = invocation.info("client failed: " + e, clock.getAsLong());
+      completion = invocation.info(DroppedAnswers.FAILED + e, clock.getAsLong());
     } finally {
       if (completion == null) {
         completion = invocation.info("interrupted", clock.getAsLong());

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TestSummaryTest {
   private static final Path DIRECTORY = Path.of("store/register/now");
@@ -47,6 +49,36 @@ final class TestSummaryTest {
     assertThat(printed(run.thatServed(0.3, false))).containsIgnoringWhitespaces(error);
     assertThat(printed(TestFixture.valid().withFaults()))
         .contains("errors       1 like \"no leader\"");
+  }
+
+  /** The client succeeds at 19 s, and fails at 30 s. */
+  @ParameterizedTest
+  @CsvSource({
+    "the client exited, 1, 16, false, Unknown, true",
+    "the client exited, 31, 32, false, Unknown, true",
+    "the client exited, 1, 18, false, Linearizable, true",
+    "the client exited, 1, 29, true, Unknown, true",
+    "the client exited, 1, 31, true, Linearizable, true",
+    "client failed: an exception, 1, 2, false, Unknown, true",
+    "a malformed answer: x, 1, 2, false, Unknown, true",
+    "no leader, 1, 2, false, Linearizable, false"
+  })
+  void aDroppedAnswerPreventsACleanPass(
+      String error,
+      int faultStart,
+      int faultEnd,
+      boolean isFinal,
+      String headline,
+      boolean isNamed) {
+    Op write = Op.invoke(1, "write", 8L, 1L, 19 * TestFixture.SECOND);
+    Op read = Op.invoke(1, "read", 8L, null, 30 * TestFixture.SECOND);
+    Op failed = read.fail(error, read.timeNanos());
+    TestFixture run =
+        TestFixture.valid()
+            .with(write, write.ok(write.timeNanos()), read, isFinal ? failed.asLastRead() : failed)
+            .withInjected(NodeFaultTextTest.fault(FaultKind.KILL, "n1", faultStart, faultEnd));
+    assertThat(summary(run).headline()).isEqualTo(headline);
+    assertThat(printed(run).contains("1 client failure")).isEqualTo(isNamed);
   }
 
   @Test
