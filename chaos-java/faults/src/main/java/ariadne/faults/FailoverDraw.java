@@ -110,12 +110,7 @@ public final class FailoverDraw {
     List<FailoverStep> steps = new ArrayList<>();
     while (steps.size() <= nodes.size()) {
       draw.minority = ring.stream().limit(draw.minoritySize()).sorted().toList();
-      CutDirection direction = draw.direction(false);
-      steps.add(
-          new FailoverStep(
-              draw.minority,
-              direction != CutDirection.SYMMETRIC,
-              List.of(draw.isolation(direction))));
+      steps.add(draw.isolateMinority());
       Collections.rotate(ring, -draw.minoritySize());
     }
     return steps;
@@ -229,6 +224,20 @@ public final class FailoverDraw {
     rotate(true);
     recoveriesUntilCrash -= hasRecovered ? 1 : 0;
     return step(Optional.empty(), false, failoverMillis);
+  }
+
+  /** Isolates the presumed leader, without a pause or clock step that could delay its timeouts. */
+  FailoverStep plainIsolation() {
+    rotate(true);
+    recoveriesUntilCrash--;
+    missing.remove(isolating);
+    return isolateMinority();
+  }
+
+  private FailoverStep isolateMinority() {
+    CutDirection direction = direction(false);
+    return new FailoverStep(
+        minority, direction != CutDirection.SYMMETRIC, List.of(isolation(direction)));
   }
 
   private List<String> majority() {

@@ -53,9 +53,6 @@ public final class FailoverPacer {
   /** The length of a step without a failover, as a share of the failover time. */
   private static final double INTERLUDE_LENGTH = 0.3;
 
-  /** After a recovery, only a gap of so many outages is the sign of a late failover. */
-  private static final int LATE_OUTAGES = 4;
-
   private static final long ASSUMED_FAILOVER_MILLIS = 500;
   private static final int MAX_SAMPLES = 9;
   private static final long MIN_SILENCE_MILLIS = 80;
@@ -88,7 +85,8 @@ public final class FailoverPacer {
   private final Random random;
   private final FailoverOdds odds;
   private final FailoverDraw draw;
-  private final FailoverSigns signs = new FailoverSigns();
+  private final WriteGaps gaps = new WriteGaps();
+  private final ObservedFailovers failovers = new ObservedFailovers();
   private final LongCuts longCuts;
   private final LongBinaryOperator labDelayMillis;
   private final long durationMillis;
@@ -125,22 +123,19 @@ public final class FailoverPacer {
   private int isolations;
   private int recoveries;
   private long slowestMillis;
-  private int failovers;
+  private int stalls;
   private long longestMillis;
   private long hungMillis;
+  private long blockedMillis;
   private long crashMillis;
 
   /** The minimum length of this step; see {@link LongCuts}. */
   private long holdMillis;
 
-  /** The last leader that the target reported. */
-  private String reportedLeader = "";
-
-  // The signs of a failover in this step, by the writes before it.
-  private Optional<String> soleWriter = Optional.empty();
+  /** The shortest stall in this step, by the writes before it. */
   private long unusualMillis;
   private long lastWriteMillis;
-  private boolean hasFailedOver;
+  private boolean hasStalled;
 
   /**
    * @param limits with a choice of at least one of {@link FailoverDraw#ISOLATING}
@@ -161,7 +156,7 @@ public final class FailoverPacer {
     this.draw = new FailoverDraw(limits, nodes, random, odds);
     this.durationMillis = durationMillis;
     timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
-    longCuts = new LongCuts(nodes.size(), timing, timeoutMillis);
+    longCuts = new LongCuts(nodes.size(), timing, timeoutMillis, durationMillis);
     dueMillis = timeoutMillis;
   }
 
@@ -187,10 +182,13 @@ public final class FailoverPacer {
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
       isDuel = false;
-
-    } else if (hasRecovered && longCuts.nextMillis() > 0) {
+    } else if (hasRecovered && longCuts.isFixedCutDue(nowMillis)) {
+      step = draw.plainIsolation();
+      holdMillis = longCuts.startFixedCut(nowMillis);
+      isDuel = false;
+    } else if (hasRecovered && longCuts.sweepMillis() > 0) {
       step = draw.inDuel(true, failoverMillis());
-      holdMillis = longCuts.nextMillis();
+      holdMillis = longCuts.sweepMillis();
       isDuel = false;
     } else if (hasRecovered && draw.hasOverdueKinds() && step.resumed().isEmpty()) {
       step = draw.afterRecovery(false, failoverMillis());
@@ -213,20 +211,22 @@ public final class FailoverPacer {
   /** Learns from the step that ends whether it missed the leader, and which node leads now. */
   private void finishStep(long nowMillis) {
     longestMillis = counts(nowMillis).longestMillis();
-    hungMillis = hungMillis(nowMillis);
-    if (isIsolating() && phase == StepPhase.AVAILABLE && !hasFailedOver && !step.restartsNodes()) {
+    noteOutage(nowMillis);
+    boolean wasHit = hasStalled || failovers.occurredInStep();
+    if (wasHit) {
+      longCuts.onHit();
+    } else if (isIsolating() && phase == StepPhase.AVAILABLE && !step.restartsNodes()) {
       longCuts.onMiss();
     }
-    if (holdMillis == 0 || hasFailedOver) { // Long cuts take the nodes in turn.
+    if (holdMillis == 0 || wasHit) { // Long cuts take the nodes in turn.
       sentBytes.entrySet().stream()
           .max(Map.Entry.comparingByValue())
           .ifPresent(busiest -> draw.presumeLeader(busiest.getKey()));
     }
     sentBytes.clear();
     holdMillis = 0;
-    hasFailedOver = false;
-    soleWriter = signs.soleWriter();
-    unusualMillis = signs.outageMillis();
+    hasStalled = false;
+    unusualMillis = gaps.outageMillis();
   }
 
   private Optional<FailoverStep> catchUp(boolean mayCrash) {
@@ -240,6 +240,7 @@ public final class FailoverPacer {
   public void began(long nowMillis) {
     phase = StepPhase.OUTAGE;
     beganMillis = nowMillis;
+    failovers.beginStep(isIsolating() ? step.minority() : List.of());
     crashMillis = step.restartsNodes() ? nowMillis : crashMillis;
     int previousTurn = turnToInterrupt;
     boolean isFollowUp = interruptsInARow == 1 && previousTurn > 0 && !step.restartsNodes();
@@ -256,7 +257,7 @@ public final class FailoverPacer {
     }
     isolations++;
     // The first failover is measured undisturbed, unless all are too fast to notice.
-    boolean knowsFailover = failovers > 0 || recoveries >= MAX_SAMPLES;
+    boolean knowsFailover = stalls > 0 || failovers.count() > 0 || recoveries >= MAX_SAMPLES;
     boolean mayInterrupt =
         knowsFailover
             && holdMillis == 0
@@ -283,7 +284,7 @@ public final class FailoverPacer {
         awaitsRecovery = false;
       }
     }
-    dueMillis = Math.min(dueMillis, lastHealMillis());
+    dueMillis = Math.min(Math.max(dueMillis, nowMillis + holdMillis), lastHealMillis());
   }
 
   /**
@@ -292,73 +293,61 @@ public final class FailoverPacer {
    * @param node that answered, or else the one that the client asked; empty if that is unknown
    */
   public void onWrite(String node, long invokedMillis, long nowMillis) {
-    signs.add(node, invokedMillis, nowMillis);
+    gaps.add(invokedMillis, nowMillis);
     if (invokedMillis <= beganMillis || step.minority().contains(node)) {
       return;
     }
+    if (phase != StepPhase.CHANGING) {
+      failovers.onWrite(node);
+    }
     if (phase == StepPhase.OUTAGE) {
-      recover(node, nowMillis);
-    } else if (phase == StepPhase.AVAILABLE
-        && holdMillis > 0
-        && waitedMillis(lastWriteMillis, nowMillis) >= LATE_OUTAGES * unusualMillis) {
-      countFailover();
+      recover(nowMillis);
     }
     lastWriteMillis = nowMillis;
   }
 
   /** The target reports a new leader. */
   public void onLeader(String node) {
-    if (phase != StepPhase.CHANGING
-        && isIsolating()
-        && step.minority().contains(reportedLeader)
-        && !step.minority().contains(node)) {
-      countFailover();
-    }
-    reportedLeader = node;
+    failovers.onLeader(node);
   }
 
   private long waitedMillis(long fromMillis, long toMillis) {
     return toMillis - fromMillis - labDelayMillis.applyAsLong(fromMillis, toMillis);
   }
 
-  private void countFailover() {
-    failovers += hasFailedOver ? 0 : 1;
-    hasFailedOver = true;
-    longCuts.onFailover();
-  }
-
   /**
-   * The longest wait for a write that neither a fault nor a slow election explains: after all
-   * faults had healed, or until the timeout in a cluster that has failed over before. Nodes that
-   * restart get both times.
+   * Records a wait for a write that a slow election does not explain: after all faults had healed,
+   * or until the timeout of a two-way isolation. Nodes that restart get both times.
    */
-  private long hungMillis(long nowMillis) {
+  private void noteOutage(long nowMillis) {
     long endMillis = Math.min(nowMillis, durationMillis);
     long limitMillis = Math.max(isResting() ? HANG_MILLIS : timeoutMillis, 3 * failoverMillis());
-    boolean hangs =
+    boolean isOverdue =
         phase == StepPhase.OUTAGE
             && lastWriteMillis > 0
-            && (isResting() || (failovers > 0 && !step.isOneWay()))
+            && !step.isOneWay()
             && waitedMillis(beganMillis, endMillis) >= limitMillis
             && (crashMillis <= lastWriteMillis
                 || endMillis - crashMillis >= timeoutMillis + HANG_MILLIS);
-    return hangs ? Math.max(hungMillis, waitedMillis(beganMillis, endMillis)) : hungMillis;
+    if (isOverdue && isResting()) {
+      hungMillis = Math.max(hungMillis, waitedMillis(beganMillis, endMillis));
+    } else if (isOverdue) {
+      blockedMillis = Math.max(blockedMillis, waitedMillis(beganMillis, endMillis));
+    }
   }
 
-  private void recover(String node, long nowMillis) {
-    hungMillis = hungMillis(nowMillis);
+  private void recover(long nowMillis) {
+    noteOutage(nowMillis);
     phase = StepPhase.AVAILABLE;
     recoveredMillis = nowMillis;
     long outageMillis = nowMillis - beganMillis;
     availableMillis += Math.min(outageMillis, UNNOTICED_MILLIS);
     if (isIsolating()) {
-      countRecovery(node, waitedMillis(beganMillis, nowMillis));
+      countRecovery(waitedMillis(beganMillis, nowMillis));
     }
     double owedMillis = (AVAILABLE_SHARE * nowMillis - availableMillis) / (1 - AVAILABLE_SHARE);
     dueMillis = nowMillis + (long) (lingerMillis() + Math.max(0, owedMillis));
-    if (!hasFailedOver) {
-      dueMillis = Math.max(dueMillis, beganMillis + holdMillis);
-    }
+    dueMillis = Math.max(dueMillis, beganMillis + holdMillis);
   }
 
   private double lingerMillis() {
@@ -373,20 +362,15 @@ public final class FailoverPacer {
     return scaleMillis * random.nextDouble(0.2, 1);
   }
 
-  private void countRecovery(String node, long waitedMillis) {
+  private void countRecovery(long waitedMillis) {
     recoveries++;
     slowestMillis = Math.max(slowestMillis, waitedMillis);
     long outageMillis = waitedMillis - MAX_HOPS * step.delayMillis();
-    missedLeader = outageMillis < FailoverSigns.MIN_FAILOVER_MILLIS;
+    missedLeader = outageMillis < WriteGaps.MIN_FAILOVER_MILLIS;
     // A restart or the previous outage also delays writes, even in a store that never fails over.
-    boolean isExplained = step.restartsNodes() || interruptsInARow > 0 && failovers == 0;
-    if (soleWriter
-        .map(writer -> !writer.equals(node))
-        .orElse(outageMillis >= unusualMillis && !isExplained)) {
-      countFailover();
-    } else if (failovers > 0 && outageMillis >= unusualMillis && !isExplained) {
-      longCuts.onFailover(); // The same node was probably elected again.
-    }
+    boolean isExplained = step.restartsNodes() || (interruptsInARow > 0 && stalls == 0);
+    hasStalled = outageMillis >= unusualMillis && !isExplained;
+    stalls += hasStalled ? 1 : 0;
     if (!missedLeader && !step.restartsNodes()) {
       failoverSamples.addLast(waitedMillis);
       if (failoverSamples.size() > MAX_SAMPLES) {
@@ -416,6 +400,7 @@ public final class FailoverPacer {
   }
 
   public FailoverCounts counts(long nowMillis) {
+    noteOutage(nowMillis);
     long currentMillis =
         isIsolating() && phase != StepPhase.CHANGING
             ? Math.min(nowMillis, durationMillis) - beganMillis
@@ -424,10 +409,11 @@ public final class FailoverPacer {
         isolations,
         recoveries,
         slowestMillis,
-        failovers,
+        failovers.count(),
         Math.max(longestMillis, currentMillis),
         failoverSamples.isEmpty() ? 0 : failoverMillis(),
-        hungMillis(nowMillis));
+        // A database that cannot fail over has to wait for its isolated node.
+ Math.max(hungMillis, failovers.count() > 0 ? blockedMillis : 0), stalls, blockedMillis);
   }
 
   /** Whether the next message may make a step due. */

@@ -32,6 +32,16 @@ final class FailoverPacerTest {
         (from, to) -> 0);
   }
 
+  /** A pacer whose first, long cut is over, and whose next step is due at 10 s. */
+  private static FailoverPacer afterTheLongCut(long seed, String faults) {
+    FailoverPacer pacer = pacer(seed, faults, THREE, false);
+    pacer.onWrite("", 1, 2);
+    assertThat(pacer.poll(2_000)).isPresent();
+    pacer.began(2_000);
+    pacer.onWrite("", 2_001, 2_002);
+    return pacer;
+  }
+
   /** One minute of a cluster that elects a leader in ten messages after a fixed timeout. */
   private static final class ModelCluster {
     final List<FailoverStep> steps = new ArrayList<>();
@@ -115,7 +125,7 @@ final class FailoverPacerTest {
   }
 
   @Test
-  void theNodeThatSendsMostIsUsuallyIsolated() {
+  void theNodeThatSendsMostIsIsolatedFirst() {
     for (String leader : THREE) {
       int hits = 0;
       for (int seed = 0; seed < 100; seed++) {
@@ -128,7 +138,7 @@ final class FailoverPacerTest {
         pacer.onData(link.reversed(), 50, 5);
         hits += pacer.poll(2_000).orElseThrow().minority().contains(leader) ? 1 : 0;
       }
-      assertThat(hits).as(leader).isBetween(75, 95);
+      assertThat(hits).as(leader).isEqualTo(100);
     }
   }
 
@@ -138,11 +148,11 @@ final class FailoverPacerTest {
     for (int seed = 0; seed < 100; seed++) {
       FailoverPacer pacer = pacer(seed, "partition:symmetric", THREE, false);
       List<String> minority = List.of();
-      for (int now = 0; now < 20_000 && !minority.contains("n1"); now += 4_000) {
+      for (int now = 0; now < 40_000 && !minority.contains("n1"); now += 8_000) {
         pacer.onWrite("n1", now + 1, now + 2);
         pacer.onData(new DirectedLink(minority.contains("n2") ? "n3" : "n2", "n1"), 100, now + 3);
-        minority = pacer.poll(now + 4_000).orElseThrow().minority();
-        pacer.began(now + 4_000);
+        minority = pacer.poll(now + 8_000).orElseThrow().minority();
+        pacer.began(now + 8_000);
       }
       hits += minority.contains("n1") ? 1 : 0;
     }
@@ -177,21 +187,20 @@ final class FailoverPacerTest {
   @Test
   void aPausedMinorityIsResumedBehindItsCutAfterTheRecovery() {
     int resumed = 0;
-    for (int seed = 0; seed < Scale.rounds(6); seed++) {
-      FailoverPacer pacer = pacer(seed, "partition:symmetric,pause", THREE, false);
-      pacer.onWrite("", 1, 2);
-      FailoverStep first = pacer.poll(2_000).orElseThrow();
-      pacer.began(2_000);
-      assertThat(pacer.poll(4_000)).isEmpty();
-      pacer.onWrite("", 4_000, 4_010);
-      FailoverStep second = pacer.poll(5_600).orElseThrow();
-      if (first.faults().getLast().fault() instanceof PauseFault) {
+    for (int seed = 0; seed < Scale.rounds(60); seed++) {
+      FailoverPacer pacer = afterTheLongCut(seed, "partition:symmetric,pause");
+      FailoverStep first = pacer.poll(10_000).orElseThrow();
+      pacer.began(10_000);
+      assertThat(pacer.poll(12_000)).isEmpty();
+      pacer.onWrite("", 12_000, 12_010);
+      FailoverStep second = pacer.poll(13_600).orElseThrow();
+      if (first.faults().stream().anyMatch(it -> it.fault() instanceof PauseFault)) {
         resumed++;
         assertThat(second.faults()).containsExactly(first.faults().getFirst());
-        pacer.began(5_600);
-        pacer.onWrite("", 5_601, 5_602);
-        assertThat(pacer.counts(5_602))
-            .isEqualTo(new FailoverCounts(1, 1, 2_010, 1, 3_600, 2_010, 0));
+        pacer.began(13_600);
+        pacer.onWrite("", 13_601, 13_602);
+        assertThat(pacer.counts(13_602))
+            .isEqualTo(new FailoverCounts(2, 2, 2_010, 0, 8_000, 2_010, 0, 1, 0));
       } else {
         assertThat(second.minority()).isNotEqualTo(first.minority());
       }
@@ -209,11 +218,11 @@ final class FailoverPacerTest {
     pacer.onWrite(other, 2_005, 2_020);
     pacer.onWrite(isolated, 2_020, 2_030);
     assertThat(pacer.poll(4_000)).isEmpty();
-    assertThat(pacer.counts(4_000)).isEqualTo(new FailoverCounts(1, 0, 0, 0, 1_990, 0, 0));
+    assertThat(pacer.counts(4_000)).isEqualTo(new FailoverCounts(1, 0, 0, 0, 1_990, 0, 0, 0, 0));
 
     pacer.onWrite(other, 4_000, 4_010);
-    assertThat(pacer.counts(4_010)).isEqualTo(new FailoverCounts(1, 1, 2_000, 1, 2_000, 2_000, 0));
-    assertThat(pacer.poll(5_600).orElseThrow().minority()).doesNotContain(isolated);
+    assertThat(pacer.counts(4_010)).isEqualTo(new FailoverCounts(1, 1, 2_000, 0, 2_000, 2_000, 0, 1, 0));
+    assertThat(pacer.poll(9_010).orElseThrow().minority()).doesNotContain(isolated);
   }
 
   @Test
@@ -300,7 +309,7 @@ final class FailoverPacerTest {
 
   @ParameterizedTest
   @CsvSource({"1950, 0", "1000, 1"})
-  void aStallOfTheLabIsNoFailover(long stallMillis, int failovers) {
+  void aStallOfTheLabIsNoneOfTheDatabase(long stallMillis, int stalls) {
     FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("partition:symmetric"));
     FailoverPacer pacer =
         new FailoverPacer(
@@ -312,7 +321,7 @@ final class FailoverPacerTest {
 
     assertThat(pacer.counts(4_000))
         .isEqualTo(
-            new FailoverCounts(1, 1, 2_000 - stallMillis, failovers, 2_000, failovers * 1_000L, 0));
+            new FailoverCounts(1, 1, 2_000 - stallMillis, 0, 2_000, stalls * 1_000L, 0, stalls, 0));
   }
 
   @ParameterizedTest
@@ -367,13 +376,78 @@ final class FailoverPacerTest {
 
   @ParameterizedTest
   @CsvSource({"200, 0", "400, 1"})
-  void theLatencyOfSlowLinksIsNoFailover(long waitMillis, int failovers) {
-    FailoverPacer pacer = pacer(1, "partition:symmetric,delay:slight", THREE, false);
-    pacer.onWrite("", 1, 2);
-    assertThat(pacer.poll(2_000).orElseThrow().delayMillis()).isEqualTo(12);
-    pacer.began(2_000);
-    pacer.onWrite("", 2_001, 2_000 + waitMillis);
-    assertThat(pacer.counts(3_000).failovers()).isEqualTo(failovers);
+  void theLatencyOfSlowLinksIsNoStall(long waitMillis, int stalls) {
+    FailoverPacer pacer = afterTheLongCut(1, "partition:symmetric,delay:slight");
+    assertThat(pacer.poll(30_000).orElseThrow().delayMillis()).isEqualTo(12);
+    pacer.began(30_000);
+    pacer.onWrite("", 30_001, 30_000 + waitMillis);
+    assertThat(pacer.counts(31_000).stalls()).isEqualTo(stalls);
+  }
+
+  /** Writes stall after each change, and then the connected writers take turns. */
+  private static List<Long> plainCutsOfAStoreWithoutLeader(FailoverPacer pacer, String writers) {
+    List<Long> lengths = new ArrayList<>();
+    FailoverStep step = FailoverStep.REST;
+    long began = 0;
+    for (int now = TICK_MILLIS; now < pacer.durationMillis(); now += TICK_MILLIS) {
+      Optional<FailoverStep> next = pacer.poll(now);
+      if (next.isPresent()) {
+        if (step.faults().size() == 1) {
+          lengths.add(now - began);
+        }
+        step = next.get();
+        began = now;
+        pacer.began(now);
+      }
+      List<String> connected = new ArrayList<>(List.of(writers.split(" ")));
+      connected.removeAll(step.minority());
+      if (now - began > 400 && !connected.isEmpty()) {
+        pacer.onWrite(connected.get(now / TICK_MILLIS % connected.size()), now - 1, now);
+      }
+    }
+    return lengths;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1 n2 n3", "n2 n3", "n1"})
+  void stallsAreNoFailoversAndNoReasonToCallAClusterHung(String writers) {
+    for (int seed = 0; seed < Scale.rounds(6); seed++) {
+      FailoverPacer pacer = pacer(seed, DEFAULTS, THREE, false);
+      assertThat(plainCutsOfAStoreWithoutLeader(pacer, writers)).anyMatch(it -> it >= 7_000);
+      assertThat(pacer.counts(MINUTE).failovers()).as("seed %d", seed).isZero();
+      assertThat(pacer.counts(MINUTE).hungMillis()).as("seed %d", seed).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "partition, 12000, 4000",
+    "partition:one-way, 60000, 7000",
+    "'kill,clock', 60000, 7000",
+    "'partition,pause,clock', 120000, 14000",
+    "partition, 600000, 20000"
+  })
+  void theLongestCutDependsOnlyOnTheTimeLimit(String faults, long millis, long longest) {
+    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse(faults));
+    FailoverPacer pacer = new FailoverPacer(1, limits, FaultTiming.STANDARD, THREE, millis, (from, to) -> 0);
+    assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3")).contains(longest);
+    assertThat(pacer.counts(millis).longestMillis()).isEqualTo(longest);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 20000", "false, 0"})
+  void onlyAClusterThatFailsOverCanHangDuringACut(boolean failsOver, long hungMillis) {
+    FailoverPacer pacer = pacer(1, "partition:symmetric", THREE, false);
+    pacer.onWrite("", 1, 1_000);
+    String isolated = pacer.poll(3_000).orElseThrow().minority().getFirst();
+    pacer.onLeader(isolated);
+    pacer.began(3_000);
+    if (failsOver) {
+      pacer.onLeader(isolated.equals("n1") ? "n2" : "n1");
+    }
+    assertThat(pacer.counts(22_999).blockedMillis()).isZero();
+    assertThat(pacer.counts(23_000).blockedMillis()).isEqualTo(20_000);
+    assertThat(pacer.counts(23_000).hungMillis()).isEqualTo(hungMillis);
   }
 
   @Test

@@ -61,14 +61,18 @@ record FaultSummary(JudgedTest result) {
     if (counts.isolations() == 0) {
       return Optional.empty();
     }
-    String isolations =
-        " in " + ReportFormatter.counted(counts.isolations(), "isolation") + " of a minority";
     String seen =
-        counts.failovers() == 0
-            ? "none seen" + isolations
-            : "%d seen%s (slowest recovery: %s)"
-                .formatted(
-                    counts.failovers(), isolations, seconds(counts.slowestMillis() * 1_000_000));
+        "%s seen in %s of a minority, the longest for %s"
+            .formatted(
+                counts.failovers() == 0 ? "none" : counts.failovers(),
+                ReportFormatter.counted(counts.isolations(), "isolation"),
+                seconds(counts.longestMillis() * 1_000_000));
+    if (counts.failovers() == 0 && counts.stalls() > 0) {
+      seen += "; writes stalled and resumed in " + counts.stalls();
+    }
+    if (counts.suggestFailovers()) {
+      seen += " (slowest recovery: " + seconds(counts.slowestMillis() * 1_000_000) + ")";
+    }
     long frozenNanos = result.recorded().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
     return Optional.of(
         seen
@@ -92,13 +96,15 @@ record FaultSummary(JudgedTest result) {
   /** Advice if the timeouts of the database allowed only few failovers. */
   Optional<String> slowFailovers() {
     FailoverCounts counts = result.recorded().failovers();
-    return counts.failovers() == 0 || counts.typicalMillis() < SLOW_FAILOVER_MILLIS
-        ? Optional.empty()
-        : Optional.of(
-            "a failover took about "
-                + seconds(counts.typicalMillis() * 1_000_000)
-                + "; with shorter election timeouts, the same test gets more of them"
-                + " (see docs/raft-libraries.md)");
+    if (!counts.suggestFailovers() || counts.typicalMillis() < SLOW_FAILOVER_MILLIS) {
+      return Optional.empty();
+    }
+    String time = seconds(counts.typicalMillis() * 1_000_000);
+    String advice =
+        counts.failovers() > 0
+            ? "a failover took about " + time + "; with shorter election timeouts, the same test gets more of them"
+            : "writes stalled for about " + time + "; if the database elects a leader, shorter timeouts make the test stronger";
+    return Optional.of(advice + " (see docs/raft-libraries.md)");
   }
 
   /** Whether the pace was to cause failovers, and saw none. */
@@ -114,17 +120,7 @@ record FaultSummary(JudgedTest result) {
         && !explainsVerdictByLeak()) {
       result.recorded().links().remark().ifPresent(warnings::add);
     }
-    if (hasHung()) {
-      warnings.add(
-          "the cluster hung: it acknowledged no write for "
-              + seconds(result.recorded().failovers().hungMillis() * 1_000_000)
-              + ", although the lab left a quorum connected and waited; see the nodes' logs");
-    } else if (lacksFailovers() && result.validity() == Validity.VALID) {
-      warnings.add(
-          "there was no sign of a failover in isolations of up to "
-              + seconds(result.recorded().failovers().longestMillis() * 1_000_000)
-              + "; if the database elects a leader, shorten its timeouts or raise --time-limit");
-    }
+    warnings.addAll(failoverWarnings());
     LabDelays delays = result.recorded().delays();
     if (delays.isOverload(result.test().workedNanos())) {
       warnings.add(
@@ -139,6 +135,29 @@ record FaultSummary(JudgedTest result) {
               + ReportFormatter.counted(dropped, "packet")
               + " that no fault asked it to drop; lower --rate, or raise the sysctl"
               + " net.core.rmem_max");
+    }
+    return warnings;
+  }
+
+  private List<String> failoverWarnings() {
+    FailoverCounts counts = result.recorded().failovers();
+    List<String> warnings = new ArrayList<>();
+    if (hasHung()) {
+      warnings.add(
+          "the cluster hung: it acknowledged no write for "
+              + seconds(counts.hungMillis() * 1_000_000)
+              + ", although the lab left a quorum connected and waited; see the nodes' logs");
+    } else if (counts.blockedMillis() > 0) {
+      warnings.add(
+          "while a minority was isolated, the other nodes acknowledged no write for "
+              + seconds(counts.blockedMillis() * 1_000_000)
+              + "; if they should take over, see their logs");
+    }
+    if (lacksFailovers() && result.validity() == Validity.VALID) {
+      warnings.add(
+          "the lab saw no change of leader. If the database elects one, "
+              + (counts.stalls() > 0 ? "" : "shorten its timeouts, raise --fault-seconds, or ")
+              + "let a primaries program report it (see docs/failover.md)");
     }
     return warnings;
   }

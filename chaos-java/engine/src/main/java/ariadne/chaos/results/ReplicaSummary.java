@@ -48,11 +48,7 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
     if (!result.leaders().isEmpty()) {
       return text + "; the lab saw " + ReportFormatter.listed(result.leaders()) + " lead";
     }
-    return text
-        + "; the lab could not see who led"
-        + (result.soleCurrent().isEmpty()
-            ? ""
-            : ", but Raft would elect " + String.join(", then ", result.soleCurrent()));
+    return text + "; the lab saw no leader";
   }
 
   /** The nodes whose copies may never have answered. */
@@ -60,7 +56,7 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
     List<String> rotated =
         checks
             .rotation()
-            .map(it -> it.leaders().isEmpty() ? it.soleCurrent() : it.leaders())
+            .map(ReplicaChecks.RotationResult::leaders)
             .orElse(List.of());
     return nodes.stream()
         .filter(it -> !rotated.contains(it) && !inState(CopyState.EQUAL).contains(it))

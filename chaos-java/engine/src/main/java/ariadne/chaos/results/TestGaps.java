@@ -66,7 +66,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
       gaps.add("the replica on " + String.join(" and ", unchecked));
     }
     if (new FaultSummary(result).lacksFailovers()) {
-      gaps.add("failovers");
+      gaps.add("failovers (none seen)");
     } else if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
       gaps.add("rapid failovers");
     }

@@ -72,7 +72,7 @@ final class LeaderRotation {
 
   ReplicaChecks.RotationResult run(FaultLimits limits, CommandedIsolation isolation)
       throws InterruptedException {
-    reads.output().status("forcing failovers, to read each node's copy");
+    reads.output().status("isolating each node in turn, and reading again");
     List<FailoverStep> steps = FailoverDraw.rotation(limits, nodes);
     int completed = 0;
     try {
@@ -98,7 +98,8 @@ final class LeaderRotation {
       throws InterruptedException {
     List<String> reported = reads.serving().cluster().leaders();
     Optional<String> writer = isolateAndWrite(to, isolation);
-    if (writer.isEmpty() || !readAll(quorum(to), writer.get())) {
+    Set<String> responders = new TreeSet<>();
+    if (writer.isEmpty() || !readAll(quorum(to), writer.get(), responders)) {
       return false;
     }
     List<String> current = quorum(from).stream().filter(quorum(to)::contains).toList();
@@ -116,7 +117,7 @@ final class LeaderRotation {
             node ->
                 current.contains(node) || (quorum(to).contains(node) && !reported.contains(node)))
         .forEach(leaders::add);
-    noteRedirects(quorum(to));
+    noteRedirects(quorum(to), responders);
     return true;
   }
 
@@ -134,7 +135,7 @@ final class LeaderRotation {
       tasks.add(
           () -> {
             while (writer.get() == null && hasTime()) {
-              if (perform(node, workers.get(node).nextUpdate(), quorum(step))) {
+              if (perform(node, workers.get(node).nextUpdate(), quorum(step)).isPresent()) {
                 writer.compareAndSet(null, node);
               }
             }
@@ -145,11 +146,14 @@ final class LeaderRotation {
     return Optional.ofNullable(writer.get());
   }
 
-  private boolean readAll(List<String> quorum, String first) throws InterruptedException {
+  /** Returns whether every key was read in time, and collects the nodes that answered. */
+  private boolean readAll(List<String> quorum, String first, Set<String> responders) throws InterruptedException {
     Deque<Op> unread = new ArrayDeque<>(reads.workload().finalReads(0, clock.getAsLong()));
     int asked = quorum.indexOf(first);
     while (!unread.isEmpty() && hasTime()) {
-      if (perform(quorum.get(asked), unread.getFirst(), quorum)) {
+      Optional<String> responder = perform(quorum.get(asked), unread.getFirst(), quorum);
+      if (responder.isPresent()) {
+        responders.add(responder.get());
         unread.removeFirst();
       } else {
         asked = (asked + 1) % quorum.size();
@@ -158,18 +162,22 @@ final class LeaderRotation {
     return unread.isEmpty();
   }
 
-  /** Returns whether the quorum executed the operation, and pauses if it did not. */
-  private boolean perform(String node, Op op, List<String> quorum) throws InterruptedException {
+  /** Returns the node of the quorum that answered the operation, and pauses if none did. */
+  private Optional<String> perform(String node, Op op, List<String> quorum) throws InterruptedException {
     Op done = workers.get(node).performLate(op);
-    if (done.type() == OpType.OK && quorum.contains(Objects.toString(done.responder(), node))) {
-      return true;
+    String responder = Objects.toString(done.responder(), node);
+    if (done.type() == OpType.OK && quorum.contains(responder)) {
+      return Optional.of(responder);
     }
     clock.waitUntil(clock.getAsLong() + RETRY_NANOS);
-    return false;
+    return Optional.empty();
   }
 
-  /** A redirect names the leader. A forwarded read looks like any other. */
-  private void noteRedirects(List<String> quorum) throws InterruptedException {
+  /**
+   * A redirect names the leader if that node answered for all keys; otherwise it may only own a
+   * shard. A forwarded read looks like any other.
+   */
+  private void noteRedirects(List<String> quorum, Set<String> responders) throws InterruptedException {
     Op read = reads.workload().finalReads(0, clock.getAsLong()).getFirst();
     for (String node : quorum) {
       if (!hasTime()) {
@@ -177,7 +185,7 @@ final class LeaderRotation {
       }
       Op done = workers.get(node).performLate(read);
       String responder = Objects.toString(done.responder(), node);
-      if (done.type() == OpType.OK && !responder.equals(node) && quorum.contains(responder)) {
+      if (done.type() == OpType.OK && !responder.equals(node) && responders.equals(Set.of(responder))) {
         leaders.add(responder);
       }
     }

@@ -380,7 +380,7 @@ final class TestRunner {
     Optional<FaultLimits> limits = LeaderRotation.limits(plan);
     if (limits.isEmpty()
         || round + 1 < plan.rounds()
-        || nemesis.failovers().failovers() == 0
+        || !nemesis.failovers().suggestFailovers()
         || !reads().areRepeatable()
         || !recorder.isOpen()
         || !hasRecovered()) {

@@ -91,9 +91,9 @@ final class TestSummaryTest {
   @Test
   void recoveriesAndSkippedFaultsAreCounted() {
     TestFixture run =
-        TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000, 900, 0), 4);
+        TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000, 900, 0, 0, 0), 4);
     assertThat(printed(run))
-        .contains("5 seen in 9 isolations of a minority (slowest recovery: 1.2 s)");
+        .containsIgnoringWhitespaces("5 seen in 9 isolations of a minority, the longest for 2.0 s (slowest recovery: 1.2 s)");
     assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
   }
 
@@ -119,18 +119,32 @@ final class TestSummaryTest {
   void slowFailoversAndAHungClusterGetDifferentAdvice() {
     TestFixture run = TestFixture.valid();
     assertThat(
-            printedAtFailoverPace(run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 999, 0), 0)))
+            printedAtFailoverPace(run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 999, 0, 0, 0), 0)))
         .doesNotContain("shorter", "hung")
         .containsIgnoringWhitespaces("a longer --time-limit");
     assertThat(
             printedAtFailoverPace(
-                run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 2_500, 0), 0)))
+                run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 2_500, 0, 0, 0), 0)))
         .containsIgnoringWhitespaces("about 2.5 s; with shorter election timeouts");
     assertThat(
             printedAtFailoverPace(
-                run.withFailovers(new FailoverCounts(2, 1, 0, 1, 0, 300, 31_000), 0)))
+                run.withFailovers(new FailoverCounts(2, 1, 0, 1, 0, 300, 31_000, 0, 0), 0)))
         .containsIgnoringWhitespaces("the cluster hung: it acknowledged no write for 31.0 s")
         .doesNotContain("--time-limit");
+  }
+
+  @Test
+  void stallsAreNeitherFailoversNorCoverage() {
+    var counts = new FailoverCounts(9, 7, 1_200, 0, 20_000, 1_100, 0, 2, 20_000);
+    var rotation = new ReplicaChecks.RotationResult(3, 3, TestFixture.NODES, List.of(), 5_000);
+    TestFixture run = TestFixture.valid().withFailovers(counts, 0).withReplicas(new ReplicaChecks(Optional.of(rotation), List.of()));
+    assertThat(printedAtFailoverPace(run).replaceAll("\\s+", " "))
+        .contains(
+            "none seen in 9 isolations of a minority, the longest for 20.0 s",
+            "the other nodes acknowledged no write for 20.0 s",
+            "saw no change of leader",
+            "the replica on n1 and n2 and n3, failovers")
+        .doesNotContain("hung", "a failover took", "Raft");
   }
 
   @Test

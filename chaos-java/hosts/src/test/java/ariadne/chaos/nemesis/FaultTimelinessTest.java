@@ -144,7 +144,7 @@ final class FaultTimelinessTest {
 
   @Test
   void anElectionWaitsUntilTheNextMinorityIsIsolated() {
-    FailoverWatch watch = watch(1, "partition:symmetric", false, 20_500);
+    FailoverWatch watch = watch(1, "partition:symmetric", false, 30_500);
     AtomicLong second = new AtomicLong();
     List<Long> interrupted = new ArrayList<>();
     clock.afterWait =

@@ -100,7 +100,7 @@ final class LabTruthTest {
     assertFaults();
     assertOutage(ending);
     if (pace.equals("failover")) {
-      assertFailovers(!isBypassed && !variant.equals("silent"), ending);
+      assertFailovers(!isBypassed && !variant.matches("silent|forward"), ending);
     }
     if (!pace.equals("failover") || ending == TestEnding.CTRL_C) {
       assertThat(results.has("replicas")).isFalse();
@@ -244,12 +244,13 @@ final class LabTruthTest {
         .isEqualTo(leaders.size() < NODES.size());
   }
 
-  private void assertFailovers(boolean canFailOver, TestEnding ending) {
+  private void assertFailovers(boolean showsFailovers, TestEnding ending) {
     long elections = journal.between("leads", 0, LIMIT_NANOS).size();
     long failovers = results.nested("failovers").number("failovers");
-    assertThat(failovers).as(output).isBetween(elections / 3, elections);
+    assertThat(failovers).as(output).isBetween(showsFailovers ? elections / 3 : 0, elections);
+    assertThat(results.nested("failovers").number("longest-millis")).as(output).isGreaterThanOrEqualTo(LIMIT_NANOS / 3 / 1_000_000);
     assertThat(output.contains("none seen")).as(output).isEqualTo(failovers == 0);
-    if (canFailOver) {
+    if (showsFailovers) {
       assertThat(failovers)
           .as(output)
           .isGreaterThanOrEqualTo(ending == TestEnding.TIME_LIMIT ? 2 : 1);
