@@ -46,6 +46,9 @@ public final class FailoverDraw {
   /** With slow failovers, they crash after this time instead. */
   private static final long CRASH_PERIOD_MILLIS = 12_000;
 
+  /** One in this many power cuts is silent, beginning with the second. */
+  private static final int POWER_CUTS_PER_SILENT = 3;
+
   private final Map<FaultKind, List<FaultShape>> shapes = new EnumMap<>(FaultKind.class);
   private final Set<FaultKind> slowdowns = EnumSet.noneOf(FaultKind.class);
   private final FaultLimits limits;
@@ -58,6 +61,7 @@ public final class FailoverDraw {
 
   private List<String> minority = List.of();
   private int recoveriesUntilCrash;
+  private int powerCuts;
   private long crashDueMillis = CRASH_PERIOD_MILLIS;
   private long nowMillis;
 
@@ -340,14 +344,23 @@ public final class FailoverDraw {
     return switch (kind) {
       case PAUSE -> new PauseFault(shape, victims);
       case KILL -> new KillFault(shape, victims);
-      default -> new PowerFault(shape, victims, powerLoss(), "");
+      default -> new PowerFault(shape, victims, powerLoss(), "", isNextCutSilent());
     };
+  }
+
+  /** A test that names shapes of {@code power} gets silent cuts only if it names those. */
+  private boolean isNextCutSilent() {
+    List<FaultShape> allowed = shapes.get(FaultKind.POWER);
+    boolean isAllowed =
+        allowed.contains(new FaultShape(PowerFault.SILENT))
+            || allowed.equals(NemesisChoice.of(FaultKind.POWER, List.of()).shapes());
+    return isAllowed && (allowed.size() == 1 || powerCuts++ % POWER_CUTS_PER_SILENT == 1);
   }
 
   /** Only a test that names nothing but kinds of loss, as {@code power:torn}, gets those. */
   private PowerLoss powerLoss() {
-    List<String> names = shapes.get(FaultKind.POWER).stream().map(FaultShape::name).toList();
-    return NamedOption.labels(PowerLoss.class).containsAll(names)
+    List<String> names = shapes.get(FaultKind.POWER).stream().map(FaultShape::name).filter(it -> !it.equals(PowerFault.SILENT)).toList();
+    return !names.isEmpty() && NamedOption.labels(PowerLoss.class).containsAll(names)
         ? NamedOption.of(PowerLoss.class, "power shape", oneOf(names))
         : PowerLoss.UNFORCED;
   }

@@ -80,6 +80,12 @@ public interface FaultInjector {
    */
   void cutPower(String node, PowerLoss loss, String file);
 
+  /**
+   * As {@link #cutPower}, but the nodes send and receive nothing until they start, and have then
+   * forgotten their connections. Their peers get no FIN, and a reset only in reply to a packet.
+   */
+  void cutPowerSilently(List<String> nodes, PowerLoss loss, String file);
+
   /** No longer waits for a write in which the power fails. If it has failed, the node is dead. */
   void restorePower(String node);
 

@@ -126,6 +126,15 @@ public final class OverlappingFaults implements FaultInjector {
   }
 
   @Override
+  public void cutPowerSilently(List<String> victims, PowerLoss loss, String file) {
+    for (String node : victims) {
+      change.accept(
+          List.of(file.isEmpty() ? "process" : "power", node),
+          injector -> injector.cutPowerSilently(List.of(node), loss, file));
+    }
+  }
+
+  @Override
   public void restorePower(String node) {
     change.accept(List.of("power", node), injector -> injector.restorePower(node));
   }

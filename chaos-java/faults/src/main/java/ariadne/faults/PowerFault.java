@@ -11,11 +11,15 @@ import java.util.stream.Stream;
  *
  * @param file pattern of file names: the power fails in the next write to such a file. If empty, it
  *     fails at once
+ * @param isSilent whether the nodes vanish from the network, instead of closing their connections
  */
-public record PowerFault(String shape, List<String> nodes, PowerLoss loss, String file)
+public record PowerFault(String shape, List<String> nodes, PowerLoss loss, String file, boolean isSilent)
     implements Fault {
   /** The words before a pattern in a schedule file. */
   static final String AT = "at";
+
+  /** The name of the shape, and its word in a schedule file. */
+  public static final String SILENT = "silent";
 
   public PowerFault {
     nodes = List.copyOf(nodes);
@@ -30,6 +34,7 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
   public String description() {
     return FaultFormatter.list(nodes)
         + (file.isEmpty() ? "" : " in the next write to " + file)
+        + (isSilent ? ", silently" : "")
         + switch (loss) {
           case UNFORCED -> "";
           case SOME -> ", some unsynced blocks survive";
@@ -41,6 +46,9 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
   @Override
   public String text() {
     List<String> words = new ArrayList<>();
+    if (isSilent) {
+ words.add(SILENT);
+}
     if (loss != PowerLoss.UNFORCED) {
       words.add(loss.label());
     }
@@ -73,6 +81,10 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
 
   @Override
   public void start(FaultInjector injector) {
+    if (isSilent) {
+      injector.cutPowerSilently(nodes, loss, file);
+      return;
+    }
     if (file.isEmpty()) {
       injector.killAll(nodes);
     }
@@ -105,20 +117,20 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
       return "its power failed";
     }
 
-    /** A shape names the nodes, or what one of them loses. */
+    /** A shape names the nodes, or how the power of one node fails. */
     @Override
     public List<String> shapes() {
       return Stream.concat(
               super.shapes().stream(),
-              Stream.of(PowerLoss.SOME, PowerLoss.TORN, PowerLoss.YOUNG).map(PowerLoss::label))
+              Stream.of(PowerLoss.SOME.label(), PowerLoss.TORN.label(), PowerLoss.YOUNG.label(), SILENT))
           .toList();
     }
 
-    /** The last one changes what other faults do, so it has to be asked for by name. */
+    /** Two shapes must be named: {@code young} changes what other faults do, and {@code silent} would change the faults of recorded seeds. */
     @Override
     List<NemesisChoice.FaultShape> choose(String label, List<String> names) {
       return super.choose(label, names).stream()
-          .filter(shape -> !names.isEmpty() || !shape.name().equals(PowerLoss.YOUNG.label()))
+          .filter(shape -> !names.isEmpty() || !List.of(PowerLoss.YOUNG.label(), SILENT).contains(shape.name()))
           .toList();
     }
 
@@ -130,20 +142,22 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
     @Override
     Fault draw(
         NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
+      boolean isSilent = shape.name().equals(SILENT);
       PowerLoss loss =
-          super.shapes().contains(shape.name())
+          isSilent || super.shapes().contains(shape.name())
               ? PowerLoss.UNFORCED
               : NamedOption.of(PowerLoss.class, "power shape", shape.name());
       List<String> hit = FaultTargets.draw(shape, nodes, leaders, random);
-      return new PowerFault(shape.name(), hit, loss, "");
+      return new PowerFault(shape.name(), hit, loss, "", isSilent);
     }
 
     /** As {@code torn at *.log n1}. Only a node must be there. The words may have any order. */
     @Override
     Fault read(String verb, FaultWords words) {
       String file = words.file();
+      boolean isSilent = words.flag(SILENT);
       PowerLoss loss = words.option(PowerLoss.class).orElse(PowerLoss.UNFORCED);
-      return new PowerFault(FaultParser.SHAPE, words.nodes(), loss, file);
+      return new PowerFault(FaultParser.SHAPE, words.nodes(), loss, file, isSilent);
     }
   }
 }

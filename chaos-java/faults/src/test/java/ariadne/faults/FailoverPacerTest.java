@@ -244,6 +244,20 @@ final class FailoverPacerTest {
         .containsOnly("cut held n-n n-n", "power torn n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "power, power;power silent",
+    "power:one, power",
+    "power:silent, power silent",
+    "power:torn+silent, power torn;power silent torn"
+  })
+  void somePowerCutsAreSilentIfTheShapesAllowIt(String power, String expected) {
+    assertThat(new ModelCluster(pacer(1, "partition," + power, THREE, false), THREE, 1_500).faults())
+        .filteredOn(it -> it.kind() == FaultKind.POWER)
+        .extracting(it -> it.text().replaceAll(" n\\d", ""))
+        .containsOnly(expected.split(";"));
+  }
+
   @Test
   void withoutPartitionsAnotherFaultIsolates() {
     assertThat(new ModelCluster(pacer(1, "kill", THREE, false), THREE, 300).isolations())

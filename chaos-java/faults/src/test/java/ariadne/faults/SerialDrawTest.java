@@ -75,6 +75,7 @@ final class SerialDrawTest {
         .hasValue(
             FaultSchedule.FIRST_LINE + "\n1.000 pause n3 for 1.000\n2.000 kill n1 n2 for 1.000\n");
     assertThat(replaced.apply("2 kill n1 for 1")).isEmpty();
+    assertThat(replaced.apply("2 power silent n1 for 1")).isEmpty();
     assertThat(replaced.apply("2 power at log n1 for 1")).isEmpty();
   }
 }

@@ -491,8 +491,8 @@ final class NemesisRecorder implements NemesisListener {
         idleBecause.isEmpty()
             || fault.kind() == FaultKind.PARTITION
             || fault.kind() == FaultKind.LAG;
-    if (idleBecause.isEmpty() && fault.kind() == FaultKind.POWER) { // It was a kill in any case.
-      idleBecause = unusedDisks(fault);
+    if (idleBecause.isEmpty() && fault instanceof PowerFault power) { // It was a kill in any case.
+      idleBecause = unusedDisks(power);
     }
     occurred.add(
         new NemesisEvent(
@@ -509,7 +509,7 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** Why a power cut could lose nothing; empty if it could. */
-  private String unusedDisks(Fault power) {
+  private String unusedDisks(PowerFault power) {
     List<Optional<String>> reasons =
         lab instanceof FaultyDisks disks
             ? power.nodes().stream().map(disks::unusedDisk).toList()
@@ -519,7 +519,7 @@ final class NemesisRecorder implements NemesisListener {
     }
     String reason =
         FindingText.plain(
-            shortText(power) + " had no effect beyond a kill: " + reasons.getFirst().orElseThrow());
+            shortText(power) + " had no effect beyond a " + (power.isSilent() ? "silent kill: " : "kill: ") + reasons.getFirst().orElseThrow());
     eventListener.accept(reason);
     return reason;
   }

@@ -14,6 +14,7 @@ import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.lab.TrafficSource;
+import ariadne.chaos.network.BridgePorts;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
 import ariadne.chaos.network.ProxyNetwork;
@@ -32,6 +33,7 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -145,6 +147,7 @@ final class LocalLab
 
   @Override
   public void start(String node) {
+    network.bridge().ifPresent(bridge -> bridge.enable(node));
     process(node).start();
   }
 
@@ -159,6 +162,25 @@ final class LocalLab
           process(node).kill();
           return process(node).killedFor();
         });
+  }
+
+  @Override
+  public void cutPowerSilently(List<String> nodes, PowerLoss loss, String file) {
+    mechanism(FaultKind.POWER); // Only the lab with a bridge has disks that can fail.
+    BridgePorts bridge = network.bridge().orElseThrow();
+    if (file.isEmpty()) {
+      nodes.forEach(bridge::disable);
+      killAll(nodes);
+    }
+    together(nodes, node -> disks.cutPower(node, loss, file, () -> killSilently(node, bridge)));
+  }
+
+  /** Returns how long the node has been dead. */
+  private Duration killSilently(String node, BridgePorts bridge) {
+    bridge.disable(node);
+    process(node).kill();
+    bridge.forgetConnections(node);
+    return process(node).killedFor();
   }
 
   @Override
@@ -256,7 +278,8 @@ final class LocalLab
 
   @Override
   public boolean listens(String node) {
-    return process(node).listens();
+    // A connection to a node without power would wait for its timeout.
+    return network.bridge().filter(it -> it.isDisabled(node)).isEmpty() && process(node).listens();
   }
 
   @Override
@@ -281,6 +304,7 @@ final class LocalLab
 
   @Override
   public void replace(String node, int id) {
+    network.bridge().ifPresent(bridge -> bridge.enable(node));
     process(node).replace(id);
   }
 

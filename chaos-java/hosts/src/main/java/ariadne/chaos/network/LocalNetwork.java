@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The network between the nodes of one machine, and its faults. */
 public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetwork, ProxyNetwork {
@@ -101,6 +102,11 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
   default void intercept() {}
 
   TrafficGate gate();
+
+  /** Empty if this network cannot disconnect a whole node. */
+  default Optional<BridgePorts> bridge() {
+    return Optional.empty();
+  }
 
   /** Whether a node has used a link to another; see {@link TrafficSource#peerTraffic}. */
   boolean isUsed(long sinceNanos);

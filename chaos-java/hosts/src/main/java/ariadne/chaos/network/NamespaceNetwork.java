@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -133,6 +134,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   private final Map<String, NeighbourTable> neighbourTables = new LinkedHashMap<>();
   private final Map<String, PacketFilter> filters = new LinkedHashMap<>();
   private final PacketRelay relay = new PacketRelay();
+  private final BridgePorts bridge = new BridgePorts();
   private volatile boolean intercepted;
 
   /** Why nodes get no PID namespaces; empty if they do. */
@@ -164,7 +166,7 @@ public final class NamespaceNetwork implements LocalNetwork {
       SystemTool.run("ip", "addr", "add", SUBNET + "1/24", "dev", "ariadne0");
       SystemTool.run("ip", "addr", "add", LAB_HOST + "/24", "dev", "ariadne0");
       SystemTool.run("ip", "link", "set", "ariadne0", "up");
-      addresses.forEach(NamespaceNetwork::connect);
+      addresses.forEach(this::connect);
       for (DirectedLink link : Grudge.between(nodes, nodes).cuts()) {
         neighbourTables
             .get(link.from())
@@ -224,12 +226,12 @@ public final class NamespaceNetwork implements LocalNetwork {
         .toList();
   }
 
-  private static void connect(String node, String address) {
+  private void connect(String node, String address) {
     String bridgeEnd = "veth-" + node;
     SystemTool.run("ip", "netns", "add", node);
     SystemTool.run(
         "ip", "link", "add", bridgeEnd, "type", "veth", "peer", "name", "eth0", "netns", node);
-    SystemTool.run("ip", "link", "set", bridgeEnd, "master", "ariadne0", "up");
+    bridge.add(node);
     SystemTool.run("ip", "-n", node, "addr", "add", address + "/24", "dev", "eth0");
     SystemTool.run(
         "ip", "-n", node, "link", "set", "eth0", "address", RelayedFrame.nodeAddress(node), "up");
@@ -373,6 +375,11 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
+  public Optional<BridgePorts> bridge() {
+ return Optional.of(bridge);
+}
+
+  @Override
   public boolean isUsed(long sinceNanos) {
     return relay.hasReceived()
         || neighbourTables.values().stream()
@@ -448,6 +455,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   @Override
   public void close() {
     relay.close();
+    bridge.close();
     if (localhost != null) {
       localhost.close();
     }

@@ -16,6 +16,7 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.DiskTrouble;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
+import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -126,6 +127,12 @@ public class RecordingLab implements Lab, FaultWitness, FaultyDisks {
   public void kill(String node) {
     record("kill " + node);
     dead.add(node);
+  }
+
+  @Override
+  public void cutPowerSilently(List<String> victims, PowerLoss loss, String file) {
+    victims.forEach(node -> record("silence " + node));
+    dead.addAll(victims);
   }
 
   @Override

@@ -217,7 +217,7 @@ final class HuntScheduler {
     isAimedTurn = !isAimed;
     if (isAimed) {
       return new ClusterRecipe(
-          FaultPace.AIMED, draw.aimed(random), AIMED_ROUNDS, ClusterRole.REGULAR, regular);
+          FaultPace.AIMED, draw.varyPower(draw.aimed(random)), AIMED_ROUNDS, ClusterRole.REGULAR, regular);
     }
     Optional<CoverageRounds.FaultHalf> half = coverage.takeHalf();
     if (half.isPresent()) {
@@ -237,7 +237,7 @@ final class HuntScheduler {
     HuntDraw.Choice choice = draw.draw(random, record.causes(), missing, record.regularFaults());
     return new ClusterRecipe(
         FaultPace.DENSE,
-        choice.faults(),
+        draw.varyPower(choice.faults()),
         Math.min(ROUNDS, choice.maxRounds()),
         ClusterRole.REGULAR,
         regular);

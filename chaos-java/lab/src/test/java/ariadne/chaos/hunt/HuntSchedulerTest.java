@@ -199,4 +199,17 @@ final class HuntSchedulerTest {
 
     assertThat(scheduler.next(2, 565, List.of(), Path.of(""), 1).pace()).isEqualTo(next);
   }
+
+  @ParameterizedTest
+  @CsvSource({"power, power power:silent", "power:all, power:all"})
+  void somePowerCutsAreSilentUnlessShapesAreNamed(String asked, String expected) {
+    tookEffect("power");
+    HuntVariety variety = new HuntVariety(List.of(), true, true);
+    Hunt.HuntPlan plan = new Hunt.HuntPlan("mykv", Path.of(""), List.of(asked), "set", List.of("set"), 30, 1, 1, 1, 1, variety);
+    HuntScheduler scheduler = new HuntScheduler(plan, record, () -> 0);
+    assertThat(simulate(scheduler, 1, 1200, 1))
+        .filteredOn(it -> it.cluster().pace() == FaultPace.DENSE)
+        .flatMap(it -> it.cluster().faults())
+        .containsOnly(expected.split(" "));
+  }
 }

@@ -160,6 +160,11 @@ final class LabFaults implements FaultInjector {
   }
 
   @Override
+  public void cutPowerSilently(List<String> victims, PowerLoss loss, String file) {
+    throw unable("power silent");
+  }
+
+  @Override
   public void restorePower(String node) {}
 
   @Override
