@@ -4,7 +4,6 @@ import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.faults.FaultKind;
 import ariadne.faults.Grudge;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +23,7 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
     Grudge links = event.fault().links();
     if (!event.notReal().isEmpty()
         || links.cuts().isEmpty()
-        || traffic.usesLinks() && !isBypassed(links)) {
+        || traffic.usesLinks() && !isBypassed()) {
       return event;
     }
     String reason =
@@ -37,7 +36,7 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
         event.startNanos(),
         event.endNanos(),
         event.fault().kind().label()
-            + (traffic.usesLinks() ? " leaked: " : " had no effect: ")
+            + (traffic.usesLinks() ? " may have leaked: " : " had no effect: ")
             + reason,
         event.cause());
   }
@@ -48,21 +47,19 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
         || traffic.usesLinks() && !judged.fault().links().cuts().isEmpty();
   }
 
-  /** Whether nodes could still reach each other on these links while the lab cut them. */
-  public boolean isBypassed(Grudge links) {
-    return traffic.usesLinks()
-        ? !Collections.disjoint(links.cuts(), traffic.directLinks())
-        : !traffic.isSilent();
+  /**
+   * Whether nodes may have reached each other while the lab cut their links. The lab sees only a
+   * sample of the direct connections, so one of them puts every link in doubt.
+   */
+  public boolean isBypassed() {
+    return traffic.usesLinks() ? !traffic.directLinks().isEmpty() : !traffic.isSilent();
   }
 
-  /** Why the test cannot pass: traffic bypassed its partitions, and none had an effect. */
+  /** Why the test cannot pass: traffic bypassed its partitions. */
   public Optional<String> leakingCuts(List<NemesisEvent> judged) {
-    List<NemesisEvent> cuts =
-        judged.stream().filter(it -> it.fault().kind() == FaultKind.PARTITION).toList();
-    return cuts.stream().noneMatch(it -> it.notReal().isEmpty())
-            && cuts.stream().anyMatch(it -> isBypassed(it.fault().links()))
+    return isBypassed() && judged.stream().anyMatch(it -> it.fault().kind() == FaultKind.PARTITION)
         ? Optional.of(
-            (traffic.usesLinks() ? "every partition leaked" : "the partitions had no effect")
+            (traffic.usesLinks() ? "every partition may have leaked" : "the partitions had no effect")
                 + ", because "
                 + bypass())
         : Optional.empty();
@@ -78,7 +75,7 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
     if (!traffic.usesLinks() || !traffic.directLinks().isEmpty()) {
       return Optional.of(bypass());
     }
-    return udpPort()
+    return sidePort("UDP")
         .map(
             it ->
                 it.node()
@@ -87,8 +84,8 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
                     + ", which no proxy cuts; if the nodes talk by UDP, use --lab namespaces");
   }
 
-  private Optional<PeerTraffic.SidePort> udpPort() {
-    return traffic.sidePorts().stream().filter(it -> it.protocol().equals("UDP")).findFirst();
+  private Optional<PeerTraffic.SidePort> sidePort(String protocol) {
+    return traffic.sidePorts().stream().filter(it -> it.protocol().equals(protocol)).findFirst();
   }
 
   private String bypass() {
@@ -98,7 +95,7 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
             .map(link -> link.from() + " and " + link.to() + " connected directly")
             .orElseGet(
                 () -> {
-                  PeerTraffic.SidePort port = udpPort().orElse(traffic.sidePorts().getFirst());
+                  PeerTraffic.SidePort port = sidePort("UDP").filter(it -> !traffic.isUdpIdle()).or(() -> sidePort("TCP")).orElseThrow();
                   return "none used them, and "
                       + port.node()
                       + " used "

@@ -56,7 +56,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -218,8 +217,7 @@ final class TestRunner {
     JvmExit.blockIfBegun(); // Nodes that the exit has killed must not get a verdict.
     recorder.requireReadableAnswers();
     List<NemesisEvent> faults = nemesis.occurred().stream().map(links::judged).toList();
-    Map<InjectedFault, Grudge> cutLinks = new HashMap<>(nemesis.cutLinks());
-    cutLinks.values().removeIf(links::isBypassed);
+    Map<InjectedFault, Grudge> cutLinks = links.isBypassed() ? Map.of() : nemesis.cutLinks();
 
     Exercise exercise = exercise(ops, faults, runs, workedNanos);
     TestRecord test =

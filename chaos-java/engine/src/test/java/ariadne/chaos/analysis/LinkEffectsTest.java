@@ -25,24 +25,26 @@ final class LinkEffectsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, '', false, 2, false",
-    "true, '', true, 2, false",
-    "true, n2-n3, false, 2, false",
-    "true, n1-n2, false, 1, false",
-    "true, n1 / n2 n3, false, 0, true",
-    "false, '', false, 0, false",
-    "false, '', true, 0, true",
-    "false, n2-n3, false, 0, true"
+    "true, '', '', false, 2, false",
+    "true, '', UDP, false, 2, false",
+    "true, '', UDP, true, 2, false",
+    "true, n2-n3, '', false, 0, true",
+    "true, n1 / n2 n3, '', false, 0, true",
+    "false, '', '', false, 0, false",
+    "false, '', UDP, false, 0, true",
+    "false, '', UDP, true, 0, false",
+    "false, '', TCP, true, 0, true",
+    "false, n2-n3, UDP, true, 0, true"
   })
-  void onlyABypassOfAllCutsMakesATestUnknown(
-      boolean usesProxies, String direct, boolean hasUdp, int counted, boolean isUnknown) {
+  void aBypassMakesATestUnknownButAnIdlePortDoesNot(
+      boolean usesProxies, String direct, String sidePort, boolean isUdpIdle, int counted, boolean isUnknown) {
     Grudge links = Grudge.parse(direct.isEmpty() ? List.of() : List.of(direct.split(" ")));
     LinkEffects effects =
         new LinkEffects(
             new PeerTraffic(
                 usesProxies,
                 links.cuts(),
-                hasUdp ? List.of(new PeerTraffic.SidePort("n1", "UDP", 9)) : List.of(),
+                sidePort.isEmpty() ? List.of() : List.of(new PeerTraffic.SidePort("n1", sidePort, 9)), isUdpIdle,
                 0),
             true);
     List<NemesisEvent> judged = Stream.of(cut("n1-n2"), cut("n1-n3")).map(effects::judged).toList();
@@ -51,6 +53,6 @@ final class LinkEffectsTest {
     assertThat(effects.leakingCuts(judged).isPresent()).isEqualTo(isUnknown);
     assertThat(effects.leakingCuts(List.of())).isEmpty();
     assertThat(judged).extracting(effects::mayHaveHindered).containsOnly(usesProxies);
-    assertThat(effects.remark().isEmpty()).isEqualTo(usesProxies && direct.isEmpty() && !hasUdp);
+    assertThat(effects.remark().isEmpty()).isEqualTo(usesProxies && direct.isEmpty() && sidePort.isEmpty());
   }
 }

@@ -10,21 +10,23 @@ import java.util.Set;
  * @param usesLinks whether any of it used the links that the lab can cut
  * @param directLinks between nodes that connected to each other past the proxies
  * @param sidePorts the other ports that the nodes used, and that no proxy covers
+ * @param isUdpIdle whether too few datagrams arrived for the UDP ports to be in use
  * @param droppedPackets that the lab's relay lost on links that were not cut
  */
 public record PeerTraffic(
     boolean usesLinks,
     Set<DirectedLink> directLinks,
     List<SidePort> sidePorts,
+boolean isUdpIdle,
     long droppedPackets) {
   /** The assumption for a lab that does not observe traffic. */
-  public static final PeerTraffic UNOBSERVED = new PeerTraffic(true, Set.of(), List.of(), 0);
+  public static final PeerTraffic UNOBSERVED = new PeerTraffic(true, Set.of(), List.of(), false, 0);
 
   /** A port of a node; the protocol is TCP or UDP. */
   public record SidePort(String node, String protocol, int port) {}
 
   /** Whether there is no sign that the nodes talk to each other at all. */
   public boolean isSilent() {
-    return !usesLinks && directLinks.isEmpty() && sidePorts.isEmpty();
+    return !usesLinks && directLinks.isEmpty() && sidePorts.stream().allMatch(it -> isUdpIdle && it.protocol().equals("UDP"));
   }
 }

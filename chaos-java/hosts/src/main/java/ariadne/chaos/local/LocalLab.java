@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -50,9 +49,6 @@ import java.util.stream.Stream;
 /** Runs the nodes as processes of this machine, on one of two networks. */
 final class LocalLab
     implements Lab, FaultWitness, FaultyDisks, ClientBreaker, TrafficSource, SetupAdvisor {
-
-  /** How long to watch for brief connections between nodes while the proxies are idle. */
-  private static final long BYPASS_WATCH_MILLIS = 300;
 
   private final LabSettings settings;
   private final LocalNetwork network;
@@ -332,12 +328,14 @@ final class LocalLab
   public void cut(String from, String to) {
     requireLink(from, to);
     network.cut(from, to);
+watchBypasses();
   }
 
   @Override
   public void hold(String from, String to) {
     requireLink(from, to);
     network.hold(from, to);
+watchBypasses();
   }
 
   @Override
@@ -372,6 +370,9 @@ final class LocalLab
     requireLink(from, to, FaultKind.DELAY, millis);
 
     network.setDelay(from, to, millis);
+if (millis > 0) {
+watchBypasses();
+}
   }
 
   @Override
@@ -406,22 +407,25 @@ final class LocalLab
    * The links on which nodes are connected to each other's own addresses, where no proxy can cut.
    */
   private Set<DirectedLink> directLinks() {
-    if (!(network instanceof ProxyNetwork)) {
-      return Set.of();
+    return network instanceof ProxyNetwork ? bypasses.sample() : Set.of();
+  }
+
+  private void watchBypasses() {
+    if (network instanceof ProxyNetwork) {
+      bypasses.watch();
     }
-    boolean areProxiesIdle = !network.isUsed(System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
-    return bypasses.sample(areProxiesIdle ? BYPASS_WATCH_MILLIS : 0);
   }
 
   @Override
   public PeerTraffic peerTraffic(long sinceNanos) {
     if (network instanceof ProxyNetwork) {
-      bypasses.sample(0);
+      bypasses.sample();
     }
     return new PeerTraffic(
         network.isUsed(sinceNanos),
         bypasses.directLinks(),
         bypasses.sidePorts(),
+bypasses.isUdpIdle(),
         network.takeDroppedPackets());
   }
 
@@ -511,6 +515,7 @@ final class LocalLab
     if (!closed.compareAndSet(false, true)) {
       return;
     }
+    bypasses.close();
     List<Runnable> steps = new ArrayList<>();
     if (mechanisms != null) { // Else the constructor failed.
       steps.add(mechanisms::endAll);
