@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class NemesisRunnerTest {
@@ -515,5 +517,23 @@ class NemesisRunnerTest {
 
     assertThat(lab.calls).filteredOn(it -> it.startsWith("silence")).hasSize(1);
     assertThat(NemesisChoice.parse("power").getFirst().shapes()).extracting(NemesisChoice.FaultShape::name).doesNotContain("silent");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pause, true, ''", "kill, true, ''", "pause, false, pause:minority"})
+  void allActiveFaultsOfAKindCountTowardsItsLimit(String kind, boolean spares, String choices) {
+    String lines = "\n1 X n1 for 3\n2 X n2 for 9\n3 X n3 for 9\n5 X n4 for 1".replace("X", kind);
+    NemesisRunner runner =
+        new NemesisRunner(
+            lab,
+            FaultSchedule.parse(FaultSchedule.FIRST_LINE + lines, 60_000),
+            new FaultLimits(5, spares, NemesisChoice.parse(choices)),
+            List::of,
+            listener,
+            new FakeClock());
+    runner.start();
+    runner.await();
+
+    assertThat(started).flatMap(it -> it.fault().nodes()).containsExactly("n1", "n2", "n4");
   }
 }
