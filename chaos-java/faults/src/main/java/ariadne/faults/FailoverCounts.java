@@ -21,7 +21,9 @@ public record FailoverCounts(
     int failovers,
     long longestMillis,
     long typicalMillis,
-    long hungMillis, int stalls, long blockedMillis) {
+    long hungMillis,
+    int stalls,
+    long blockedMillis) {
   /** The counts of a test at another pace. */
   public static final FailoverCounts NONE = new FailoverCounts(0, 0, 0, 0, 0, 0, 0, 0, 0);
 

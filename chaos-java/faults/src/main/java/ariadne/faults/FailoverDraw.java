@@ -359,7 +359,11 @@ public final class FailoverDraw {
 
   /** Only a test that names nothing but kinds of loss, as {@code power:torn}, gets those. */
   private PowerLoss powerLoss() {
-    List<String> names = shapes.get(FaultKind.POWER).stream().map(FaultShape::name).filter(it -> !it.equals(PowerFault.SILENT)).toList();
+    List<String> names =
+        shapes.get(FaultKind.POWER).stream()
+            .map(FaultShape::name)
+            .filter(it -> !it.equals(PowerFault.SILENT))
+            .toList();
     return !names.isEmpty() && NamedOption.labels(PowerLoss.class).containsAll(names)
         ? NamedOption.of(PowerLoss.class, "power shape", oneOf(names))
         : PowerLoss.UNFORCED;

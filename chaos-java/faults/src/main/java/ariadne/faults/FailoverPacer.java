@@ -134,6 +134,7 @@ public final class FailoverPacer {
 
   /** The shortest stall in this step, by the writes before it. */
   private long unusualMillis;
+
   private long lastWriteMillis;
   private boolean hasStalled;
 
@@ -413,7 +414,9 @@ public final class FailoverPacer {
         Math.max(longestMillis, currentMillis),
         failoverSamples.isEmpty() ? 0 : failoverMillis(),
         // A database that cannot fail over has to wait for its isolated node.
- Math.max(hungMillis, failovers.count() > 0 ? blockedMillis : 0), stalls, blockedMillis);
+        Math.max(hungMillis, failovers.count() > 0 ? blockedMillis : 0),
+        stalls,
+        blockedMillis);
   }
 
   /** Whether the next message may make a step due. */

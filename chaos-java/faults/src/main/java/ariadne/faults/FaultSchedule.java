@@ -105,14 +105,18 @@ public record FaultSchedule(
 
   /**
    * The same schedule with a kill in place of each power cut. Empty if it has no power cut, or one
-   * that waits for an event or a write. A silent cut is not replaced either, because a kill differs from it in more than the data that it loses.
+   * that waits for an event or a write. A silent cut is not replaced either, because a kill differs
+   * from it in more than the data that it loses.
    */
   public Optional<FaultSchedule> withKillsForPowerCuts(List<String> nodes) {
     List<ScheduledFault> replaced = new ArrayList<>();
     for (ScheduledFault fault : faults) {
       if (fault.kind() != FaultKind.POWER) {
         replaced.add(fault);
-      } else if (fault instanceof WrittenFault written && fault.resolve(nodes, List.of()) instanceof PowerFault power && !power.waitsForAWrite() && !power.isSilent()) {
+      } else if (fault instanceof WrittenFault written
+          && fault.resolve(nodes, List.of()) instanceof PowerFault power
+          && !power.waitsForAWrite()
+          && !power.isSilent()) {
         Fault kill = new KillFault("", power.nodes());
         replaced.add(
             new WrittenFault(

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  *     fails at once
  * @param isSilent whether the nodes vanish from the network, instead of closing their connections
  */
-public record PowerFault(String shape, List<String> nodes, PowerLoss loss, String file, boolean isSilent)
+public record PowerFault(
+    String shape, List<String> nodes, PowerLoss loss, String file, boolean isSilent)
     implements Fault {
   /** The words before a pattern in a schedule file. */
   static final String AT = "at";
@@ -47,8 +48,8 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
   public String text() {
     List<String> words = new ArrayList<>();
     if (isSilent) {
- words.add(SILENT);
-}
+      words.add(SILENT);
+    }
     if (loss != PowerLoss.UNFORCED) {
       words.add(loss.label());
     }
@@ -122,15 +123,22 @@ public record PowerFault(String shape, List<String> nodes, PowerLoss loss, Strin
     public List<String> shapes() {
       return Stream.concat(
               super.shapes().stream(),
-              Stream.of(PowerLoss.SOME.label(), PowerLoss.TORN.label(), PowerLoss.YOUNG.label(), SILENT))
+              Stream.of(
+                  PowerLoss.SOME.label(), PowerLoss.TORN.label(), PowerLoss.YOUNG.label(), SILENT))
           .toList();
     }
 
-    /** Two shapes must be named: {@code young} changes what other faults do, and {@code silent} would change the faults of recorded seeds. */
+    /**
+     * Two shapes must be named: {@code young} changes what other faults do, and {@code silent}
+     * would change the faults of recorded seeds.
+     */
     @Override
     List<NemesisChoice.FaultShape> choose(String label, List<String> names) {
       return super.choose(label, names).stream()
-          .filter(shape -> !names.isEmpty() || !List.of(PowerLoss.YOUNG.label(), SILENT).contains(shape.name()))
+          .filter(
+              shape ->
+                  !names.isEmpty()
+                      || !List.of(PowerLoss.YOUNG.label(), SILENT).contains(shape.name()))
           .toList();
     }
 

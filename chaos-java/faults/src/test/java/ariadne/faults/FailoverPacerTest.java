@@ -221,7 +221,8 @@ final class FailoverPacerTest {
     assertThat(pacer.counts(4_000)).isEqualTo(new FailoverCounts(1, 0, 0, 0, 1_990, 0, 0, 0, 0));
 
     pacer.onWrite(other, 4_000, 4_010);
-    assertThat(pacer.counts(4_010)).isEqualTo(new FailoverCounts(1, 1, 2_000, 0, 2_000, 2_000, 0, 1, 0));
+    assertThat(pacer.counts(4_010))
+        .isEqualTo(new FailoverCounts(1, 1, 2_000, 0, 2_000, 2_000, 0, 1, 0));
     assertThat(pacer.poll(9_010).orElseThrow().minority()).doesNotContain(isolated);
   }
 
@@ -252,7 +253,8 @@ final class FailoverPacerTest {
     "power:torn+silent, power torn;power silent torn"
   })
   void somePowerCutsAreSilentIfTheShapesAllowIt(String power, String expected) {
-    assertThat(new ModelCluster(pacer(1, "partition," + power, THREE, false), THREE, 1_500).faults())
+    assertThat(
+            new ModelCluster(pacer(1, "partition," + power, THREE, false), THREE, 1_500).faults())
         .filteredOn(it -> it.kind() == FaultKind.POWER)
         .extracting(it -> it.text().replaceAll(" n\\d", ""))
         .containsOnly(expected.split(";"));
@@ -443,7 +445,8 @@ final class FailoverPacerTest {
   })
   void theLongestCutDependsOnlyOnTheTimeLimit(String faults, long millis, long longest) {
     FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse(faults));
-    FailoverPacer pacer = new FailoverPacer(1, limits, FaultTiming.STANDARD, THREE, millis, (from, to) -> 0);
+    FailoverPacer pacer =
+        new FailoverPacer(1, limits, FaultTiming.STANDARD, THREE, millis, (from, to) -> 0);
     assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3")).contains(longest);
     assertThat(pacer.counts(millis).longestMillis()).isEqualTo(longest);
   }

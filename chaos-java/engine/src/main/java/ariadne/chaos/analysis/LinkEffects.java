@@ -59,7 +59,9 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
   public Optional<String> leakingCuts(List<NemesisEvent> judged) {
     return isBypassed() && judged.stream().anyMatch(it -> it.fault().kind() == FaultKind.PARTITION)
         ? Optional.of(
-            (traffic.usesLinks() ? "every partition may have leaked" : "the partitions had no effect")
+            (traffic.usesLinks()
+                    ? "every partition may have leaked"
+                    : "the partitions had no effect")
                 + ", because "
                 + bypass())
         : Optional.empty();
@@ -95,7 +97,11 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
             .map(link -> link.from() + " and " + link.to() + " connected directly")
             .orElseGet(
                 () -> {
-                  PeerTraffic.SidePort port = sidePort("UDP").filter(it -> !traffic.isUdpIdle()).or(() -> sidePort("TCP")).orElseThrow();
+                  PeerTraffic.SidePort port =
+                      sidePort("UDP")
+                          .filter(it -> !traffic.isUdpIdle())
+                          .or(() -> sidePort("TCP"))
+                          .orElseThrow();
                   return "none used them, and "
                       + port.node()
                       + " used "

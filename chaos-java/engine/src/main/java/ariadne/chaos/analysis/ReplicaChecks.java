@@ -17,7 +17,8 @@ public record ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy
    *
    * @param planned the number of changes of the quorum
    * @param completed the changes after which a write and all reads succeeded
-   * @param soleCurrent the nodes that alone had the latest write when such a quorum formed. They need not have led, so this is not coverage
+   * @param soleCurrent the nodes that alone had the latest write when such a quorum formed. They
+   *     need not have led, so this is not coverage
    * @param leaders that redirects or the target named during those reads; empty if nothing did
    */
   public record RotationResult(

@@ -102,8 +102,12 @@ record FaultSummary(JudgedTest result) {
     String time = seconds(counts.typicalMillis() * 1_000_000);
     String advice =
         counts.failovers() > 0
-            ? "a failover took about " + time + "; with shorter election timeouts, the same test gets more of them"
-            : "writes stalled for about " + time + "; if the database elects a leader, shorter timeouts make the test stronger";
+            ? "a failover took about "
+                + time
+                + "; with shorter election timeouts, the same test gets more of them"
+            : "writes stalled for about "
+                + time
+                + "; if the database elects a leader, shorter timeouts make the test stronger";
     return Optional.of(advice + " (see docs/raft-libraries.md)");
   }
 

@@ -54,10 +54,7 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
   /** The nodes whose copies may never have answered. */
   List<String> unchecked() {
     List<String> rotated =
-        checks
-            .rotation()
-            .map(ReplicaChecks.RotationResult::leaders)
-            .orElse(List.of());
+        checks.rotation().map(ReplicaChecks.RotationResult::leaders).orElse(List.of());
     return nodes.stream()
         .filter(it -> !rotated.contains(it) && !inState(CopyState.EQUAL).contains(it))
         .toList();

@@ -46,7 +46,9 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
         gaps.add(fault.getValue());
       }
     }
-    if (injected.contains(FaultKind.PARTITION) && result.recorded().links().hasProxies() && !plan.isOwnDatabase()) {
+    if (injected.contains(FaultKind.PARTITION)
+        && result.recorded().links().hasProxies()
+        && !plan.isOwnDatabase()) {
       gaps.add("cuts of any traffic outside LAB_PEERS (they need --lab namespaces)");
     }
     if (result.recorded().faults().stream().allMatch(it -> it.diskErrors().isEmpty())) {

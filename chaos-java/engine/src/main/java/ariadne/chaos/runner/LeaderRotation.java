@@ -147,7 +147,8 @@ final class LeaderRotation {
   }
 
   /** Returns whether every key was read in time, and collects the nodes that answered. */
-  private boolean readAll(List<String> quorum, String first, Set<String> responders) throws InterruptedException {
+  private boolean readAll(List<String> quorum, String first, Set<String> responders)
+      throws InterruptedException {
     Deque<Op> unread = new ArrayDeque<>(reads.workload().finalReads(0, clock.getAsLong()));
     int asked = quorum.indexOf(first);
     while (!unread.isEmpty() && hasTime()) {
@@ -163,7 +164,8 @@ final class LeaderRotation {
   }
 
   /** Returns the node of the quorum that answered the operation, and pauses if none did. */
-  private Optional<String> perform(String node, Op op, List<String> quorum) throws InterruptedException {
+  private Optional<String> perform(String node, Op op, List<String> quorum)
+      throws InterruptedException {
     Op done = workers.get(node).performLate(op);
     String responder = Objects.toString(done.responder(), node);
     if (done.type() == OpType.OK && quorum.contains(responder)) {
@@ -177,7 +179,8 @@ final class LeaderRotation {
    * A redirect names the leader if that node answered for all keys; otherwise it may only own a
    * shard. A forwarded read looks like any other.
    */
-  private void noteRedirects(List<String> quorum, Set<String> responders) throws InterruptedException {
+  private void noteRedirects(List<String> quorum, Set<String> responders)
+      throws InterruptedException {
     Op read = reads.workload().finalReads(0, clock.getAsLong()).getFirst();
     for (String node : quorum) {
       if (!hasTime()) {
@@ -185,7 +188,9 @@ final class LeaderRotation {
       }
       Op done = workers.get(node).performLate(read);
       String responder = Objects.toString(done.responder(), node);
-      if (done.type() == OpType.OK && !responder.equals(node) && responders.equals(Set.of(responder))) {
+      if (done.type() == OpType.OK
+          && !responder.equals(node)
+          && responders.equals(Set.of(responder))) {
         leaders.add(responder);
       }
     }

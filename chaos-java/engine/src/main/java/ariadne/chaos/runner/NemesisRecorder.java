@@ -519,7 +519,10 @@ final class NemesisRecorder implements NemesisListener {
     }
     String reason =
         FindingText.plain(
-            shortText(power) + " had no effect beyond a " + (power.isSilent() ? "silent kill: " : "kill: ") + reasons.getFirst().orElseThrow());
+            shortText(power)
+                + " had no effect beyond a "
+                + (power.isSilent() ? "silent kill: " : "kill: ")
+                + reasons.getFirst().orElseThrow());
     eventListener.accept(reason);
     return reason;
   }

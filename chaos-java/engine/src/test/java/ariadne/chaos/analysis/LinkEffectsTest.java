@@ -37,14 +37,22 @@ final class LinkEffectsTest {
     "false, n2-n3, UDP, true, 0, true"
   })
   void aBypassMakesATestUnknownButAnIdlePortDoesNot(
-      boolean usesProxies, String direct, String sidePort, boolean isUdpIdle, int counted, boolean isUnknown) {
+      boolean usesProxies,
+      String direct,
+      String sidePort,
+      boolean isUdpIdle,
+      int counted,
+      boolean isUnknown) {
     Grudge links = Grudge.parse(direct.isEmpty() ? List.of() : List.of(direct.split(" ")));
     LinkEffects effects =
         new LinkEffects(
             new PeerTraffic(
                 usesProxies,
                 links.cuts(),
-                sidePort.isEmpty() ? List.of() : List.of(new PeerTraffic.SidePort("n1", sidePort, 9)), isUdpIdle,
+                sidePort.isEmpty()
+                    ? List.of()
+                    : List.of(new PeerTraffic.SidePort("n1", sidePort, 9)),
+                isUdpIdle,
                 0),
             true);
     List<NemesisEvent> judged = Stream.of(cut("n1-n2"), cut("n1-n3")).map(effects::judged).toList();
@@ -53,6 +61,7 @@ final class LinkEffectsTest {
     assertThat(effects.leakingCuts(judged).isPresent()).isEqualTo(isUnknown);
     assertThat(effects.leakingCuts(List.of())).isEmpty();
     assertThat(judged).extracting(effects::mayHaveHindered).containsOnly(usesProxies);
-    assertThat(effects.remark().isEmpty()).isEqualTo(usesProxies && direct.isEmpty() && sidePort.isEmpty());
+    assertThat(effects.remark().isEmpty())
+        .isEqualTo(usesProxies && direct.isEmpty() && sidePort.isEmpty());
   }
 }

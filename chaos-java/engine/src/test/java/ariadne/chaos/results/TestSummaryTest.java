@@ -91,9 +91,11 @@ final class TestSummaryTest {
   @Test
   void recoveriesAndSkippedFaultsAreCounted() {
     TestFixture run =
-        TestFixture.valid().withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000, 900, 0, 0, 0), 4);
+        TestFixture.valid()
+            .withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000, 900, 0, 0, 0), 4);
     assertThat(printed(run))
-        .containsIgnoringWhitespaces("5 seen in 9 isolations of a minority, the longest for 2.0 s (slowest recovery: 1.2 s)");
+        .containsIgnoringWhitespaces(
+            "5 seen in 9 isolations of a minority, the longest for 2.0 s (slowest recovery: 1.2 s)");
     assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
   }
 
@@ -119,7 +121,8 @@ final class TestSummaryTest {
   void slowFailoversAndAHungClusterGetDifferentAdvice() {
     TestFixture run = TestFixture.valid();
     assertThat(
-            printedAtFailoverPace(run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 999, 0, 0, 0), 0)))
+            printedAtFailoverPace(
+                run.withFailovers(new FailoverCounts(9, 7, 0, 5, 0, 999, 0, 0, 0), 0)))
         .doesNotContain("shorter", "hung")
         .containsIgnoringWhitespaces("a longer --time-limit");
     assertThat(
@@ -137,7 +140,10 @@ final class TestSummaryTest {
   void stallsAreNeitherFailoversNorCoverage() {
     var counts = new FailoverCounts(9, 7, 1_200, 0, 20_000, 1_100, 0, 2, 20_000);
     var rotation = new ReplicaChecks.RotationResult(3, 3, TestFixture.NODES, List.of(), 5_000);
-    TestFixture run = TestFixture.valid().withFailovers(counts, 0).withReplicas(new ReplicaChecks(Optional.of(rotation), List.of()));
+    TestFixture run =
+        TestFixture.valid()
+            .withFailovers(counts, 0)
+            .withReplicas(new ReplicaChecks(Optional.of(rotation), List.of()));
     assertThat(printedAtFailoverPace(run).replaceAll("\\s+", " "))
         .contains(
             "none seen in 9 isolations of a minority, the longest for 20.0 s",

@@ -47,17 +47,31 @@ final class LeaderRotationTest {
   private volatile String behaviour = "forwards";
 
   @ParameterizedTest
-  @CsvSource({"redirects, 3, n1 n2", "forwards, 3, ''", "has shards, 3, ''", "reads only one key, 0, ''"})
-  void onlyALeaderThatAnsweredForAllKeysCounts(String store, int completed, String leaders) throws Exception {
+  @CsvSource({
+    "redirects, 3, n1 n2",
+    "forwards, 3, ''",
+    "has shards, 3, ''",
+    "reads only one key, 0, ''"
+  })
+  void onlyALeaderThatAnsweredForAllKeysCounts(String store, int completed, String leaders)
+      throws Exception {
     FinalReads reads = startedCluster();
     behaviour = store;
-    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("kill"));
+    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("pause"));
     CommandedIsolation isolation = new CommandedIsolation();
-    NemesisRunner runner = new NemesisRunner(lab, new FaultSchedule(List.of()), limits, List::of, new NemesisListener() {}, NemesisClock.system());
+    NemesisRunner runner =
+        new NemesisRunner(
+            lab,
+            new FaultSchedule(List.of()),
+            limits,
+            List::of,
+            new NemesisListener() {},
+            NemesisClock.system());
     runner.add(isolation);
     runner.start();
     try {
-      ReplicaChecks.RotationResult result = new LeaderRotation(reads, lab.nodes()).run(limits, isolation);
+      ReplicaChecks.RotationResult result =
+          new LeaderRotation(reads, lab.nodes()).run(limits, isolation);
 
       assertThat(result.completed()).isEqualTo(completed);
       assertThat(String.join(" ", result.leaders())).isEqualTo(leaders);
@@ -67,13 +81,33 @@ final class LeaderRotationTest {
   }
 
   private FinalReads startedCluster() throws Exception {
-    TestedProgram program = TestedProgram.of("memory", site -> new MemoryClient(site.node()), 60_000, FaultTiming.STANDARD);
+    TestedProgram program =
+        TestedProgram.of(
+            "memory", site -> new MemoryClient(site.node()), 60_000, FaultTiming.STANDARD);
     TestSpec plan =
-        new TestSpec("register", 3, 1, 300, 30, List.of(), false, "", 42,
-            new TestSpec.TestHosts("auto", null, false), new ExternalTarget(program, Contract.NONE), List.of(), Path.of("store"),
-            IsolationLevel.STRICT_SERIALIZABLE, TestSpec.DEFAULT_START_SECONDS, 1, FaultPace.FAILOVER);
-    TestOutput output = TestOutput.plain(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
-    ServingCluster serving = new ServingCluster(plan, lab, new AnyCluster(lab, program, 3, event -> {}), output);
+        new TestSpec(
+            "register",
+            3,
+            1,
+            300,
+            30,
+            List.of(),
+            false,
+            "",
+            42,
+            new TestSpec.TestHosts("auto", null, false),
+            new ExternalTarget(program, Contract.NONE),
+            List.of(),
+            Path.of("store"),
+            IsolationLevel.STRICT_SERIALIZABLE,
+            TestSpec.DEFAULT_START_SECONDS,
+            1,
+            FaultPace.FAILOVER);
+    TestOutput output =
+        TestOutput.plain(
+            new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
+    ServingCluster serving =
+        new ServingCluster(plan, lab, new AnyCluster(lab, program, 3, event -> {}), output);
     serving.start(clock);
     Workload workload = Workloads.named("register", plan.concurrency());
     return new FinalReads(plan, serving, 0, workload, new HistoryRecorder(clock), clock, output);
@@ -93,7 +127,9 @@ final class LeaderRotationTest {
       if (behaviour.equals("reads only one key")) {
         readKeys.add(key);
       }
-      return readKeys.size() > 1 ? new Reply(ReplyStatus.FAILED, null, "unreadable") : new Reply(ReplyStatus.OK, data.get(key), "");
+      return readKeys.size() > 1
+          ? new Reply(ReplyStatus.FAILED, null, "unreadable")
+          : new Reply(ReplyStatus.OK, data.get(key), "");
     }
 
     @Override
@@ -114,7 +150,7 @@ final class LeaderRotationTest {
 
     @Override
     public String responder() {
-      List<String> running = lab.nodes().stream().filter(lab::isRunning).toList();
+      List<String> running = lab.nodes().stream().filter(it -> !lab.isPaused(it)).toList();
       return switch (behaviour) {
         case "forwards" -> node;
         case "has shards" -> running.get(Math.floorMod(lastKey.hashCode(), running.size()));

@@ -132,7 +132,8 @@ public interface Lab extends FaultInjector, AutoCloseable {
 
   @Override
   default void cutPowerSilently(List<String> nodes, PowerLoss loss, String file) {
-    throw new BadInput("the lab \"" + name() + "\" cannot do power:silent: it needs --lab namespaces");
+    throw new BadInput(
+        "the lab \"" + name() + "\" cannot do power:silent: it needs --lab namespaces");
   }
 
   @Override

@@ -17,7 +17,7 @@ public record PeerTraffic(
     boolean usesLinks,
     Set<DirectedLink> directLinks,
     List<SidePort> sidePorts,
-boolean isUdpIdle,
+    boolean isUdpIdle,
     long droppedPackets) {
   /** The assumption for a lab that does not observe traffic. */
   public static final PeerTraffic UNOBSERVED = new PeerTraffic(true, Set.of(), List.of(), false, 0);
@@ -27,6 +27,8 @@ boolean isUdpIdle,
 
   /** Whether there is no sign that the nodes talk to each other at all. */
   public boolean isSilent() {
-    return !usesLinks && directLinks.isEmpty() && sidePorts.stream().allMatch(it -> isUdpIdle && it.protocol().equals("UDP"));
+    return !usesLinks
+        && directLinks.isEmpty()
+        && sidePorts.stream().allMatch(it -> isUdpIdle && it.protocol().equals("UDP"));
   }
 }

@@ -24,7 +24,9 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Finds traffic between nodes that bypasses the proxies, in Linux's lists of sockets. Connections may be brief, so it keeps sampling from the first fault of a link on, and remembers what it has seen. It cannot prove that there is no such traffic. Thread-safe.
+ * Finds traffic between nodes that bypasses the proxies, in Linux's lists of sockets. Connections
+ * may be brief, so it keeps sampling from the first fault of a link on, and remembers what it has
+ * seen. It cannot prove that there is no such traffic. Thread-safe.
  */
 final class BypassWatch implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(BypassWatch.class);
@@ -67,7 +69,8 @@ final class BypassWatch implements AutoCloseable {
   }
 
   private static long receivedDatagrams() {
-    String counters = KernelFiles.read(Path.of("/proc/net/snmp")) + KernelFiles.read(Path.of("/proc/net/snmp6"));
+    String counters =
+        KernelFiles.read(Path.of("/proc/net/snmp")) + KernelFiles.read(Path.of("/proc/net/snmp6"));
     return Pattern.compile("(?m)^(?:Udp:|Udp6InDatagrams)\\s+(\\d+)")
         .matcher(counters)
         .results()
@@ -103,7 +106,8 @@ final class BypassWatch implements AutoCloseable {
       if (known.addAll(sockets.values().stream().flatMap(Set::stream).toList())) {
         directLinks.addAll(readTcp(sockets));
       }
-      LockSupport.parkNanos(Math.clamp(pauseFactor * (System.nanoTime() - began), MIN_PAUSE_NANOS, SECOND_NANOS));
+      LockSupport.parkNanos(
+          Math.clamp(pauseFactor * (System.nanoTime() - began), MIN_PAUSE_NANOS, SECOND_NANOS));
       began = System.nanoTime();
     } while (began - deadline < 0 && !closed);
   }
@@ -128,7 +132,13 @@ final class BypassWatch implements AutoCloseable {
 
   private static Map<String, Set<Long>> sockets(Map<String, Set<Long>> pids) {
     Map<String, Set<Long>> sockets = new TreeMap<>();
-    pids.forEach((node, own) -> sockets.put(node, own.stream().flatMap(pid -> ProcessTable.sockets(pid).stream()).collect(Collectors.toSet())));
+    pids.forEach(
+        (node, own) ->
+            sockets.put(
+                node,
+                own.stream()
+                    .flatMap(pid -> ProcessTable.sockets(pid).stream())
+                    .collect(Collectors.toSet())));
     return sockets;
   }
 

@@ -328,14 +328,14 @@ final class LocalLab
   public void cut(String from, String to) {
     requireLink(from, to);
     network.cut(from, to);
-watchBypasses();
+    watchBypasses();
   }
 
   @Override
   public void hold(String from, String to) {
     requireLink(from, to);
     network.hold(from, to);
-watchBypasses();
+    watchBypasses();
   }
 
   @Override
@@ -370,9 +370,9 @@ watchBypasses();
     requireLink(from, to, FaultKind.DELAY, millis);
 
     network.setDelay(from, to, millis);
-if (millis > 0) {
-watchBypasses();
-}
+    if (millis > 0) {
+      watchBypasses();
+    }
   }
 
   @Override
@@ -425,7 +425,7 @@ watchBypasses();
         network.isUsed(sinceNanos),
         bypasses.directLinks(),
         bypasses.sidePorts(),
-bypasses.isUdpIdle(),
+        bypasses.isUdpIdle(),
         network.takeDroppedPackets());
   }
 

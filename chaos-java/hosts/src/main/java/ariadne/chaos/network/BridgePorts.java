@@ -16,9 +16,6 @@ import org.apache.logging.log4j.Logger;
 public final class BridgePorts implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(BridgePorts.class);
 
-  private static final int DISABLED = 0;
-  private static final int FORWARDING = 3;
-
   /**
    * Destroys the TCP sockets of dead processes, and drops the packets that wait for ARP. Then lists
    * the sockets that would still retransmit their FIN.
@@ -43,7 +40,7 @@ public final class BridgePorts implements AutoCloseable {
 
   public synchronized void disable(String node) {
     if (disabled.add(node)) {
-      setState(node, DISABLED);
+      ip.execute("link set veth-" + node + " nomaster");
     }
   }
 
@@ -53,7 +50,8 @@ public final class BridgePorts implements AutoCloseable {
 
   /** Discards the connections of a dead node. Its disabled port keeps the resets from the peers. */
   public void forgetConnections(String node) {
-    SystemTool.ToolResult left = SystemTool.attempt(List.of("ip", "netns", "exec", node, "/bin/sh", "-c", FORGET));
+    SystemTool.ToolResult left =
+        SystemTool.attempt(List.of("ip", "netns", "exec", node, "/bin/sh", "-c", FORGET));
     if (!left.output().isBlank() && !hasWarned.getAndSet(true)) {
       LOG.debug("after ss -K on {}: {}", node, left.output());
       LOG.warn(
@@ -64,13 +62,9 @@ public final class BridgePorts implements AutoCloseable {
 
   public synchronized void enable(String node) {
     if (disabled.contains(node)) {
-      setState(node, FORWARDING);
+      add(node);
       disabled.remove(node);
     }
-  }
-
-  private void setState(String node, int state) {
-    ip.execute("link set veth-" + node + " type bridge_slave state " + state);
   }
 
   @Override

@@ -38,9 +38,7 @@ final class IpSession implements AutoCloseable {
       if (ip == null || !ip.isAlive()) {
         List<String> words = new ArrayList<>(program);
         words.addAll(List.of("-o", "-batch", "-"));
-        ip = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .start();
+        ip = new ProcessBuilder(words).redirectErrorStream(true).start();
       }
       ip.outputWriter().append(command + "\n" + END_COMMAND + "\n").flush();
       BufferedReader output = ip.inputReader();

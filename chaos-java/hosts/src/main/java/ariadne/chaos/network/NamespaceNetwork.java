@@ -110,17 +110,20 @@ public final class NamespaceNetwork implements LocalNetwork {
       """;
 
   /**
-   * Connects the relay's interface to the bridge. A bridge adopts the lowest address of its ports,
-   * so this port has the highest. With ARP, the interface would answer for the lab's addresses.
+   * Connects the relay's interface to the bridge. With ARP, the interface would answer for the
+   * lab's addresses.
    */
   private static final String CONNECT_RELAY =
       """
       ip -batch - <<END
-      link add veth-relay address fe:ff:ff:ff:ff:ff type veth peer name relay
+      link add veth-relay type veth peer name relay
       link set relay arp off up
       link set veth-relay master ariadne0 up
       END
       """;
+
+  /** Without an address of its own, a bridge changes it when ports come and go. */
+  private static final String BRIDGE_ADDRESS = "02:00:00:01:00:01";
 
   private static final String LAB_HOST = SUBNET + "2";
 
@@ -162,7 +165,7 @@ public final class NamespaceNetwork implements LocalNetwork {
       filters.put(node, new PacketFilter(node));
     }
     try {
-      SystemTool.run("ip", "link", "add", "ariadne0", "type", "bridge");
+      SystemTool.run("ip", "link", "add", "ariadne0", "address", BRIDGE_ADDRESS, "type", "bridge");
       SystemTool.run("ip", "addr", "add", SUBNET + "1/24", "dev", "ariadne0");
       SystemTool.run("ip", "addr", "add", LAB_HOST + "/24", "dev", "ariadne0");
       SystemTool.run("ip", "link", "set", "ariadne0", "up");
@@ -376,8 +379,8 @@ public final class NamespaceNetwork implements LocalNetwork {
 
   @Override
   public Optional<BridgePorts> bridge() {
- return Optional.of(bridge);
-}
+    return Optional.of(bridge);
+  }
 
   @Override
   public boolean isUsed(long sinceNanos) {

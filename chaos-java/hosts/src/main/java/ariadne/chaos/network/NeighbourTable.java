@@ -5,9 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The kernel's table of link-layer addresses in one network namespace.
- */
+/** The kernel's table of link-layer addresses in one network namespace. */
 final class NeighbourTable implements AutoCloseable {
   private static final String UNUSED_ADDRESS = "02:00:00:00:de:ad";
 

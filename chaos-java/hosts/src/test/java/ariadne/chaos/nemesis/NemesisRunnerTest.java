@@ -507,7 +507,9 @@ class NemesisRunnerTest {
     String lines = "\n1 kill n1 for 2\n2 power n1 silent for 3\n4 pause n2 for 9";
     run(FaultSchedule.parse(FaultSchedule.FIRST_LINE + lines, 60_000), List.of());
 
-    assertThat(lab.calls).containsSubsequence("silence n1", "pause n2", "start n1").containsOnlyOnce("start n1");
+    assertThat(lab.calls)
+        .containsSubsequence("silence n1", "pause n2", "start n1")
+        .containsOnlyOnce("start n1");
     assertAllHealed();
   }
 
@@ -516,7 +518,9 @@ class NemesisRunnerTest {
     run(new FaultSchedule(List.of(scheduled(1, 2, FaultKind.POWER, "silent"))), List.of());
 
     assertThat(lab.calls).filteredOn(it -> it.startsWith("silence")).hasSize(1);
-    assertThat(NemesisChoice.parse("power").getFirst().shapes()).extracting(NemesisChoice.FaultShape::name).doesNotContain("silent");
+    assertThat(NemesisChoice.parse("power").getFirst().shapes())
+        .extracting(NemesisChoice.FaultShape::name)
+        .doesNotContain("silent");
   }
 
   @ParameterizedTest

@@ -62,6 +62,10 @@ public class RecordingLab implements Lab, FaultWitness, FaultyDisks {
     }
   }
 
+  public boolean isPaused(String node) {
+    return paused.contains(node);
+  }
+
   boolean isHealthy() {
     return dead.isEmpty()
         && paused.isEmpty()

@@ -134,7 +134,9 @@ final class HuntDraw {
   List<String> varyPower(List<String> chosen) {
     String power = FaultKind.POWER.label();
     return chosen.contains(power) && powerCount++ % CLUSTERS_PER_SILENT == 0
-        ? chosen.stream().map(it -> it.equals(power) ? power + ":" + PowerFault.SILENT : it).toList()
+        ? chosen.stream()
+            .map(it -> it.equals(power) ? power + ":" + PowerFault.SILENT : it)
+            .toList()
         : chosen;
   }
 

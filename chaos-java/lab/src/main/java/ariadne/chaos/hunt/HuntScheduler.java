@@ -217,7 +217,11 @@ final class HuntScheduler {
     isAimedTurn = !isAimed;
     if (isAimed) {
       return new ClusterRecipe(
-          FaultPace.AIMED, draw.varyPower(draw.aimed(random)), AIMED_ROUNDS, ClusterRole.REGULAR, regular);
+          FaultPace.AIMED,
+          draw.varyPower(draw.aimed(random)),
+          AIMED_ROUNDS,
+          ClusterRole.REGULAR,
+          regular);
     }
     Optional<CoverageRounds.FaultHalf> half = coverage.takeHalf();
     if (half.isPresent()) {

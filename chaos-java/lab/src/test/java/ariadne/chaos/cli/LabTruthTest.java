@@ -248,7 +248,9 @@ final class LabTruthTest {
     long elections = journal.between("leads", 0, LIMIT_NANOS).size();
     long failovers = results.nested("failovers").number("failovers");
     assertThat(failovers).as(output).isBetween(showsFailovers ? elections / 3 : 0, elections);
-    assertThat(results.nested("failovers").number("longest-millis")).as(output).isGreaterThanOrEqualTo(LIMIT_NANOS / 3 / 1_000_000);
+    assertThat(results.nested("failovers").number("longest-millis"))
+        .as(output)
+        .isGreaterThanOrEqualTo(LIMIT_NANOS / 3 / 1_000_000);
     assertThat(output.contains("none seen")).as(output).isEqualTo(failovers == 0);
     if (showsFailovers) {
       assertThat(failovers)

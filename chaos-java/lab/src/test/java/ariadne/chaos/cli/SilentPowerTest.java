@@ -40,8 +40,10 @@ final class SilentPowerTest {
   @Test
   void aPeerWithoutATimeoutWaitsForever() throws IOException {
     ScheduledRun run = run(SILENT_CUT);
-    assertThat(observed(run)).containsOnly("connected");
-    assertThat(run.exitCode()).isEqualTo(Main.NOT_DONE);
+    // The lab restarts n2 in the end, which makes the second connection.
+    assertThat(observed(run)).startsWith("connected", "connected");
+    assertThat(run.exitCode()).isNotEqualTo(Main.DONE);
+    assertThat(run.results()).content().contains(":needs-restart");
     assertThat(run.folder().resolve("schedule.txt")).content().contains("power silent n1");
   }
 

@@ -205,7 +205,9 @@ final class HuntSchedulerTest {
   void somePowerCutsAreSilentUnlessShapesAreNamed(String asked, String expected) {
     tookEffect("power");
     HuntVariety variety = new HuntVariety(List.of(), true, true);
-    Hunt.HuntPlan plan = new Hunt.HuntPlan("mykv", Path.of(""), List.of(asked), "set", List.of("set"), 30, 1, 1, 1, 1, variety);
+    Hunt.HuntPlan plan =
+        new Hunt.HuntPlan(
+            "mykv", Path.of(""), List.of(asked), "set", List.of("set"), 30, 1, 1, 1, 1, variety);
     HuntScheduler scheduler = new HuntScheduler(plan, record, () -> 0);
     assertThat(simulate(scheduler, 1, 1200, 1))
         .filteredOn(it -> it.cluster().pace() == FaultPace.DENSE)
