@@ -134,10 +134,7 @@ final class LogWorkload implements Workload {
   private static Database.Reply poll(Op op, Database database, List<Object> elements)
       throws InterruptedException {
     Database.Reply reply = database.call("poll", name(op), Long.toString(nextOffset(op, elements)));
-    if (reply.status() == Database.ReplyStatus.OK) {
-      elements.addAll(StoredValues.answeredList(reply.value()));
-    }
-    return reply;
+    return StoredValues.addElements(reply, elements);
   }
 
   /** The offset after the last element, or the one at which the operation began. */

@@ -1,5 +1,7 @@
 package ariadne.chaos.workload;
 
+import ariadne.chaos.workload.Database.Reply;
+import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import java.util.Collection;
@@ -53,16 +55,19 @@ public final class StoredValues {
   }
 
   /**
-   * The list that a database answered; empty for no answer.
-   *
-   * @throws IllegalArgumentException if the answer is something else
+   * Adds the list in a successful reply. Returns the reply, or a failure if it has another value.
    */
-  static List<?> answeredList(String text) {
-    return switch (answered(text)) {
-      case null -> List.of();
-      case List<?> list -> list;
-      default -> throw new IllegalArgumentException("expected a list, but got " + value(text));
-    };
+  static Reply addElements(Reply reply, List<Object> elements) {
+    if (reply.status() != ReplyStatus.OK || reply.value() == null || reply.value().isBlank()) {
+      return reply;
+    } else if (answered(reply.value()) instanceof List<?> list) {
+      elements.addAll(list);
+      return reply;
+    }
+    return new Reply(
+        ReplyStatus.FAILED,
+        null,
+        DroppedAnswers.MALFORMED + value(reply.value()) + " is not a list");
   }
 
   /** Turns a corrupt list into one with a single unknown element, which the checker reports. */

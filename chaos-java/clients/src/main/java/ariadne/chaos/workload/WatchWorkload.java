@@ -138,10 +138,7 @@ final class WatchWorkload implements Workload {
   private static Database.Reply watch(Op op, Database database, List<Object> events)
       throws InterruptedException {
     Database.Reply reply = database.call("watch", PREFIX, Long.toString(nextRevision(op, events)));
-    if (reply.status() == Database.ReplyStatus.OK) {
-      events.addAll(StoredValues.answeredList(reply.value()));
-    }
-    return reply;
+    return StoredValues.addElements(reply, events);
   }
 
   /** The revision after the last event, or the one at which the operation began. */

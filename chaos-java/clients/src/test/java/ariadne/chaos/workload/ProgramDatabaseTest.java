@@ -171,4 +171,12 @@ final class ProgramDatabaseTest {
     assertThat(Edn.parse(answered("{\"ok\":[\"7\",\"\",\"1 2\",\"1;\",\"]\"]}").value()))
         .isEqualTo(List.of(7L, "", "1 2", "1;", "]"));
   }
+
+  @Test
+  void aScalarInPlaceOfAListIsADroppedAnswer() throws Exception {
+    List<Object> elements = new ArrayList<>();
+    assertThat(StoredValues.addElements(answered("{\"ok\":null}"), elements).reason()).isEmpty();
+    assertThat(StoredValues.addElements(answered("{\"ok\":\"q\"}"), elements).reason())
+        .isEqualTo("a malformed answer: q is not a list");
+  }
 }
