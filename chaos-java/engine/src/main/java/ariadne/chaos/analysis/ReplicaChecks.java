@@ -30,6 +30,8 @@ public record ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy
 
   public enum CopyState {
     EQUAL,
+    /** Equal except for the order of appends, which the test does not require. */
+    REORDERED,
     /** The node shows a later write, and still differed at the deadline. */
     DIVERGED,
     /** The node lagged or did not answer until the deadline, which proves nothing. */

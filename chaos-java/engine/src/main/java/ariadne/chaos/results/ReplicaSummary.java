@@ -29,6 +29,14 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
                 ("local reads of %s kept differing on %s from the cluster's answers, although"
                         + " that node had a later write; either side may be wrong")
                     .formatted(copy.node(), ReportFormatter.counted(copy.keys(), "key"))));
+      } else if (copy.state() == CopyState.REORDERED) {
+        notes.add(
+            new CoverageNote(
+                "warning",
+                "local reads of "
+                    + copy.node()
+                    + " return appends in another order than the cluster,"
+                    + " which --append-order would reject"));
       } else if (copy.state() == CopyState.UNCHECKED) {
         notes.add(
             new CoverageNote(
@@ -57,6 +65,7 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
         checks.rotation().map(ReplicaChecks.RotationResult::leaders).orElse(List.of());
     return nodes.stream()
         .filter(it -> !rotated.contains(it) && !inState(CopyState.EQUAL).contains(it))
+        .filter(it -> !inState(CopyState.REORDERED).contains(it))
         .toList();
   }
 

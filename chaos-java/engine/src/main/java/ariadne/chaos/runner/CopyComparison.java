@@ -13,7 +13,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -72,17 +71,6 @@ final class CopyComparison {
     return results;
   }
 
-  /** Available after {@link #run}. */
-  Optional<String> orderWarning() {
-    return reordered.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "local reads of "
-                + String.join(" and ", reordered)
-                + " return appends in another order than the cluster, which --append-order would"
-                + " reject");
-  }
-
   /** The node through which the cluster answered last. */
   String askedNode() {
     return clients.get(asked).node();
@@ -108,6 +96,9 @@ final class CopyComparison {
       } else if (removeEqual(local, open) && showsMarker(local)) {
         state = open.isEmpty() ? CopyState.EQUAL : CopyState.DIVERGED;
       }
+    }
+    if (state == CopyState.EQUAL && reordered.contains(local.node())) {
+      state = CopyState.REORDERED;
     }
     return new CopyDifference(local.node(), state, open);
   }

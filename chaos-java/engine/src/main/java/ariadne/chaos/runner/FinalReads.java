@@ -166,7 +166,6 @@ record FinalReads(
     List<CopyComparison.CopyDifference> results;
     try {
       results = comparison.run();
-      comparison.orderWarning().ifPresent(text -> output.print("warning", text));
     } finally {
       clients.forEach(Database::close);
     }

@@ -116,12 +116,12 @@ final class CopyComparisonTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'10000001,10000002', false, EQUAL, false",
-    "'10000001,10000002', true, EQUAL, false",
-    "10000002 10000001, false, EQUAL, true",
-    "10000002 10000001, true, DIVERGED, false"
+    "'10000001,10000002', false, EQUAL",
+    "'10000001,10000002', true, EQUAL",
+    "10000002 10000001, false, REORDERED",
+    "10000002 10000001, true, DIVERGED"
   })
-  void anotherOrderDivergesOrWarns(String copy, boolean checksOrder, CopyState state, boolean warns)
+  void anotherOrderDivergesOrWarns(String copy, boolean checksOrder, CopyState state)
       throws InterruptedException {
     data.put("a0", "10000001 10000002");
     var workload = Workloads.named("register:appends", 1);
@@ -132,7 +132,6 @@ final class CopyComparisonTest {
         new CopyClient("n1", this::read, key -> key.equals("a0") ? value(copy) : read(key), data);
     var comparison = new CopyComparison(workload, List.of(client), clock, SECOND, () -> false);
     assertThat(comparison.run().getFirst().state()).isEqualTo(state);
-    assertThat(comparison.orderWarning().isPresent()).isEqualTo(warns);
   }
 
   private Reply read(String key) {
