@@ -4,6 +4,7 @@ n1 sends heartbeats over that connection, and n2 only listens. Each heartbeat ha
 changes when n1 restarts, and n1 rejects forwarded requests with another token. So n2 recovers only
 if it notices that the connection is dead: by its end, or after TIMEOUT seconds if that is set.
 With POKE, n2 sends a byte after that time instead of giving up.
+With DIRECT, it forwards requests to n1's own address, which is part of the token.
 """
 import http.client
 import http.server
@@ -19,7 +20,7 @@ STORAGE = dict(peer.split("=") for peer in os.environ["LAB_PEERS"].split(","))["
 LOG = pathlib.Path(os.environ["LAB_DATA"], "log")
 TIMEOUT = float(os.environ.get("TIMEOUT", 0)) or None
 lock = threading.Lock()
-token = str(time.monotonic_ns())
+token = f"{time.monotonic_ns()}@{os.environ['LAB_LISTEN'] if NODE == 'n1' else STORAGE}"
 data: dict[str, str] = {}
 
 
@@ -86,7 +87,8 @@ class Requests(http.server.BaseHTTPRequestHandler):
 
     def forward(self, value: str) -> tuple[int, str]:
         try:
-            peer = http.client.HTTPConnection(STORAGE, timeout=0.5)
+            address = token.partition("@")[2] if "DIRECT" in os.environ else STORAGE
+            peer = http.client.HTTPConnection(address, timeout=0.5)
             peer.request(self.command, self.path, value, {"Token": token})
             response = peer.getresponse()
             return response.status, response.read().decode()

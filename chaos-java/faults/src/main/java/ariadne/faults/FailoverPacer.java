@@ -327,7 +327,8 @@ public final class FailoverPacer {
         phase == StepPhase.OUTAGE
             && lastWriteMillis > 0
             && !step.isOneWay()
-            && waitedMillis(beganMillis, endMillis) >= limitMillis
+            && endMillis - beganMillis >= limitMillis
+            && waitedMillis(beganMillis, endMillis) >= HANG_MILLIS
             && (crashMillis <= lastWriteMillis
                 || endMillis - crashMillis >= timeoutMillis + HANG_MILLIS);
     if (isOverdue && isResting()) {

@@ -480,6 +480,19 @@ final class FailoverPacerTest {
     assertThat(pacer.counts(MINUTE).hungMillis()).isEqualTo(11_000);
   }
 
+  @ParameterizedTest
+  @CsvSource({"100, 19900", "15000, 0"})
+  void onlyALongStallOfTheLabExcusesACutWithoutWrites(long stallMillis, long blockedMillis) {
+    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("partition:symmetric"));
+    FailoverPacer pacer =
+        new FailoverPacer(
+            1, limits, FaultTiming.STANDARD, THREE, MINUTE, (from, to) -> stallMillis);
+    pacer.onWrite("", 1, 1_000);
+    assertThat(pacer.poll(3_000)).isPresent();
+    pacer.began(3_000);
+    assertThat(pacer.counts(23_000).blockedMillis()).isEqualTo(blockedMillis);
+  }
+
   @Test
   void onlyTheSeedsOfHuntsShiftTheProbabilities() {
     Random random = new Random(1);

@@ -84,6 +84,25 @@ final class FaultEffectsTest {
             "+30 min", "+0 min");
   }
 
+  /** Heartbeats use the proxies, and each forwarded request has a connection of its own. */
+  @ParameterizedTest
+  @CsvSource({"DIRECT, 2, bypassed the proxies", "PROXIED, 0, traffic outside LAB_PEERS"})
+  void briefConnectionsPastTheProxiesAreNoticed(String route, int exitCode, String statement)
+      throws IOException {
+    assumeTrue(Files.exists(Path.of("/proc/net/tcp")), "needs Linux's list of sockets");
+    ScheduledRun run =
+        ScheduledRun.of(
+            directory,
+            "0.5 cut n1-n2 for 2",
+            10,
+            "--nodes=2",
+            "--lab=proxy",
+            "--env=" + route + "=1",
+            "--start=" + python("gateway_store.py"));
+    assertThat(run.exitCode()).isEqualTo(exitCode);
+    assertThat(run.folder().resolve("index.html")).content().contains(statement);
+  }
+
   /** The lab knows that it broke the connection, and overrules the client. */
   @ParameterizedTest
   @ValueSource(strings = {"client-reset", "client-half"})
