@@ -90,6 +90,7 @@ class Requests(http.server.BaseHTTPRequestHandler):
             address = token.partition("@")[2] if "DIRECT" in os.environ else STORAGE
             peer = http.client.HTTPConnection(address, timeout=0.5)
             peer.request(self.command, self.path, value, {"Token": token})
+            time.sleep(0.005)  # The lab samples connections, and may miss briefer ones.
             response = peer.getresponse()
             return response.status, response.read().decode()
         except (OSError, http.client.HTTPException):

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,6 +31,7 @@ import org.apache.logging.log4j.Logger;
  */
 final class BypassWatch implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(BypassWatch.class);
+  private static final long PID = ProcessHandle.current().pid();
   private static final long SECOND_NANOS = 1_000_000_000;
   private static final long MIN_PAUSE_NANOS = 2_000_000;
 
@@ -104,7 +106,12 @@ final class BypassWatch implements AutoCloseable {
     do {
       Map<String, Set<Long>> sockets = sockets(pids);
       if (known.addAll(sockets.values().stream().flatMap(Set::stream).toList())) {
-        directLinks.addAll(readTcp(sockets));
+        // A connection may be briefer than the read, so its owner is looked for meanwhile.
+        CompletableFuture<TcpTable> table = CompletableFuture.supplyAsync(() -> TcpTable.of(PID));
+        while (!table.isDone()) {
+          sockets(pids).forEach((node, own) -> sockets.get(node).addAll(own));
+        }
+        directLinks.addAll(readTcp(table.join(), sockets));
       }
       LockSupport.parkNanos(
           Math.clamp(pauseFactor * (System.nanoTime() - began), MIN_PAUSE_NANOS, SECOND_NANOS));
@@ -118,7 +125,7 @@ final class BypassWatch implements AutoCloseable {
       return Set.of();
     }
     Map<String, Set<Long>> sockets = sockets(pids());
-    Set<DirectedLink> direct = readTcp(sockets);
+    Set<DirectedLink> direct = readTcp(TcpTable.inAnyState(PID, "tcp"), sockets);
     readUdp(sockets);
     directLinks.addAll(direct);
     return direct;
@@ -138,12 +145,11 @@ final class BypassWatch implements AutoCloseable {
                 node,
                 own.stream()
                     .flatMap(pid -> ProcessTable.sockets(pid).stream())
-                    .collect(Collectors.toSet())));
+                    .collect(Collectors.toCollection(HashSet::new))));
     return sockets;
   }
 
-  private Set<DirectedLink> readTcp(Map<String, Set<Long>> sockets) {
-    TcpTable table = TcpTable.inAnyState(ProcessHandle.current().pid(), "tcp");
+  private Set<DirectedLink> readTcp(TcpTable table, Map<String, Set<Long>> sockets) {
     Set<DirectedLink> direct = new TreeSet<>();
     for (String to : nodes.keySet()) {
       for (int port : table.listeningPorts(sockets.get(to))) {
@@ -166,7 +172,7 @@ final class BypassWatch implements AutoCloseable {
   }
 
   private void readUdp(Map<String, Set<Long>> sockets) {
-    TcpTable table = TcpTable.inAnyState(ProcessHandle.current().pid(), "udp");
+    TcpTable table = TcpTable.inAnyState(PID, "udp");
     sockets.forEach(
         (node, own) ->
             table

@@ -33,7 +33,8 @@ public record TcpTable(List<TcpConnection> connections) {
 
   /** The established and listening sockets that the process sees; empty where there is no list. */
   public static TcpTable of(long pid) {
-    return parse(lines(pid, "tcp"));
+    // Most lines are in TIME_WAIT, and splitting them would take most of the time.
+    return parse(lines(pid, "tcp").filter(line -> !line.contains(" 06 ")));
   }
 
   /**
