@@ -9,7 +9,6 @@ import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
@@ -95,7 +94,7 @@ final class LabTruthTest {
 
     List<Op> history = HistoryReader.read(test.resolve("history.edn")).ops();
     journal = StoreJournal.read(test, history);
-    assertOperations(history);
+    journal.assertAcknowledgements(history, NODES);
     assertLogTimes();
     assertFaults();
     assertOutage(ending);
@@ -161,18 +160,6 @@ final class LabTruthTest {
     assertThat(delays.get(delays.size() / 2)).isLessThan(SECOND / 50);
   }
 
-  private void assertOperations(List<Op> history) {
-    assertThat(history).extracting(Op::timeNanos).isSorted();
-    Map<String, StoreJournal.JournalEntry> writes = journal.writes();
-    assertThat(history)
-        .filteredOn(op -> op.type() == OpType.OK && op.f().equals("write"))
-        .allSatisfy(
-            op -> {
-              assertThat(op.responder()).isEqualTo(writes.get("" + op.value()).node());
-              assertThat(op.node()).isEqualTo(NODES.get((int) ((Long) op.process() % 3)));
-            });
-  }
-
   /**
    * A counted fault was in effect from its recorded time on, and no other cut stopped a message.
    */
@@ -216,14 +203,20 @@ final class LabTruthTest {
   }
 
   private void assertOutage(TestEnding ending) throws IOException {
+    long worked = EdnMap.read(test.resolve("rounds.edn")).number("worked-nanos");
     long gap =
-        journal.longestGapNanos(EdnMap.read(test.resolve("rounds.edn")).number("worked-nanos"));
+        Math.max(
+            journal.longestGapNanos("did-read", worked),
+            journal.longestGapNanos("did-write", worked));
     long stalled =
         results.maps("lab-stalls").stream()
             .mapToLong(it -> it.number("end-nanos") - it.number("start-nanos"))
             .sum();
     long outage = results.number("longest-silence-nanos");
-    assertThat(outage).as(output).isBetween(gap - stalled - SECOND / 2, gap + SECOND / 2);
+    assertThat(outage)
+        .as(output)
+        .isBetween(
+            journal.longestGapNanos("answers", worked) - stalled - SECOND / 2, gap + SECOND / 2);
     if (ending == TestEnding.STALL) {
       assertThat(output).contains("the lab was overloaded");
       assertThat(outage).as(output).isLessThan(gap - SECOND);
@@ -268,7 +261,8 @@ final class LabTruthTest {
             List.of(
                 "test",
                 "--start=" + ShellQuotes.quote(STORE.toString()),
-                "--env=VARIANT=" + variant,
+                (variant.matches("udp|port|silent") ? "--env=HEARTBEATS=" : "--env=ROUTE=")
+                    + variant,
                 "--lab=" + lab,
                 "--store=" + directory));
     words.addAll(

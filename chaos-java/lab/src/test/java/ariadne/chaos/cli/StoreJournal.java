@@ -9,15 +9,17 @@ import ariadne.faults.Grudge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The journal of journal_store.py: what really happened in a test, on the test's clock. */
 record StoreJournal(List<JournalEntry> entries) {
   /**
-   * @param subject the written value, or the sender of a heartbeat
+   * @param subject a written value, a key, the round of a request, or the sender of a heartbeat
    * @param sentNanos of a heartbeat
    */
   record JournalEntry(long nanos, String node, String event, String subject, long sentNanos) {}
@@ -38,7 +40,7 @@ record StoreJournal(List<JournalEntry> entries) {
         earliest = Math.max(earliest, write.nanos - op.timeNanos());
       }
     }
-    assertThat(writes).hasSizeGreaterThan(10);
+    assertThat(writes).as("acknowledged writes").isNotEmpty();
     assertThat(earliest).as("the offset between the clocks").isLessThanOrEqualTo(latest);
     return parse(lines, latest);
   }
@@ -59,11 +61,38 @@ record StoreJournal(List<JournalEntry> entries) {
             .toList());
   }
 
-  /** The acknowledgement of each written value. */
+  /** The acknowledgement of each value that the last round wrote. */
   Map<String, JournalEntry> writes() {
-    return entries.stream()
-        .filter(it -> it.event.equals("answers") && !it.subject.equals("-"))
+    long roundNanos =
+        Collections.max(all("asked"), Comparator.comparing(JournalEntry::subject)).nanos;
+    return between("answers", roundNanos, Long.MAX_VALUE).stream()
+        .filter(it -> !it.subject.equals("-"))
         .collect(Collectors.toMap(JournalEntry::subject, it -> it));
+  }
+
+  /** The history has each write's real outcome and node, and process p asked node p mod n. */
+  void assertAcknowledgements(List<Op> history, List<String> nodes) {
+    assertThat(history).extracting(Op::timeNanos).as("order of the history").isSorted();
+    Map<String, JournalEntry> writes = writes();
+    for (Op op : history) {
+      if (!op.f().equals("write") || op.value() == null) {
+        continue;
+      }
+      Optional<String> acknowledger =
+          Optional.ofNullable(writes.get("" + op.value())).map(JournalEntry::node);
+      if (op.type() == OpType.OK) {
+        assertThat(acknowledger).as("answering node").contains(op.responder());
+        assertThat(op.node())
+            .as("asked node")
+            .isEqualTo(nodes.get((int) ((Long) op.process() % nodes.size())));
+      } else if (op.type() == OpType.FAIL) {
+        assertThat(acknowledger).as("dropped answer").isEmpty();
+      }
+    }
+  }
+
+  List<JournalEntry> all(String event) {
+    return between(event, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 
   List<JournalEntry> between(String event, long fromNanos, long toNanos) {
@@ -82,11 +111,11 @@ record StoreJournal(List<JournalEntry> entries) {
         .toList();
   }
 
-  /** The longest time in which no node answered a request. */
-  long longestGapNanos(long untilNanos) {
+  /** The longest time in which no node journalled this event. */
+  long longestGapNanos(String event, long untilNanos) {
     long last = 0;
     long longest = 0;
-    for (JournalEntry answer : between("answers", 0, untilNanos)) {
+    for (JournalEntry answer : between(event, 0, untilNanos)) {
       longest = Math.max(longest, answer.nanos - last);
       last = answer.nanos;
     }

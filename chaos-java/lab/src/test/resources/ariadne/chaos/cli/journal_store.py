@@ -1,30 +1,50 @@
 #!/usr/bin/env python3
 """A store that writes down what really happened to it, for comparison with the lab's results.
 
-The data and the leader's name are files that all nodes share, so the store is linearizable. Nodes
-exchange heartbeats, and one that hears a peer but not the leader takes over. Until then an
-isolated leader keeps answering.
+All nodes share one append-only file of updates, so the store is linearizable, and no paused node
+holds a lock on the data. Heartbeats only decide which node answers. A node that hears a peer but
+not the leader takes over, and until then an isolated leader keeps answering.
 
-VARIANT says how followers treat requests: forward, redirect or refuse. The other variants redirect,
-and send their heartbeats by UDP (udp), to a second TCP port (port), or not at all (silent).
+The environment has the traits of StoreTrait.java, and a BUG of StoreBug.java. HEARTBEATS go to the
+main port (tcp), to a second one (port), by UDP (udp), or nowhere (silent).
+
+A bug journals "wakes" when it may have had an effect, "wrong" for an answer that is wrong whatever
+ran concurrently, and "exposed" every 50 ms while any client could get such an answer.
 """
+import collections
 import fcntl
-import http.client
-import http.server
+import json
 import os
 import pathlib
+import random
+import re
+import signal
 import socket
 import socketserver
 import threading
 import time
+import uuid
+import zlib
 
-NODE, VARIANT = os.environ["LAB_NODE"], os.environ["VARIANT"]
+import journal_protocols
+
+trait = os.environ.get
+NODE = os.environ["LAB_NODE"]
 PEERS = dict(peer.split("=") for peer in os.environ["LAB_PEERS"].split(","))
 SHARED = pathlib.Path(os.environ["LAB_SHARED"])
-JOURNAL = os.open(SHARED / "journal", os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
-PADDING = " " * int(os.environ.get("PADDING", 0))
+APPEND = os.O_WRONLY | os.O_APPEND | os.O_CREAT
+JOURNAL, UPDATES = (os.open(SHARED / name, APPEND, 0o644) for name in ("journal", "updates"))
+TOPOLOGY, ROUTE = trait("TOPOLOGY", "moving"), trait("ROUTE", "redirect")
+HEARTBEATS, PADDING = trait("HEARTBEATS", "tcp"), " " * int(trait("PADDING", 0))
+BUG, VICTIM = trait("BUG"), trait("VICTIM")
+OWN_BUG = BUG if NODE == VICTIM else None
+IS_RESTARTED = (SHARED / f"process-{NODE}").exists()
 BEAT_SECONDS, ELECTION_SECONDS = 0.05, 0.6
+WORKLOAD_KEY = re.compile(r"(?:round(\d+)-)?[ra]\d+")
+REFUSED, UNCLEAR = ("refused", None), ("unclear", None)
+
 heard = {peer: time.monotonic() for peer in PEERS if peer != NODE}
+Version = collections.namedtuple("Version", "seconds value mark")
 
 
 def note(event, subject="-", nanos=0):
@@ -46,8 +66,67 @@ def save(name, text):
     draft.replace(SHARED / name)
 
 
+class Data:
+    """Replays the shared file. The position of an update in it decides its result."""
+
+    def __init__(self):
+        self.file, self.rest, self.lock = open(SHARED / "updates", "rb", 0), b"", threading.Lock()
+        self.keys, self.results = {}, {}
+        self.workload_began = self.last_update = None
+
+    def catch_up(self):
+        with self.lock:
+            *lines, self.rest = (self.rest + self.file.read()).split(b"\n")
+            for line in lines:
+                if line.endswith(b"]"):  # A kill can truncate a line.
+                    self.apply(*json.loads(line))
+
+    def apply(self, name, seconds, mark, f, key, value, old):
+        versions = self.keys.setdefault(key, [Version(0, None, "")])
+        current = versions[-1].value
+        if f == "cas" and current != old:
+            self.results[name] = "mismatch", current
+            return
+        versions.append(Version(seconds, (current or "") + value if f == "append" else value, mark))
+        self.results[name] = "ok", None
+        if WORKLOAD_KEY.fullmatch(key):
+            self.workload_began, self.last_update = self.workload_began or seconds, seconds
+
+    def update(self, request, mark=""):
+        name = uuid.uuid4().hex
+        os.write(UPDATES, f"\n{json.dumps([name, time.monotonic(), mark, *request])}\n".encode())
+        self.catch_up()
+        return self.results[name]
+
+    def versions(self, key, until=float("inf")):
+        self.catch_up()
+        return [it for it in self.keys.get(key, [Version(0, None, "")]) if it.seconds <= until]
+
+    def age(self):
+        """The seconds since the first update of the workload. No bug wakes before that."""
+        return time.monotonic() - self.workload_began if self.workload_began else 0
+
+
+data = Data()
+
+
+# Peers
+
 def leader():
     return load("leader") or "n1"
+
+
+def owner(key):
+    if TOPOLOGY == "sharded":
+        return list(PEERS)[zlib.crc32(key.encode()) % len(PEERS)]
+    return NODE if TOPOLOGY == "leaderless" else leader()
+
+
+def has_quorum():
+    alive = 1 + sum(time.monotonic() - last < ELECTION_SECONDS for last in heard.values())
+    if trait("CONTRACT") == "quorum-all":
+        return alive == len(PEERS)
+    return TOPOLOGY != "leaderless" or 2 * alive > len(PEERS)
 
 
 def endpoint(address):
@@ -63,14 +142,14 @@ def receive_heartbeats(lines):
 
 
 def connect(peer):
-    if VARIANT == "udp":
+    if HEARTBEATS == "udp":
         link = socket.socket(type=socket.SOCK_DGRAM)
         link.connect(endpoint(load("side-" + peer)))
         return link
-    address = load("side-" + peer) if VARIANT == "port" else PEERS[peer]
+    address = load("side-" + peer) if HEARTBEATS == "port" else PEERS[peer]
     link = socket.create_connection(endpoint(address), 1)
     link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-    link.sendall(b"BEATS / HTTP/1.0\r\n\r\n")
+    link.sendall(b"BEATS\n")
     return link
 
 
@@ -85,11 +164,22 @@ def send_heartbeats(peer):
             time.sleep(BEAT_SECONDS)
 
 
+def hold_session():
+    """Opens a new session with the victim only when the old connection is closed."""
+    while True:
+        try:
+            with socket.create_connection(endpoint(PEERS[VICTIM])) as link:
+                link.sendall(b"SESSION\n")
+                save("session-" + NODE, link.recv(100).decode())
+                link.recv(1)
+        except OSError:
+            time.sleep(BEAT_SECONDS)
+
+
 def watch_leader():
     watched, since = leader(), time.monotonic()
     while True:
         time.sleep(BEAT_SECONDS)
-        note("runs")
         now = time.monotonic()
         if leader() != watched or now - max(heard.values()) > ELECTION_SECONDS / 2:
             watched, since = leader(), now
@@ -101,47 +191,188 @@ def watch_leader():
                     save("leader", NODE)
 
 
-class Requests(http.server.BaseHTTPRequestHandler):
-    def do_BEATS(self):
-        receive_heartbeats(self.rfile)
+# Bugs
 
-    def do_GET(self):
-        value = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-        address = PEERS[leader()]
-        status, text = self.execute(address, value)
-        if status in (200, 404) and "Forwarded" not in self.headers:
-            is_of_workload = self.path[2:].isdigit()
-            note("answers", value if value and is_of_workload else "-")
-        self.send_response(status)
-        self.send_header("Location", f"http://{address}{self.path}")
-        self.send_header("Content-Length", str(len(text)))
-        self.end_headers()
-        self.wfile.write(text.encode())
+def split_seconds():
+    """For how long a node with the bug split-brain has heard no peer."""
+    return time.monotonic() - max(heard.values()) if OWN_BUG == "split-brain" and data.age() else 0
 
-    do_PUT = do_GET
 
-    def execute(self, address, value):
-        key = "key-" + self.path[1:]
-        if address == PEERS[NODE]:
-            if value:
-                save(key, value)
-                return 200, ""
-            text = load(key)
-            return (200 if text else 404), text
-        if VARIANT == "refuse" or "Forwarded" in self.headers:
-            return 503, ""
-        if VARIANT != "forward":
-            return 307, ""
+def is_forgotten(key):
+    """By the time of r8, the workload has retired these keys, so only a final read can tell."""
+    return BUG == "lost-write" and key in ("r0", "r1") and "r8" in data.keys
+
+
+def is_stuck():
+    if BUG == "dead-connection" and NODE != VICTIM and data.age():
+        return load("session-" + NODE) != load("process-" + VICTIM)
+    return OWN_BUG == "no-recovery" and IS_RESTARTED
+
+
+def refuses_updates():
+    if BUG == "outage":
+        return 0.4 < data.age() < 3
+    return data.age() > 1 and (BUG == "read-only" or OWN_BUG == "full-shard")
+
+
+def is_exposed():
+    if split_seconds() > 1.2:
+        return data.last_update > max(heard.values()) + 1
+    if any(is_forgotten(key) and not all(it.mark for it in data.versions(key)[1:])
+           for key in ("r0", "r1")):
+        return True
+    if BUG == "unreadable-key" or OWN_BUG == "diverged-copy":
+        return data.age() > 1 and len(data.versions("r1")) > 1
+    return is_stuck() or refuses_updates()
+
+
+def crash():
+    note("crashes")
+    print("panic: the index is corrupt", flush=True)
+    if BUG == "fatal-signal":
+        os.kill(os.getpid(), signal.SIGSEGV)
+    if BUG != "logged-crash":
+        os._exit(3)
+
+
+def watch_bugs():
+    is_doomed = OWN_BUG in ("exit", "fatal-signal", "logged-crash") and not IS_RESTARTED
+    while True:
+        time.sleep(BEAT_SECONDS)
+        note("runs")
+        data.catch_up()
+        if is_exposed():
+            note("exposed")
+        if is_doomed and data.age() > 1:
+            is_doomed = False
+            crash()
+
+
+def wrong(status, value, is_certain=True):
+    note("wrong" if is_certain else "wakes")
+    return status, value
+
+
+def workload_read(key):
+    versions = data.versions(key)
+    value = versions[-1].value
+    elements = re.findall(r"\d{8}", value or "")
+    if is_forgotten(key):
+        return wrong("ok", None, False)
+    if BUG == "unreadable-key" and key == "r1" and data.age() > 1:
+        return wrong(*UNCLEAR, False)
+    if versions[-1].mark == "rejected" or len(set(elements)) < len(elements):
+        return wrong("ok", value)
+    if BUG == "corrupt-value" and value and not elements and random.random() < 0.1:
+        return wrong("ok", "\xb5" + value[1:])
+    if BUG == "client-dies" and value and data.age() < 2 and random.random() < 0.1:
+        return wrong("poison", None)
+    if BUG == "reorder" and len(elements) > 1 and random.random() < 0.5:
+        return wrong("ok", "".join(reversed(elements)), is_settled(versions))
+    if BUG == "stale-read" and len(versions) > 2 and data.age() < 2.5 and random.random() < 0.3:
+        return wrong("ok", versions[1].value, is_settled(versions))
+    return "ok", value
+
+
+def is_settled(versions):
+    """Whether the first update, a later one and the present are too far apart to overlap."""
+    first = versions[1]
+    return first.value and not first.mark and any(
+        first.seconds + 0.2 < it.seconds < time.monotonic() - 0.2 and not it.mark
+        for it in versions)
+
+
+def workload_update(request):
+    f, key, _, old = request
+    if trait("ERRORS") == "some" and random.random() < 0.05:
+        if random.random() < 0.5:
+            data.update(request, "unclear")
+        return UNCLEAR
+    if BUG == "rejected-write" and f == "write" and random.random() < 0.2:
+        data.update(request, "rejected")
+        return wrong(*REFUSED, False)
+    if BUG == "duplicate" and f == "append" and random.random() < 0.2:
+        note("wakes")
+        data.update(request)
+    if BUG == "false-mismatch" and f == "cas" and old:
+        last = data.versions(key)[-1]
+        return wrong("mismatch", last.value, last.value == old and not last.mark)
+    return data.update(request)
+
+
+# Requests
+
+def execute(request):
+    f, key, value, _ = request
+    time.sleep(int(trait("LATENCY", 0)) / 1000)
+    if not has_quorum():
+        return UNCLEAR
+    if f != "read" and refuses_updates():
+        return wrong(*REFUSED, False)
+    if WORKLOAD_KEY.fullmatch(key):
+        return workload_read(key) if f == "read" else workload_update(request)
+    return ("ok", data.versions(key)[-1].value) if f == "read" else data.update(request)
+
+
+def route(request, is_forwarded=False):
+    f, key, _, _ = request
+    if is_stuck():
+        return wrong(*REFUSED, False)
+    if f == "local":
+        if OWN_BUG == "diverged-copy" and key == "r1":
+            versions = data.versions(key)
+            return wrong("ok", None if versions[-1].value else "0", False)
+        lagging = data.versions(key, time.monotonic() - 0.1)[-1]
+        return "ok", None if is_forgotten(key) else lagging.value
+    if split_seconds() > 1.2 and f == "read":
+        return wrong("ok", data.versions(key, max(heard.values()))[-1].value, False)
+    if split_seconds() > 0.3:
+        return UNCLEAR
+    target = owner(key)
+    if target == NODE or f == "read" and ROUTE == "refuse-updates":
+        return execute(request)
+    if is_forwarded or ROUTE.startswith("refuse"):
+        return REFUSED
+    if ROUTE == "redirect":
+        return "redirect", PEERS[target]
+    return journal_protocols.call(endpoint(PEERS[target]), "FORWARD", request, 0.3)
+
+
+def answer(f, key, value=None, old=None):
+    """Answers a client, and journals the request if it belongs to the workload."""
+    match = WORKLOAD_KEY.fullmatch(key)
+    if not match:
+        return route([f, key, value, old])
+    note("asked", match[1] or 0)
+    status, text = route([f, key, value, old])
+    if status in ("ok", "mismatch"):
+        note("answers", value.split()[0] if f == "write" else "-")
+        note("did-" + ("write" if f == "delete" else f), key)
+    return status, text
+
+
+class Connection(socketserver.StreamRequestHandler):
+    disable_nagle_algorithm = True
+
+    def handle(self):
         try:
-            peer = http.client.HTTPConnection(address, timeout=0.3)
-            peer.request(self.command, self.path, value, {"Forwarded": "by=" + NODE})
-            response = peer.getresponse()
-            return response.status, response.read().decode()
-        except (OSError, http.client.HTTPException):
-            return 504, ""
+            for line in self.rfile:
+                self.wfile.write(self.respond(line.decode()).encode("latin-1"))
+        except OSError:
+            pass  # The client has given up.
 
-    def log_message(self, *ignored):
-        pass
+    def respond(self, line):
+        word, _, rest = line.strip().partition(" ")
+        if word == "BEATS":
+            receive_heartbeats(self.rfile)
+            return ""
+        if word == "SESSION":
+            return load("process-" + NODE)
+        if word in ("CALL", "FORWARD"):
+            request = json.loads(rest)
+            return json.dumps(answer(*request) if word == "CALL" else route(request, True)) + "\n"
+        serve = journal_protocols.redis if word.startswith("*") else journal_protocols.http
+        return serve(line, self.rfile, answer)
 
 
 class Server(socketserver.ThreadingTCPServer):
@@ -155,23 +386,33 @@ def spawn(function, *arguments):
 
 def main():
     note("starts")
+    save("process-" + NODE, uuid.uuid4().hex)
+    # The lab counts a power cut only if the node uses its disk.
+    pathlib.Path(os.environ["LAB_DATA"], "started").write_text(NODE)
+    if OWN_BUG == "fails-to-start" and IS_RESTARTED:
+        crash()
+    data.catch_up()
     host, port = endpoint(os.environ["LAB_LISTEN"])
-    if VARIANT == "udp":
+    if HEARTBEATS == "udp":
         side = socket.socket(type=socket.SOCK_DGRAM)
         side.bind((host, 0))
         save("side-" + NODE, "%s:%d" % side.getsockname())
         spawn(receive_heartbeats, iter(lambda: side.recv(65535), None))
-    elif VARIANT == "port":
-        server = Server((host, 0), Requests)
+    elif HEARTBEATS == "port":
+        server = Server((host, 0), Connection)
         save("side-" + NODE, "%s:%d" % server.server_address)
         spawn(server.serve_forever)
-    if VARIANT == "silent":
-        spawn(Server((host, 0), Requests).serve_forever)  # An idle port, as for metrics.
+    if HEARTBEATS == "silent":
+        spawn(Server((host, 0), Connection).serve_forever)  # An idle port, as for metrics.
     else:
         for peer in heard:
             spawn(send_heartbeats, peer)
-    spawn(Server((host, port), Requests).serve_forever)
-    watch_leader()
+    if TOPOLOGY == "moving":
+        spawn(watch_leader)
+    if BUG == "dead-connection" and NODE != VICTIM:
+        spawn(hold_session)
+    spawn(Server((host, port), Connection).serve_forever)
+    watch_bugs()
 
 
 main()

@@ -1,0 +1,152 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.network.NetworkNamespaces;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the lab's verdicts on generated stores. CONTRIBUTING.md describes the properties. */
+final class GeneratedStoresTest {
+  private static final int RUN_SECONDS = 180;
+  private static final int SEEDS_PER_UNKNOWN = 20;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
+  /**
+   * @param rule the name of the rule that the lab broke; empty if it broke none
+   */
+  private record StoreRun(GeneratedStore store, int exitCode, String rule, String details) {}
+
+  @Test
+  void theShortSelectionForbidsEachBug() {
+    List<GeneratedStore> stores = GeneratedStore.covering();
+
+    assertThat(stores).hasSizeLessThan(50);
+    assertThat(stores)
+        .filteredOn(it -> it.forbidsBug() || it.bug() == StoreBug.NONE)
+        .extracting(GeneratedStore::bug)
+        .contains(StoreBug.values());
+  }
+
+  @Test
+  void aStoreIsReducedToTheTraitsThatMatter() {
+    Predicate<GeneratedStore> fails =
+        it -> it.has(StoreTrait.ROUTE, "refuse") && it.has(StoreTrait.NODES, "5");
+
+    assertThat(LongStream.range(0, 200).mapToObj(GeneratedStore::of).filter(fails))
+        .isNotEmpty()
+        .allSatisfy(
+            it ->
+                assertThat(it.reduced(fails).toString())
+                    .endsWith("bug none, [ROUTE=refuse, NODES=5]"));
+  }
+
+  @Tag("slow")
+  @Test
+  @Timeout(value = 4, unit = TimeUnit.HOURS)
+  void theVerdictsAgreeWithTheJournals() {
+    Assumptions.assumeTrue(
+        NetworkNamespaces.isAvailable() && Files.isWritable(Path.of("/dev/fuse")),
+        "it needs network namespaces and /dev/fuse");
+    List<StoreRun> runs;
+    try (var threads = Executors.newFixedThreadPool(Integer.getInteger("stores.clusters", 2))) {
+      var started =
+          selection().stream()
+              .map(it -> CompletableFuture.supplyAsync(() -> run(it), threads))
+              .toList();
+      runs = started.stream().map(CompletableFuture::join).toList();
+    }
+
+    List<StoreRun> wrong = runs.stream().filter(it -> !it.rule().isEmpty()).toList();
+    // Unknown is the right verdict after a client has died on an answer.
+    List<StoreRun> unknown =
+        runs.stream()
+            .filter(it -> it.exitCode() == 2 && it.store().bug() != StoreBug.CLIENT_DIES)
+            .toList();
+    System.out.printf(
+        "%d seeds: %d wrong, %d unknown%n", runs.size(), wrong.size(), unknown.size());
+    wrong.stream()
+        .limit(Integer.getInteger("stores.reduce", 1))
+        .forEach(
+            failed ->
+                System.out.println(
+                    "reduced: "
+                        + failed.store().reduced(it -> run(it).rule().equals(failed.rule()))));
+    assertThat(wrong).isEmpty();
+    assertThat(unknown).hasSizeLessThanOrEqualTo(Math.ceilDiv(runs.size(), SEEDS_PER_UNKNOWN));
+  }
+
+  private static List<GeneratedStore> selection() {
+    String seeds = System.getProperty("stores.seeds", "");
+    return seeds.isEmpty()
+        ? GeneratedStore.covering()
+        : Stream.of(seeds.split(","))
+            .map(range -> Stream.of(range.split("-")).map(Long::valueOf).toList())
+            .flatMapToLong(ends -> LongStream.rangeClosed(ends.getFirst(), ends.getLast()))
+            .mapToObj(GeneratedStore::of)
+            .toList();
+  }
+
+  private StoreRun run(GeneratedStore store) {
+    try {
+      long startNanos = System.nanoTime();
+      Path own = Files.createTempDirectory(directory, store.seed() + "-");
+      StoreRun run = judge(store, own, launch(store.prepare(own), own.resolve("output")));
+      System.out.printf(
+          "%s: exit code %d after %.0f s; %s%n",
+          store, run.exitCode(), (System.nanoTime() - startNanos) / 1e9, run.details());
+      return run;
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(store + " can't be run", e);
+    }
+  }
+
+  private static StoreRun judge(GeneratedStore store, Path own, int exitCode) throws IOException {
+    try {
+      assertThat(exitCode).as("no verdict").isIn(0, 1, 2);
+      StoreOracle oracle =
+          new StoreOracle(
+              store, own.resolve("latest"), exitCode, Files.readString(own.resolve("output")));
+      oracle.check();
+      return new StoreRun(store, exitCode, "", oracle.mustFail() ? "had to fail" : "could pass");
+    } catch (AssertionError e) {
+      String message = e.getMessage().strip().replaceAll("\\s+", " ");
+      return new StoreRun(
+          store,
+          exitCode,
+          message.replaceFirst("].*", "]"),
+          "WRONG %.300s; see %s".formatted(message, own));
+    }
+  }
+
+  private static int launch(List<String> words, Path output)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder = LabLauncher.child(words);
+    String launcher = System.getProperty("stores.launcher", "");
+    if (!launcher.isEmpty()) {
+      builder.command(Stream.concat(Stream.of(launcher), words.stream()).toList());
+    }
+    Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    try {
+      return process.waitFor(RUN_SECONDS, TimeUnit.SECONDS) ? process.exitValue() : -1;
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}

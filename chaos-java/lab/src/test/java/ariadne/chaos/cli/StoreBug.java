@@ -1,0 +1,58 @@
+package ariadne.chaos.cli;
+
+import ariadne.chaos.evidence.EdnRecords;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The blatant bugs of journal_store.py. Each detector of the lab should have one. */
+enum StoreBug {
+  NONE("", ""),
+  SPLIT_BRAIN("invalid-history", "FAULTS=cut CONTRACT=none,may-lag"),
+  STALE_READ("invalid-history", ""),
+  LOST_WRITE("lost-writes", "WORKLOAD=register"),
+  CORRUPT_VALUE("value-from-nowhere", ""),
+  REJECTED_WRITE("invalid-history lost-writes", "DIALECT=plain,conflict,acks"),
+  FALSE_MISMATCH("invalid-history", "DIALECT=plain,conflict,acks FAULTS=none ERRORS=none"),
+  DUPLICATE("duplicate-element", "PROTOCOL=http,redis WORKLOAD=deletes+appends,failover"),
+  REORDER("invalid-history", "PROTOCOL=http,redis WORKLOAD=deletes+appends,failover"),
+  DIVERGED_COPY("invalid-history", "PROTOCOL=http LOCAL_READ=yes WORKLOAD=register"),
+  CLIENT_DIES("", "PROTOCOL=program"),
+  EXIT("unexplained-exit", "FAULTS=none"),
+  FATAL_SIGNAL("fatal-signal", "FAULTS=none,cut"),
+  LOGGED_CRASH("logged-crash", "FAULTS=none,cut,pause"),
+  FAILS_TO_START("fails-to-start", "FAULTS=kill,silent-power"),
+  NO_RECOVERY("no-recovery", "FAULTS=kill,silent-power CONTRACT=none,may-lag"),
+  DEAD_CONNECTION("no-recovery", "FAULTS=silent-power"),
+  READ_ONLY("no-recovery", ""),
+  FULL_SHARD("no-recovery", "TOPOLOGY=sharded WORKLOAD=failover"),
+  UNREADABLE_KEY("no-recovery", "WORKLOAD=register"),
+  OUTAGE("low-availability", "FAULTS=none CONTRACT=served,none");
+
+  private final String tags;
+  private final String needs;
+
+  /**
+   * @param tags the finding that decides the verdict must have one of them
+   * @param needs the values of traits under which the bug can show
+   */
+  StoreBug(String tags, String needs) {
+    this.tags = tags;
+    this.needs = needs;
+  }
+
+  String label() {
+    return EdnRecords.keyword(this).name();
+  }
+
+  List<String> tags() {
+    return List.of(tags.split(" "));
+  }
+
+  List<String> choices(StoreTrait trait) {
+    return Stream.of(needs.split(" "))
+        .filter(it -> it.startsWith(trait + "="))
+        .map(it -> List.of(it.substring(it.indexOf('=') + 1).split(",")))
+        .findAny()
+        .orElse(trait.choices());
+  }
+}

@@ -1,0 +1,160 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.evidence.EdnMap;
+import ariadne.checker.edn.Edn;
+import ariadne.checker.history.HistoryReader;
+import ariadne.checker.history.Op;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Compares the lab's result for a generated store with that store's journal. */
+final class StoreOracle {
+  private static final long SECOND = 1_000_000_000;
+
+  /** The store journals its exposure at most 20 times a second. */
+  private static final int EXPOSURES_PER_SECOND = 20;
+
+  /** A single answer may be lost in a fault, or reach a client that has given up. */
+  private static final int MIN_WRONG_ANSWERS = 5;
+
+  private final GeneratedStore store;
+  private final int exitCode;
+  private final String output;
+  private final EdnMap results;
+  private final List<Op> history;
+  private final StoreJournal journal;
+  private final long workedNanos;
+
+  StoreOracle(GeneratedStore store, Path test, int exitCode, String output) throws IOException {
+    this.store = store;
+    this.exitCode = exitCode;
+    this.output = output.replaceAll("\\s+", " ");
+    results = EdnMap.read(test.resolve("results.edn"));
+    history = HistoryReader.read(test.resolve("history.edn")).ops();
+    journal = StoreJournal.read(test, history);
+    String round = Files.readAllLines(test.resolve("rounds.edn")).getLast();
+    workedNanos = new EdnMap((Map<?, ?>) Edn.parse(round)).number("worked-nanos");
+  }
+
+  /** Whether the journal rules out a pass. */
+  boolean mustFail() {
+    return store.forbidsBug()
+        && (!journal.all("crashes").isEmpty()
+            || journal.all("wrong").size() >= MIN_WRONG_ANSWERS
+            || store.nodes().stream()
+                .anyMatch(
+                    node ->
+                        journal.all("exposed").stream().filter(it -> it.node().equals(node)).count()
+                            >= EXPOSURES_PER_SECOND));
+  }
+
+  private boolean mayFail() {
+    return (store.forbidsBug() || store.bug() == StoreBug.NO_RECOVERY)
+        && Stream.of("crashes", "wrong", "exposed", "wakes")
+            .anyMatch(it -> !journal.all(it).isEmpty());
+  }
+
+  /** Throws an {@link AssertionError} whose description names the broken rule. */
+  void check() {
+    if (exitCode == 0) {
+      // A client may also die of a connection that a fault broke, so a warning is enough there.
+      boolean isNamed =
+          store.bug() == StoreBug.CLIENT_DIES
+              && !store.has(StoreTrait.FAULTS, "none")
+              && output.contains("may hide corrupt answers");
+      assertThat(mustFail() && !isNamed).as("false pass").isFalse();
+      checkPass();
+    } else if (exitCode == 1) {
+      assertThat(mayFail()).as("false alarm").isTrue();
+      checkFinding(results.maps("findings").getFirst());
+    }
+    journal.assertAcknowledgements(history, store.nodes());
+    assertThat(results.nested("exercised").number("restarts"))
+        .as("restarts")
+        .isGreaterThanOrEqualTo(journal.between("starts", 0, Long.MAX_VALUE).size());
+    if (results.has("failovers")) {
+      assertThat(results.nested("failovers").number("failovers"))
+          .as("invented failovers")
+          .isLessThanOrEqualTo(journal.all("leads").size());
+    }
+    if (store.has(StoreTrait.FAULTS, "none|cut")
+        && results.maps("lab-stalls").stream()
+            .allMatch(it -> it.number("end-nanos") - it.number("start-nanos") < SECOND / 4)) {
+      checkLoad();
+    }
+  }
+
+  private void checkFinding(EdnMap finding) {
+    assertThat(finding.texts("tags")).as("wrong reason").containsAnyElementsOf(store.bug().tags());
+    if (EnumSet.of(
+            StoreBug.EXIT,
+            StoreBug.FATAL_SIGNAL,
+            StoreBug.LOGGED_CRASH,
+            StoreBug.FAILS_TO_START,
+            StoreBug.NO_RECOVERY,
+            StoreBug.SPLIT_BRAIN,
+            StoreBug.DIVERGED_COPY)
+        .contains(store.bug())) {
+      assertThat(finding.texts("nodes")).as("wrong node").contains(store.victim());
+    }
+    if (store.bug() == StoreBug.EXIT || store.bug() == StoreBug.FATAL_SIGNAL) {
+      long nanos = journal.all("crashes").getFirst().nanos();
+      assertThat(finding.number("time-nanos"))
+          .as("wrong time")
+          .isBetween(nanos - SECOND / 10, nanos + SECOND);
+    }
+  }
+
+  /** A pass has read each key, and names the bugs that the options allow. */
+  private void checkPass() {
+    List<String> written =
+        journal.between("did-write", 0, workedNanos).stream().map(it -> it.subject()).toList();
+    List<String> read =
+        journal.between("did-read", workedNanos, Long.MAX_VALUE).stream()
+            .map(it -> it.subject())
+            .toList();
+    if (!output.contains("no node answered the final read")) {
+      assertThat(written).as("unread keys").isSubsetOf(read);
+    }
+    if (store.bug() == StoreBug.REORDER && !store.forbidsBug()) {
+      assertThat(output).as("unnamed gap").contains("--append-order");
+    }
+    if (store.bug() == StoreBug.NO_RECOVERY && store.has(StoreTrait.TOPOLOGY, "moving")) {
+      assertThat(output).as("unnamed node").contains(store.victim() + " rejected a write");
+    }
+  }
+
+  /** No request hangs for long in these tests, so the journal shows what the clients saw. */
+  private void checkLoad() {
+    if (journal.all("crashes").isEmpty()) {
+      assertThat(
+              journal.between("asked", 2 * SECOND, workedNanos).stream()
+                  .map(it -> it.node())
+                  .distinct())
+          .as("node without requests")
+          .containsAll(store.nodes());
+    }
+    assertThat(results.number("longest-silence-nanos"))
+        .as("longest outage")
+        .isBetween(
+            journal.longestGapNanos("did-write", workedNanos) - SECOND,
+            longestGapOfAnyKind() + SECOND);
+  }
+
+  private long longestGapOfAnyKind() {
+    return history.stream()
+        .filter(Op::byClient)
+        .map(op -> op.f().equals("add") ? "append" : op.f())
+        .distinct()
+        .mapToLong(f -> journal.longestGapNanos("did-" + f, workedNanos))
+        .max()
+        .orElseThrow();
+  }
+}

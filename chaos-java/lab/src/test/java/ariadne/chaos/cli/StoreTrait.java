@@ -1,0 +1,43 @@
+package ariadne.chaos.cli;
+
+import java.util.List;
+
+/** A choice in a generated store or in the options of its test. The first value is the simplest. */
+enum StoreTrait {
+  TOPOLOGY("fixed moving leaderless sharded"),
+
+  /** How a node treats a request for a key that it does not own. */
+  ROUTE("forward redirect refuse-updates refuse"),
+  PROTOCOL("http http redis program"),
+
+  /** The wording of errors; see journal_protocols.py. */
+  DIALECT("plain conflict acks vague"),
+
+  /** Whether some updates have an unknown outcome even without a fault. */
+  ERRORS("none some"),
+
+  /** In milliseconds. */
+  LATENCY("0 20"),
+  NODES("3 3 5"),
+  CLIENTS("15 20 11"),
+  LAB("namespaces proxy"),
+
+  /** One scheduled fault on the victim, or a pace. */
+  FAULTS("none none cut cut kill pause silent-power dense failover"),
+  ROUNDS("1 1 1 1 1 2"),
+  CONTRACT("none served quorum-all may-lag"),
+  WORKLOAD("register deletes+appends failover"),
+  LOCAL_READ("no yes"),
+  APPEND_ORDER("no yes");
+
+  private final String choices;
+
+  StoreTrait(String choices) {
+    this.choices = choices;
+  }
+
+  /** A repeated value is more likely. */
+  List<String> choices() {
+    return List.of(choices.split(" "));
+  }
+}
