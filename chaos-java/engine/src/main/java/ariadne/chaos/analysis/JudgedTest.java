@@ -116,7 +116,13 @@ public record JudgedTest(
             new FindingText(evidence, plan.contract()),
             recorded),
         directory,
-        ClientFailures.of(recorded.ops(), recorded.faults()).obstacle());
+        ClientFailures.of(recorded.ops(), recorded.faults())
+            .obstacle()
+            .or(
+                () ->
+                    checks.whole().report().counterexample().isEmpty()
+                        ? recorded.replicas().obstacle()
+                        : Optional.empty()));
   }
 
   private static Availability availability(RecordedTest recorded) {

@@ -12,6 +12,14 @@ import java.util.Optional;
 public record ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy> copies) {
   public static final ReplicaChecks NONE = new ReplicaChecks(Optional.empty(), List.of());
 
+  /** Why the test cannot pass, as a clause, even if its history does not prove the difference. */
+  Optional<String> obstacle() {
+    return copies.stream()
+        .filter(it -> it.state() == CopyState.DIVERGED)
+        .findFirst()
+        .map(it -> "the copy on " + it.node() + " kept differing from the cluster's answers");
+  }
+
   /**
    * The outcome of the forced failovers.
    *

@@ -41,7 +41,8 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
         notes.add(
             new CoverageNote(
                 "warning",
-                "the replica on %s was not compared: it lagged, or reads failed, until the deadline"
+                ("the replica on %s was not compared: it lagged, or reads failed or were"
+                        + " redirected, until the deadline")
                     .formatted(copy.node())));
       }
     }

@@ -104,7 +104,12 @@ final class CopyComparison {
   }
 
   private static boolean showsMarker(Database local) throws InterruptedException {
-    return MARKER.equals(local.get(MARKER_KEY).value());
+    return MARKER.equals(local.get(MARKER_KEY).value()) && isOwnAnswer(local);
+  }
+
+  /** A redirected read shows the copy of another node. */
+  private static boolean isOwnAnswer(Database local) {
+    return local.responder() == null || local.responder().equals(local.node());
   }
 
   /** Removes the reads on which the node agrees with the cluster. Returns false if a read fails. */
@@ -112,7 +117,7 @@ final class CopyComparison {
     for (Iterator<Op> reads = open.iterator(); reads.hasNext(); ) {
       Op read = reads.next();
       Op own = workload.execute(read, local, clock);
-      if (own.type() != OpType.OK || isCancelled.getAsBoolean()) {
+      if (own.type() != OpType.OK || !isOwnAnswer(local) || isCancelled.getAsBoolean()) {
         return false;
       }
       if (!isExpected(own)) { // An indeterminate update may have taken effect meanwhile.

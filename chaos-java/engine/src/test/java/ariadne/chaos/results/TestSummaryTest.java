@@ -167,6 +167,20 @@ final class TestSummaryTest {
   }
 
   @Test
+  void copiesThatDifferPreventAPassAndAcquitNoNode() {
+    var copies =
+        List.of(
+            new ReplicaChecks.ComparedCopy("n1", ReplicaChecks.CopyState.DIVERGED, 10),
+            new ReplicaChecks.ComparedCopy("n2", ReplicaChecks.CopyState.EQUAL, 0));
+
+    assertThat(
+            printed(TestFixture.valid().withReplicas(new ReplicaChecks(Optional.empty(), copies))))
+        .containsIgnoringWhitespaces(
+            "Unknown.", "n1 kept differing on 10 keys", "either side may be wrong")
+        .doesNotContain("agree");
+  }
+
+  @Test
   void aRejectedDeleteIsExplainedByARejectedWriteThatWasRead() {
     Op delete = Op.invoke(8, "write", 1L, null, 2 * TestFixture.SECOND);
     Op write = Op.invoke(9, "write", 2L, 6L, 3 * TestFixture.SECOND);

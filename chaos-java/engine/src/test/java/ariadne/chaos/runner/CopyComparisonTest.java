@@ -134,6 +134,17 @@ final class CopyComparisonTest {
     assertThat(comparison.run().getFirst().state()).isEqualTo(state);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1, EQUAL", "n2, UNCHECKED"})
+  void aRedirectedReadChecksNoCopy(String responder, CopyState state) throws InterruptedException {
+    Database client = new CopyClient("n1", this::read, this::read, data, responder);
+    var comparison =
+        new CopyComparison(
+            Workloads.named("register", 1), List.of(client), clock, SECOND, () -> false);
+
+    assertThat(comparison.run().getFirst().state()).isEqualTo(state);
+  }
+
   private Reply read(String key) {
     return value(data.get(key));
   }
@@ -150,8 +161,17 @@ final class CopyComparisonTest {
       String node,
       Function<String, Reply> reads,
       Function<String, Reply> localReads,
-      Map<String, String> data)
+      Map<String, String> data,
+      String responder)
       implements Database {
+    CopyClient(
+        String node,
+        Function<String, Reply> reads,
+        Function<String, Reply> localReads,
+        Map<String, String> data) {
+      this(node, reads, localReads, data, null);
+    }
+
     @Override
     public Reply get(String key) {
       return reads.apply(key);
@@ -169,7 +189,7 @@ final class CopyComparisonTest {
 
     @Override
     public Optional<Database> localView() {
-      return Optional.of(new CopyClient(node, localReads, localReads, data));
+      return Optional.of(new CopyClient(node, localReads, localReads, data, responder));
     }
 
     @Override
