@@ -120,11 +120,14 @@ public final class DatabaseTrial {
           if (unsupported.contains(operation.function())) {
             continue;
           }
-          while (!ask(operation, client) && usable.isEmpty()) { // It may need some time.
+          // The nodes may need some time at first, and another shard may own the key.
+          for (int tries = 1;
+              !ask(operation, client) && (usable.isEmpty() || tries < nodes);
+              tries++) {
             Optional<String> exit = exit(lab);
-            if (exit.isPresent()) {
+            if (usable.isEmpty() && exit.isPresent()) {
               return exit.get();
-            } else if (System.nanoTime() - deadline > 0) {
+            } else if (usable.isEmpty() && System.nanoTime() - deadline > 0) {
               return "no operation succeeds; see " + directory;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

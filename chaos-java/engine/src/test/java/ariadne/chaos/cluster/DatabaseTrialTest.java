@@ -53,16 +53,16 @@ final class DatabaseTrialTest {
   }
 
   private boolean run(String found) throws InterruptedException {
+    return run(new MapStore(new HashMap<>(), found, rejections), null);
+  }
+
+  private boolean run(TestedStore store, Integer nodes) throws InterruptedException {
     TestedProgram program =
-        TestedProgram.of(
-            "map",
-            ClientFactory.ofJava(new MapStore(new HashMap<>(), found, rejections)),
-            60_000,
-            FaultTiming.ofActive(1, 1));
+        TestedProgram.of("map", ClientFactory.ofJava(store), 60_000, FaultTiming.ofActive(1, 1));
     LabFactory labs =
-        new LabFactory("recording", "", (nodes, id, path, n) -> new RecordingLab(nodes.size()));
+        new LabFactory("recording", "", (names, id, path, n) -> new RecordingLab(names.size()));
     TestOutput output = TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    return new DatabaseTrial(program, labs, Path.of("logs"), output).run(null);
+    return new DatabaseTrial(program, labs, Path.of("logs"), output).run(nodes);
   }
 
   @Test
@@ -71,6 +71,35 @@ final class DatabaseTrialTest {
     assertThat(printed.toString(StandardCharsets.UTF_8))
         .startsWith("starting one node\nwrite  ->  ok\nread  ->  1\ncas  ->  its client has no")
         .contains("\n\nworkloads    register\nnot usable   set (add, cas), queue (enqueue),");
+  }
+
+  @Test
+  void aRefusedOperationIsTriedOnTheOtherNodes() throws Exception {
+    TestedStore store =
+        new TestedStore() {
+          @Override
+          public String start() {
+            return "";
+          }
+
+          @Override
+          public StoreClient connect(String address) {
+            return new StoreClient() {
+              @Override
+              public String read(String key) {
+                if (!address.startsWith("n3")) {
+                  throw new IllegalStateException("wrong shard");
+                }
+                return "1";
+              }
+
+              @Override
+              public void write(String key, String value) {}
+            };
+          }
+        };
+
+    assertThat(run(store, 3)).isTrue();
   }
 
   @Test
