@@ -53,7 +53,7 @@ public record RecordedTest(
     RecoveryEvidence recovery,
     FinalReadPhase finalReads,
     ReplicaChecks replicas,
-    TestCoverage coverage,
+    RequestCoverage coverage,
     List<UnsyncedFile> unsynced,
     HostState host,
     LabException failure) {

@@ -1,7 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
-import ariadne.chaos.analysis.TestCoverage;
+import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.verdict.Baseline;
@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Names the nodes and keys that the requests of a test did not reach. */
-record CoverageSummary(TestCoverage coverage, RecoveryEvidence recovery) {
+record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery) {
   CoverageSummary(JudgedTest test) {
     this(test.recorded().coverage(), test.evidence().recovery());
   }
@@ -23,7 +23,8 @@ record CoverageSummary(TestCoverage coverage, RecoveryEvidence recovery) {
     if (!idle.isEmpty()) {
       warnings.add(
           ReportFormatter.listed(idle)
-              + " got no request during the workload. Each client stays with one node, so raise --concurrency or --rate");
+              + " got no request during the workload. Each client stays with one node, so raise"
+              + " --concurrency or --rate");
     }
     if (coverage.keys().unread() > 0) {
       warnings.add(
@@ -40,7 +41,7 @@ record CoverageSummary(TestCoverage coverage, RecoveryEvidence recovery) {
   /** The entries for the list "not tested". */
   List<String> untested() {
     List<String> gaps = new ArrayList<>();
-    for (TestCoverage.NodeCoverage node : coverage.nodes()) {
+    for (RequestCoverage.NodeCoverage node : coverage.nodes()) {
       List<String> times = new ArrayList<>();
       if (node.missedCuts() > 0) {
         times.add("during " + ReportFormatter.counted(node.missedCuts(), "partition"));
@@ -52,7 +53,7 @@ record CoverageSummary(TestCoverage coverage, RecoveryEvidence recovery) {
         gaps.add("requests to " + node.node() + " " + String.join(" and ", times));
       }
     }
-    TestCoverage.KeyCoverage keys = coverage.keys();
+    RequestCoverage.KeyCoverage keys = coverage.keys();
     if (keys.sampled() < keys.total()) {
       gaps.add("final reads beyond an even sample of " + keys(keys.sampled()));
     }

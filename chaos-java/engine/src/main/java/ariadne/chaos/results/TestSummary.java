@@ -362,7 +362,8 @@ public final class TestSummary {
             .limit(1)
             .map(
                 copy ->
-                    "each node answers --local-read from its own copy; the lab cannot see whether it forwards that request");
+                    "each node answers --local-read from its own copy; the lab cannot see"
+                        + " whether it forwards that request");
     return Stream.of(lag, roles, local).flatMap(it -> it).toList();
   }
 

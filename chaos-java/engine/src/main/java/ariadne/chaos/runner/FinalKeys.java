@@ -1,7 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.ExerciseMeter;
-import ariadne.chaos.analysis.TestCoverage;
+import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.Collection;
@@ -84,7 +84,7 @@ final class FinalKeys {
   }
 
   /** The coverage of a workload whose final reads are known in advance. */
-  TestCoverage.KeyCoverage coverage(List<Op> finalReads, int unprobed) {
+  RequestCoverage.KeyCoverage coverage(List<Op> finalReads, int unprobed) {
     return coverage(
         changed,
         finalReads.stream().flatMap(FinalKeys::keysOf).filter(changed::contains).toList(),
@@ -92,13 +92,13 @@ final class FinalKeys {
   }
 
   /** The coverage of any other workload, by the final reads that it attempted. */
-  TestCoverage.KeyCoverage coverage(int unprobed) {
+  RequestCoverage.KeyCoverage coverage(int unprobed) {
     return coverage(answers.keySet(), answers.keySet(), unprobed);
   }
 
-  private TestCoverage.KeyCoverage coverage(
+  private RequestCoverage.KeyCoverage coverage(
       Set<Object> all, Collection<Object> sample, int unprobed) {
-    return new TestCoverage.KeyCoverage(
+    return new RequestCoverage.KeyCoverage(
         all.size(), sample.size(), (int) sample.stream().filter(this::isUnread).count(), unprobed);
   }
 }

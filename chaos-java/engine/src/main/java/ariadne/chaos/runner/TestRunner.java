@@ -6,7 +6,7 @@ import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.QuorumTimes;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
-import ariadne.chaos.analysis.TestCoverage;
+import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.NodeProbe;
@@ -360,10 +360,10 @@ final class TestRunner {
         && new Baseline(recovery.baseline()).shortfalls(recovery.afterFaults()).isEmpty();
   }
 
-  private TestCoverage coverage(List<Op> ops, List<InjectedFault> faults, long workedNanos) {
+  private RequestCoverage coverage(List<Op> ops, List<InjectedFault> faults, long workedNanos) {
     FinalKeys keys = new FinalKeys(ops, workedNanos, finalReads.startNanos());
-    return new TestCoverage(
-        TestCoverage.ofNodes(lab.nodes(), ops, faults, workedNanos),
+    return new RequestCoverage(
+        RequestCoverage.ofNodes(lab.nodes(), ops, faults, workedNanos),
         reads().areRepeatable()
             ? keys.coverage(workload.finalReads(0, 0), unprobedKeys)
             : keys.coverage(unprobedKeys));

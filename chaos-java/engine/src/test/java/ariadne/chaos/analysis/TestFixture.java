@@ -379,7 +379,7 @@ public final class TestFixture {
             RecoveryEvidence.NONE,
             new FinalReadPhase(finalReadsNanos, 0),
             replicas,
-            new TestCoverage(List.of(), TestCoverage.KeyCoverage.NONE),
+            new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE),
             unsynced,
             new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),
             failure);

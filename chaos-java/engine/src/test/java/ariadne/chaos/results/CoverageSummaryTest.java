@@ -2,7 +2,7 @@ package ariadne.chaos.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.analysis.TestCoverage;
+import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.checker.history.Op;
@@ -32,11 +32,11 @@ final class CoverageSummaryTest {
         new InjectedFault(
             FaultKind.PARTITION, List.of("n1", "n2"), 2 * SECOND, 5 * SECOND, "", "", List.of());
     var nodes =
-        TestCoverage.ofNodes(List.of("n1", "n2", "n3", "n4"), ops, List.of(cut), 10 * SECOND);
+        RequestCoverage.ofNodes(List.of("n1", "n2", "n3", "n4"), ops, List.of(cut), 10 * SECOND);
 
     var summary =
         new CoverageSummary(
-            new TestCoverage(nodes, TestCoverage.KeyCoverage.NONE), RecoveryEvidence.NONE);
+            new RequestCoverage(nodes, RequestCoverage.KeyCoverage.NONE), RecoveryEvidence.NONE);
 
     assertThat(summary.untested())
         .containsExactly(
@@ -50,7 +50,7 @@ final class CoverageSummaryTest {
   void keysThatWereLeftOutAreCounted() {
     var summary =
         new CoverageSummary(
-            new TestCoverage(List.of(), new TestCoverage.KeyCoverage(9_000, 5_006, 2, 70)),
+            new RequestCoverage(List.of(), new RequestCoverage.KeyCoverage(9_000, 5_006, 2, 70)),
             RecoveryEvidence.NONE);
 
     assertThat(summary.untested())

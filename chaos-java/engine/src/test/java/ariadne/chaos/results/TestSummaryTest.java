@@ -95,7 +95,8 @@ final class TestSummaryTest {
             .withFailovers(new FailoverCounts(9, 7, 1_200, 5, 2_000, 900, 0, 0, 0), 4);
     assertThat(printed(run))
         .containsIgnoringWhitespaces(
-            "5 seen in 9 isolations of a minority, the longest for 2.0 s (slowest recovery: 1.2 s)");
+            "5 seen in 9 isolations of a minority, the longest for 2.0 s"
+                + " (slowest recovery: 1.2 s)");
     assertThat(printed(run)).contains("partition 2, kill 1, 4 skipped\n");
   }
 

@@ -273,7 +273,8 @@ public record FindingText(Evidence evidence, Contract contract) {
   /** Names a node that no longer does what it did, although that is no finding. */
   public static String lostRole(Shortfall node) {
     return plain(
-        "%s %s at the end, but had accepted one before the faults. This is correct only if its role has moved to another node"
+        ("%s %s at the end, but had accepted one before the faults. This is correct only if its"
+                + " role has moved to another node")
             .formatted(node.node(), symptom(node, List.of())));
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** How much of the cluster the lab's requests reached. Stored under {@code :coverage}. */
-public record TestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
+public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
   /** In a shorter time, a node may get no request by chance. */
   private static final long MIN_SPAN_NANOS = 1_000_000_000;
 
