@@ -42,4 +42,4 @@
                         (vec (logged-incidents builder results)))
         untimed (when (and (false? (:valid? results)) (empty? (.all failures)))
                   [(Incident/untimed "A checker rejected the test." (.workedNanos record))])]
-    (.build builder (.plus failures (into (vec untimed) (NodeIncidents/outages record []))))))
+    (.build builder (.plus failures (into (vec untimed) (NodeIncidents/outagesOfJepsen record))))))

@@ -8,20 +8,25 @@ import ariadne.chaos.incident.Incident.Nearness;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.checker.history.Op;
+import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** The incidents that are no anomalies of the history: crashes, failed recoveries and outages. */
 public final class NodeIncidents {
   /** Under changing faults, several elections in a row may take nearly as long. */
   private static final long LONG_OUTAGE_NANOS = 10_000_000_000L;
+
+  private static final long STEP_NANOS = 100_000_000;
 
   private NodeIncidents() {}
 
@@ -100,6 +105,34 @@ public final class NodeIncidents {
     return Optional.of(exercise.longestOutage())
         .filter(it -> it.majorityNanos() >= 1_000_000_000L)
         .map(NodeIncidents::outage);
+  }
+
+  /**
+   * The long outage of a Jepsen test. Its record lacks the cut links, so a quorum is known to exist
+   * only while a majority of the nodes had no fault, apart from clock skew.
+   */
+  public static List<Incident> outagesOfJepsen(TestRecord test) {
+    TimeSpan span = test.unavailable();
+    long quorumNanos =
+        STEP_NANOS
+            * LongStream.range(0, span.lengthNanos() / STEP_NANOS)
+                .filter(step -> sparesMajority(test, span.startNanos() + step * STEP_NANOS))
+                .count();
+    return quorumNanos < LONG_OUTAGE_NANOS
+        ? List.of()
+        : List.of(
+            outage(new Silence("operation", span.startNanos(), span.lengthNanos(), quorumNanos)));
+  }
+
+  private static boolean sparesMajority(TestRecord test, long nanos) {
+    long disturbed =
+        test.faults().stream()
+            .filter(it -> it.startNanos() <= nanos && nanos <= it.endNanos())
+            .filter(it -> !it.kind().equals(FaultKind.CLOCK.label()))
+            .flatMap(it -> (it.lanes().isEmpty() ? test.nodes() : it.lanes()).stream())
+            .distinct()
+            .count();
+    return 2 * disturbed < test.nodes().size();
   }
 
   private static Incident outage(Silence silence) {

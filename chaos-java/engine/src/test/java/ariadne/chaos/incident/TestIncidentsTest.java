@@ -7,7 +7,10 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -150,6 +153,30 @@ final class TestIncidentsTest {
   void anOutageWithoutAQuorumIsNoIncident() {
     assertThat(NodeIncidents.outages(withOutage(10 * SECOND))).hasSize(1);
     assertThat(NodeIncidents.outages(withOutage(9 * SECOND))).isEmpty();
+  }
+
+  @Test
+  void anOutageOfJepsenNeedsAMajorityWithoutFaults() {
+    TestRecord usual = TestFixture.valid().result(Path.of("store")).test();
+    FaultRecord one = TestFixture.fault("kill", "n1", 0, 15, "");
+    TestRecord test =
+        new TestRecord(
+            usual.start(),
+            usual.workedNanos(),
+            "",
+            usual.nodes(),
+            List.of(one),
+            List.of(),
+            List.of(),
+            List.of(),
+            new TimeSpan(0, 15 * SECOND),
+            Exercise.NOT_MEASURED);
+
+    assertThat(NodeIncidents.outagesOfJepsen(test)).hasSize(1);
+    assertThat(
+            NodeIncidents.outagesOfJepsen(
+                test.withFaults(List.of(one, TestFixture.fault("pause", "n2", 0, 8, "")))))
+        .isEmpty();
   }
 
   private static Exercise withOutage(long quorumNanos) {
