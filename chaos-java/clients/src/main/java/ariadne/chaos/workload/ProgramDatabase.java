@@ -1,5 +1,6 @@
 package ariadne.chaos.workload;
 
+import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
@@ -254,7 +255,9 @@ public final class ProgramDatabase implements Database {
     if (process != null) {
       return;
     }
-    ProcessBuilder builder = new ProcessBuilder(List.of("/bin/sh", "-c", command));
+    // Ctrl-C reaches the whole process group, and a client that died of it would prevent a pass.
+    ProcessBuilder builder =
+        new ProcessBuilder(List.of("/bin/sh", "-c", "trap '' INT; " + command));
     builder.environment().putAll(environment);
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     synchronized (RUNNING) {
