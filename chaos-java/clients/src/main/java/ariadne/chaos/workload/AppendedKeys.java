@@ -48,6 +48,17 @@ final class AppendedKeys {
     return done.withNode(database.node());
   }
 
+  /** A store may limit the length of a value, so a write that replaces it is enough. */
+  TrialOperation updateProbe(String key) {
+    return TrialOperation.of(
+        "write",
+        client -> {
+          String element = Long.toString(elements.incrementAndGet());
+          Database.Reply reply = client.append(key, element);
+          return reply.status() == Database.ReplyStatus.OK ? reply : client.put(key, element);
+        });
+  }
+
   Stream<String> forFinalReads() {
     return keys.forFinalReads().stream().map(AppendedKeys::name);
   }

@@ -270,7 +270,7 @@ final class RegisterWorkload implements Workload {
   @Override
   public Optional<TrialOperation> updateProbe(Object key) {
     return AppendedKeys.owns(key)
-        ? Optional.empty() // A store may limit the length of a value.
+        ? Optional.of(appended.updateProbe((String) key))
         : Optional.of(
             TrialOperation.of(
                 "write",

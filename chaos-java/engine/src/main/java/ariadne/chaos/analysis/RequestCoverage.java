@@ -27,7 +27,7 @@ public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
    * @param total the keys that the workload may have changed
    * @param sampled those of them that the final reads were to cover
    * @param unread those of the sample for which no node answered a final read
-   * @param unprobed the keys whose final update the lab omitted for lack of time
+   * @param unprobed the keys that are not known to accept updates at the end
    */
   public record KeyCoverage(int total, int sampled, int unread, int unprobed) {
     public static final KeyCoverage NONE = new KeyCoverage(0, 0, 0, 0);

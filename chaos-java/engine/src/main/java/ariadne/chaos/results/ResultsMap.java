@@ -96,6 +96,7 @@ final class ResultsMap {
     map.put(Keyword.of("served-share"), exercise.servedShare());
     map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
     map.put(Keyword.of("nodes"), (long) judged.plan().nodes());
+    map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
     map.put(Keyword.of("faults"), kinds);
     map.put(Keyword.of("shapes"), shapes(true));
     map.put(Keyword.of("ineffective"), shapes(false));

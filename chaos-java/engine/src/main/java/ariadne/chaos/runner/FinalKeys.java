@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -74,6 +75,11 @@ final class FinalKeys {
 
   private boolean isUnread(Object key) {
     return answers.getOrDefault(key, Set.of()).isEmpty();
+  }
+
+  /** The number of keys that got an update. */
+  int updatedCount() {
+    return (int) trailingErrors.keySet().stream().filter(Objects::nonNull).count();
   }
 
   /** The keys that got an update, and on which no nodes disagree. The most errors come first. */

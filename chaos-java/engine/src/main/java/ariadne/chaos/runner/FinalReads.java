@@ -105,8 +105,9 @@ record FinalReads(
     }
   }
 
-  /** Repeats a selection of the final reads. Call it at most once. */
+  /** Repeats a selection of the final reads, after {@code may-lag}. Call it at most once. */
   void repeat(List<String> nodes, Predicate<Op> isSelected) throws InterruptedException {
+    clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.contract().mayLagSeconds()));
     readInParallel(nodes, UNREAD_PASS, isSelected);
   }
 

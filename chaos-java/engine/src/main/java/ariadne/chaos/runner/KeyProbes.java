@@ -49,7 +49,7 @@ final class KeyProbes {
    * Waits for the keys that no node has read, repeats their final reads, and then updates each key.
    * Stops at the first key that does not recover.
    *
-   * @return the number of updates that were omitted for lack of time
+   * @return the number of keys that accepted an update
    */
   int run(long workedNanos, long finalReadsNanos) throws InterruptedException {
     reads.output().status("checking that each key is still available");
@@ -71,7 +71,8 @@ final class KeyProbes {
         .undisputed()
         .filter(key -> !lost.contains(key))
         .forEach(this::addUpdate);
-    return sendPending() ? pending.size() : 0;
+    int planned = pending.size();
+    return (sendPending() ? planned : planned - 1) - pending.size();
   }
 
   private void addUpdate(Object key) {

@@ -36,6 +36,7 @@ import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.terminal.TestProgress;
 import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
@@ -93,7 +94,7 @@ final class TestRunner {
 
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
-  private int unprobedKeys;
+  private int probedKeys;
   private volatile boolean interrupted;
 
   /** When the faults were ended, by the clock of the test. */
@@ -337,7 +338,7 @@ final class TestRunner {
 
   private void probeKeys(List<InjectedFault> faults, long workedNanos) throws InterruptedException {
     if (cluster instanceof AnyCluster && hasRecovered()) {
-      unprobedKeys =
+      probedKeys =
           new KeyProbes(reads(), lab.nodes(), probe -> awaitKey(probe, faults))
               .run(workedNanos, finalReads.startNanos());
     }
@@ -346,7 +347,14 @@ final class TestRunner {
   /** Gives a key as much time to recover as a node. */
   private boolean awaitKey(NodeProbe probe, List<InjectedFault> faults)
       throws InterruptedException {
-    if (hasRecovered()) {
+    Baseline baseline = new Baseline(recovery.baseline());
+    if (new ClusterHealth(baseline, recovery.afterFaults(), faults, plan.contract())
+        .excusesAnyNode()) {
+      output.print(
+          "warning",
+          "the " + probe.name() + " failed on every node; a fault may have damaged its only copy");
+      return false;
+    } else if (hasRecovered()) {
       output.status("waiting for the " + probe.name());
       serving.prober().include(probe);
       recovery = supervisor.awaitRecovery(recovery.baseline(), faults, healingNanos);
@@ -362,6 +370,7 @@ final class TestRunner {
 
   private RequestCoverage coverage(List<Op> ops, List<InjectedFault> faults, long workedNanos) {
     FinalKeys keys = new FinalKeys(ops, workedNanos, finalReads.startNanos());
+    int unprobedKeys = plan.isOwnDatabase() ? 0 : keys.updatedCount() - probedKeys;
     return new RequestCoverage(
         RequestCoverage.ofNodes(lab.nodes(), ops, faults, workedNanos),
         reads().areRepeatable()

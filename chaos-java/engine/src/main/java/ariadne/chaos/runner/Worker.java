@@ -35,6 +35,9 @@ final class Worker implements Runnable, AutoCloseable {
    */
   private static final long SILENCE_NANOS = 30_000_000_000L;
 
+  /** Nor is a node whose failed reads have taken this long in total, as with a shard that hangs. */
+  private static final long MAX_FAILED_NANOS = 2 * SILENCE_NANOS;
+
   private static final int DECISIVE_ATTEMPTS = 4;
 
   private final Workload workload;
@@ -110,16 +113,20 @@ final class Worker implements Runnable, AutoCloseable {
     readsLast = true;
     openEarly();
     int failures = 0;
+    long failedNanos = 0;
     long answeredNanos = clock.getAsLong();
     try {
       List<Op> reads = workload.finalReads(process, clock.getAsLong());
       while (!reads.isEmpty()) {
         for (Op read : reads.stream().filter(isSelected).toList()) {
+          long sentNanos = clock.getAsLong();
           boolean isOk = performFinal(read);
           long now = clock.getAsLong();
           failures = isOk ? 0 : failures + 1;
           answeredNanos = isOk ? now : answeredNanos;
-          if (failures > 1 && now - answeredNanos > SILENCE_NANOS) {
+          failedNanos += isOk ? 0 : now - sentNanos;
+          boolean isSilent = failures > 1 && now - answeredNanos > SILENCE_NANOS;
+          if (isSilent || (workload.model().isOrdered() && failedNanos > MAX_FAILED_NANOS)) {
             return;
           }
         }

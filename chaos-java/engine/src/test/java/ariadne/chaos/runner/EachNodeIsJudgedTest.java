@@ -138,7 +138,9 @@ final class EachNodeIsJudgedTest {
     assertThat(verdict(nodes, "0 cut n1-n2 for 60\n")).isEqualTo(Validity.VALID);
 
     assertThat(Collections.max(attempts.values())).isGreaterThanOrEqualTo(4);
-    assertThat(directory.resolve("store/latest/results.edn")).content().contains(":unread 0");
+    assertThat(directory.resolve("store/latest/results.edn"))
+        .content()
+        .contains(":unread 0", ":unprobed 0");
   }
 
   /** The pauses would last for longer than the test. */

@@ -209,6 +209,15 @@ final class WorkerTest {
     assertThat(processes()).containsExactly(7L, 67L, 127L);
   }
 
+  @Test
+  void aShardThatHangsDoesNotProlongTheFinalReadsWithoutBound() throws Exception {
+    script.addAll(List.of("hang", "ok", "hang", "ok", "hang"));
+
+    worker(7, 0).finalReads();
+
+    assertThat(completions()).hasSize(5);
+  }
+
   /** Else a node that never answers would take a minute and more. */
   @Test
   void aNodeThatFailsAllFinalReadsIsAskedNoMore() throws Exception {
@@ -395,12 +404,13 @@ final class WorkerTest {
       case "interrupt" -> throw new InterruptedException();
       case "slow" -> clock.advanceMillis(15_000);
       case "late" -> clock.advanceMillis(9_000);
+      case "hang" -> clock.advanceMillis(25_000);
       case "busy" -> clock.advanceMillis(750);
       default -> {}
     }
     return switch (outcome) {
       case "info" -> op.info("timed out", now);
-      case "fail", "late" -> op.fail("no leader", now);
+      case "fail", "late", "hang" -> op.fail("no leader", now);
       default -> op.ok(now);
     };
   }

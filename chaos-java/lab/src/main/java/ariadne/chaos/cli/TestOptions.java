@@ -215,7 +215,8 @@ public final class TestOptions {
       paramLabel = "PERCENT",
       description =
           "Minimum availability; the test fails below it. It is the share of the time with a quorum"
-              + " (a majority of nodes up and connected) in which reads, writes and every other"
+              + " (--quorum, or else a majority, up and connected) in which reads, writes and"
+              + " every other"
               + " kind of operation succeed. A node has 5 s to recover from each fault.")
   String served;
 

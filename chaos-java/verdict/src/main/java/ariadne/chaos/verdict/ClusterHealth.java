@@ -45,6 +45,11 @@ public final class ClusterHealth {
     return Stream.concat(damage, cuts).filter(fault -> fault.hits(node)).findFirst();
   }
 
+  /** Whether a fault entitles some node to reject its data. */
+  public boolean excusesAnyNode() {
+    return now.stream().anyMatch(node -> excuse(node.node()).isPresent());
+  }
+
   List<Shortfall> excused() {
     return shortfalls.stream().filter(it -> excuse(it.node()).isPresent()).toList();
   }

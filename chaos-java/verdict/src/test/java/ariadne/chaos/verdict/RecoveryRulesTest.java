@@ -3,6 +3,7 @@ package ariadne.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
@@ -10,6 +11,7 @@ import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,22 @@ final class RecoveryRulesTest {
 
     assertThat(baseline.shortfalls(probed("write of key 7", "-+-"))).isEmpty();
     assertThat(baseline.shortfalls(probed("write of key 7", "---"))).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CORRUPTION, '', true", "POWER, all, true", "POWER, '', false", "KILL, all, false"})
+  void onlyDamageExcusesAnUnavailableKey(FaultKind kind, String mayLose, boolean isExcused) {
+    List<NodeObservation> nodes = probed("write", "+");
+    var fault = new InjectedFault(kind, List.of("n1"), 1, 2, "", "", List.of());
+
+    assertThat(
+            new ClusterHealth(
+                    new Baseline(nodes),
+                    nodes,
+                    List.of(fault),
+                    Contract.of(Map.of("may-lose", mayLose)))
+                .excusesAnyNode())
+        .isEqualTo(isExcused);
   }
 
   @Test
