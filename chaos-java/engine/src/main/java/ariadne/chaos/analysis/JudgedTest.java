@@ -116,13 +116,14 @@ public record JudgedTest(
             new FindingText(evidence, plan.contract()),
             recorded),
         directory,
-        ClientFailures.of(recorded.ops(), recorded.faults())
-            .obstacle()
-            .or(
-                () ->
-                    checks.whole().report().counterexample().isEmpty()
-                        ? recorded.replicas().obstacle()
-                        : Optional.empty()));
+        obstacle(recorded, checks.whole().report()));
+  }
+
+  /** A wrong answer that may be missing from the history prevents a pass. */
+  private static Optional<String> obstacle(RecordedTest recorded, CheckerReport report) {
+    return ClientFailures.of(recorded.ops(), recorded.faults())
+        .obstacle()
+        .or(() -> recorded.replicas().obstacle().filter(it -> report.counterexample().isEmpty()));
   }
 
   private static Availability availability(RecordedTest recorded) {
