@@ -49,8 +49,9 @@ final class FixedPortsTest {
 
   @Test
   void unlistedPortsAndASpinningConsoleAreWarnings() throws Exception {
-    assertThat(tried(0, "spin redirect", "--ports=8001,8002,8003"))
-        .contains("--ports " + PORTS, "--keep-stdin");
+    // Without its peer ports, n1 acknowledges a write that never reaches n3, which serves reads.
+    assertThat(tried(1, "spin redirect", "--ports=8001,8002,8003"))
+        .contains("--ports " + PORTS, "--keep-stdin", "HTTP 404 WRONG");
   }
 
   @Test
