@@ -110,7 +110,9 @@ final class PageHead {
           tiles,
           ReportFormatter.duration(unavailable.lengthNanos()),
           "",
-          "longest outage"
+          (test.exercise().isMeasured()
+                  ? "longest outage"
+                  : "longest time without a successful operation")
               + (unavailable.lengthNanos() > 0
                   ? ", from " + ReportFormatter.time(unavailable.startNanos(), 1)
                   : ""));
