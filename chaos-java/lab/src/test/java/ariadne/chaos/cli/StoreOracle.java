@@ -74,6 +74,11 @@ final class StoreOracle {
     } else if (exitCode == 1) {
       assertThat(mayFail()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
+    } else if (mustFail() && store.bug() != StoreBug.CLIENT_DIES) {
+      // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
+      assertThat(results.maps("findings"))
+          .as("unproved bug")
+          .anyMatch(it -> it.texts("tags").contains("slow-recovery"));
     }
     journal.assertAcknowledgements(history, store.nodes());
     assertThat(results.nested("exercised").number("restarts"))
