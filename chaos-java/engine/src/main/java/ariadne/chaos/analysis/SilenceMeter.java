@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /**
  * Finds the outages of a workload. An outage begins with a request, and lasts until a request of
  * the same kind is answered: reads may work while all writes hang. Its length excludes the time in
- * which the lab stalled or had no request in flight.
+ * which the lab stalled or had no request in flight. Followers may refuse requests, so there is no
+ * outage as long as the node that last answered the kind answers all of its requests promptly.
  */
 final class SilenceMeter {
   /** Two failures that are further apart say nothing about the time between them. */
@@ -38,6 +39,12 @@ final class SilenceMeter {
 
   private Silence longest = Silence.NONE;
 
+  /** The requests in flight, by process. */
+  private final Map<Object, Op> open = new HashMap<>();
+
+  /** When each node last completed a request late, or without an answer. */
+  private final Map<String, Long> lastFailureNanos = new HashMap<>();
+
   /** The current outage of one kind of operation. */
   private final class KindOfOperation {
     final String name;
@@ -51,6 +58,11 @@ final class SilenceMeter {
 
     long lastEndNanos;
     int answeredWindow = -1;
+
+    /** The node that last answered this kind; null if that is not known. */
+    String server;
+
+    long answeredNanos;
 
     /** The long outage that had a quorum for the longest time. */
     Silence worst = Silence.NONE;
@@ -67,12 +79,15 @@ final class SilenceMeter {
       sinceNanos = sinceNanos < 0 ? timeNanos : sinceNanos;
     }
 
-    void complete(long timeNanos, boolean isAnswered) {
+    void complete(String node, long timeNanos, boolean isAnswered) {
       inFlight--;
       if (isAnswered) {
+        server = server == null ? node : server;
         splitAtPause(windowNanos);
         end(timeNanos, window(timeNanos));
         answeredWindow = window(timeNanos);
+        answeredNanos = timeNanos;
+        server = node;
         sinceNanos = inFlight > 0 ? timeNanos : -1;
       }
       lastEndNanos = timeNanos;
@@ -94,7 +109,17 @@ final class SilenceMeter {
       }
     }
 
+    private boolean isServerResponsive(long timeNanos) {
+      return server != null
+          && lastFailureNanos.getOrDefault(server, -1L) <= answeredNanos
+          && open.values().stream()
+              .noneMatch(it -> server.equals(it.node()) && isLate(it.timeNanos(), timeNanos));
+    }
+
     private void end(long timeNanos, int untilWindow) {
+      if (isLate(sinceNanos, timeNanos) && isServerResponsive(timeNanos)) {
+        return;
+      }
       int from = Math.min(untilWindow, Math.max(answeredWindow + 1, nearestWindow(sinceNanos)));
       silent.set(from, untilWindow);
       Silence outage =
@@ -133,23 +158,32 @@ final class SilenceMeter {
 
   /** Reads the history, once. An answer after the end of the workload does not count. */
   void measure(List<Op> ops) {
-    Map<Object, KindOfOperation> open = new HashMap<>();
     for (Op op : ops) {
       if (!op.byClient() || op.timeNanos() >= workedNanos) {
         continue;
       }
       if (op.type() == OpType.INVOKE) {
         KindOfOperation kind = kinds.computeIfAbsent(ExerciseMeter.kind(op), KindOfOperation::new);
-        open.put(op.process(), kind);
+        open.put(op.process(), op);
         anyKind.begin(op.timeNanos());
         kind.begin(op.timeNanos());
       } else {
-        anyKind.complete(op.timeNanos(), ExerciseMeter.isAnswer(op));
-        open.remove(op.process()).complete(op.timeNanos(), ExerciseMeter.isAnswer(op));
+        Op request = open.remove(op.process());
+        boolean isAnswer = ExerciseMeter.isAnswer(op);
+        if (!isAnswer || isLate(request.timeNanos(), op.timeNanos())) {
+          lastFailureNanos.put(request.node(), op.timeNanos());
+        }
+        anyKind.complete(request.node(), op.timeNanos(), isAnswer);
+        kinds.get(ExerciseMeter.kind(request)).complete(request.node(), op.timeNanos(), isAnswer);
       }
     }
     anyKind.finish();
     kinds.values().forEach(KindOfOperation::finish);
+  }
+
+  /** Whether a wait is long enough to cost a window. */
+  private boolean isLate(long sinceNanos, long timeNanos) {
+    return timeNanos - sinceNanos > windowNanos / 2;
   }
 
   private long observedNanos(long fromNanos, long toNanos) {

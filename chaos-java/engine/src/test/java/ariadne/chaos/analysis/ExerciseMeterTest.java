@@ -213,13 +213,46 @@ final class ExerciseMeterTest {
     assertThat(measured("").servedShare()).isEqualTo(0.45);
   }
 
+  @Test
+  void refusalsOfFollowersAreNoOutageWhileTheLeaderIsNotAsked() {
+    leaderGetsNoCasForTwoSeconds();
+    assertThat(measured("").possibleServedShare()).hasValue(1);
+    assertThat(measured("").longestOutage().lengthNanos()).isLessThan(200 * MILLI);
+  }
+
+  @Test
+  void theyAreAnOutageIfTheLeaderRefusesOnce() {
+    leaderGetsNoCasForTwoSeconds();
+    callsOn("n1", "cas", 6_000, 6_001, op -> op.fail("no leader", op.timeNanos() + MILLI));
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+  }
+
+  @Test
+  void theyAreAnOutageIfTheLeaderBlocksItsClientsInOtherRequests() {
+    leaderGetsNoCasForTwoSeconds();
+    callsOn("n1", "read", 5_000, 5_001, op -> op.ok(8_000 * MILLI));
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+  }
+
+  private void leaderGetsNoCasForTwoSeconds() {
+    callsOn("n1", "cas", 0, 5_000, op -> op.ok(op.timeNanos() + MILLI));
+    callsOn("n1", "cas", 7_000, 20_000, op -> op.ok(op.timeNanos() + MILLI));
+    callsOn("n2", "cas", 10, 20_000, op -> op.fail("not the leader", op.timeNanos() + MILLI));
+    callsOn("n2", "read", 20, 20_000, op -> op.ok(op.timeNanos() + MILLI));
+  }
+
   private Op unanswered(Op op) {
     return op.info("no answer", op.timeNanos() + 50 * MILLI);
   }
 
   private void calls(String function, long fromMillis, long untilMillis, UnaryOperator<Op> end) {
+    callsOn(null, function, fromMillis, untilMillis, end);
+  }
+
+  private void callsOn(
+      String node, String function, long fromMillis, long untilMillis, UnaryOperator<Op> end) {
     for (long millis = fromMillis; millis < untilMillis; millis += 100) {
-      Op op = Op.invoke((long) ops.size(), function, 1L, 1L, millis * MILLI);
+      Op op = Op.invoke((long) ops.size(), function, 1L, 1L, millis * MILLI).withNode(node);
       ops.add(op);
       ops.add(end.apply(op));
     }
