@@ -74,7 +74,7 @@ final class DependencyRulesTest {
           entry("local", uses("clock evidence lab logs network process", FAULTS, DISK, LOG, IO)),
           entry("image", uses("lab logs json", "org.apache.commons..")),
           entry("ssh", uses("evidence lab logs network process", FAULTS, "com.jcraft.jsch..", LOG)),
-          entry("nemesis", uses("lab", FAULTS, LOG)),
+          entry("nemesis", uses("lab logs", FAULTS, LOG)),
           entry("api", uses("cli plan tested")),
           entry("workload", uses("tested", CHECKER, JSON)),
           entry("clients", uses("tested workload")),

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.incident.NodeIncidents;
 import ariadne.chaos.incident.TestIncidents;
+import ariadne.chaos.logs.LogSection;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
@@ -158,12 +159,12 @@ public record JudgedTest(
   }
 
   private static List<LoggedCrash> loggedCrashes(
-      Contract contract, List<String> nodes, Path directory) throws IOException {
+      Contract contract, List<String> nodes, Path directory) {
     List<LoggedCrash> crashes = new ArrayList<>();
     for (String node : nodes) {
       if (contract.crash().isPresent()) {
-        NodeLog.of(directory, node)
-            .firstLine(contract.crash().orElseThrow().asPredicate())
+        LogSection.whole(NodeLog.of(directory, node).file())
+            .firstMatch(contract.crash().orElseThrow())
             .ifPresent(line -> crashes.add(new LoggedCrash(node, line)));
       }
     }
@@ -172,6 +173,11 @@ public record JudgedTest(
 
   public TestRecord test() {
     return recorded.test();
+  }
+
+  /** Where {@code --log-file} missed lines, or could not assign them to one node. */
+  public List<String> logWarnings() {
+    return recorded.logWarnings();
   }
 
   public Validity validity() {

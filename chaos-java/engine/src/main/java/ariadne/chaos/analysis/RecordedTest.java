@@ -55,6 +55,7 @@ public record RecordedTest(
     ReplicaChecks replicas,
     RequestCoverage coverage,
     List<UnsyncedFile> unsynced,
+    List<String> logWarnings,
     HostState host,
     LabException failure) {
   /** The evidence of a fault; empty if it had no effect. */

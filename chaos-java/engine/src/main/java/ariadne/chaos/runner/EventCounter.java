@@ -1,19 +1,16 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.lab.Lab;
-import ariadne.chaos.logs.NodeLog;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.HashMap;
+import ariadne.chaos.logs.LogSection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Counts the declared events that the nodes log from its creation on. */
 final class EventCounter {
   private final Map<String, String> texts;
-  private final Map<Path, Long> offsets = new HashMap<>();
+  private final List<LogSection> logs = new ArrayList<>();
 
   /**
    * @param texts a part of a log line, by the name of the event
@@ -21,9 +18,7 @@ final class EventCounter {
   EventCounter(Lab lab, Map<String, String> texts) {
     this.texts = texts;
     if (!texts.isEmpty()) {
-      lab.nodes().stream()
-          .map(lab::logFile)
-          .forEach(log -> offsets.put(log, log.toFile().length()));
+      lab.nodes().stream().map(lab::logFile).forEach(log -> logs.add(LogSection.fromNow(log)));
     }
   }
 
@@ -31,16 +26,12 @@ final class EventCounter {
   Map<String, Long> counts() {
     Map<String, Long> counts = new TreeMap<>();
     texts.keySet().forEach(name -> counts.put(name, 0L));
-    for (Map.Entry<Path, Long> log : offsets.entrySet()) {
-      try (Stream<String> lines = new NodeLog(log.getKey()).lines(log.getValue())) {
-        lines.forEach(
+    logs.stream()
+        .flatMap(LogSection::lines)
+        .forEach(
             line ->
                 counts.replaceAll(
                     (name, count) -> line.contains(texts.get(name)) ? count + 1 : count));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
     return counts;
   }
 }

@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.logs.LogSection;
 import ariadne.chaos.logs.LoggedWords;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.faults.AimedDraw;
@@ -78,7 +79,8 @@ final class RoundEvents {
 
   private static List<String> rareTexts(Lab lab) {
     return lab.nodes().stream()
-        .flatMap(node -> LoggedWords.seldom(lab.logFile(node)).stream())
+        .flatMap(node -> LogSection.whole(lab.logFile(node)).files().stream())
+        .flatMap(file -> LoggedWords.seldom(file).stream())
         .distinct()
         .toList();
   }

@@ -14,7 +14,6 @@ import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
@@ -76,11 +75,13 @@ final class TestRounds {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
         TestRunner runner =
-            new TestRunner(now, lab, serving, operator, number, workload, clock, runs, output);
+            new TestRunner(
+                now, lab, serving, operator, number, workload, clock, runs, copiers, output);
         RoundRecord round =
             new RoundRecord(number, now, workload, runner.run(), serving.workloads());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
-          store(logs, copiers);
+          store(logs);
+          round.recorded().logWarnings().forEach(text -> output.print("warning", text));
           return round;
         }
         next = next.next();
@@ -92,19 +93,12 @@ final class TestRounds {
     return plan.target().folder().list("log-file");
   }
 
-  private void store(LogRecorder logs, List<LogCopier> copiers) throws InterruptedException {
+  private void store(LogRecorder logs) throws InterruptedException {
     try {
       logs.store(clock.originNanos());
     } catch (IOException e) {
       output.print("warning", "the times of the logs can't be written: " + e.getMessage());
     }
-    String reason =
-        plan.hosts().isRemote()
-            ? "remote files are not followed"
-            : "no node wrote such a file; a relative path begins at $LAB_DATA";
-    IntStream.range(0, logFiles().size())
-        .filter(i -> copiers.stream().noneMatch(copier -> copier.hasFound(i)))
-        .forEach(i -> output.print("warning", "--log-file " + logFiles().get(i) + ": " + reason));
   }
 
   /** Prints a line with the time of the round. */

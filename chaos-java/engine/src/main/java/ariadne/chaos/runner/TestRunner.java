@@ -24,6 +24,7 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogFileWarnings;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.HostMeter;
@@ -86,6 +87,7 @@ final class TestRunner {
   private final StallMeter stalls;
   private final RoundClock clock;
   private final RoundRuns roundRuns;
+  private final List<LogCopier> copiers;
   private final Supervisor supervisor;
   private final HostMeter host = new HostMeter();
   private LabException failure;
@@ -119,6 +121,7 @@ final class TestRunner {
       Workload workload,
       RoundClock clock,
       RoundRuns roundRuns,
+      List<LogCopier> copiers,
       TestOutput output) {
     this.plan = plan;
     this.lab = lab;
@@ -133,6 +136,7 @@ final class TestRunner {
     this.stalls = new StallMeter(clock, !plan.program().hasCostlyClients());
     this.output = output;
     this.roundRuns = roundRuns;
+    this.copiers = copiers;
     this.supervisor = new Supervisor(plan, lab, serving.prober(), clock, this::event);
   }
 
@@ -197,6 +201,7 @@ final class TestRunner {
       attempt(() -> recovery = supervisor.restartStuckNodes(recovery));
     }
     serving.prober().close();
+    copiers.forEach(LogCopier::flush);
     return record(nemesis, workedNanos, finalStates, chains);
   }
 
@@ -255,6 +260,7 @@ final class TestRunner {
         replicas,
         coverage(ops, nemesis.injected(), workedNanos),
         unsynced,
+        LogFileWarnings.of(plan.target().folder().list("log-file"), copiers),
         hostState(sound, nemesis).withLeakingCuts(links.leakingCuts(faults)),
         failure);
   }

@@ -381,6 +381,7 @@ public final class TestFixture {
             replicas,
             new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE),
             unsynced,
+            List.of(),
             new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),
             failure);
     try {

@@ -112,7 +112,7 @@ public final class LogRecorder implements AutoCloseable {
                 .toList();
         key.reset();
         patterns.stream()
-            .filter(it -> changed.stream().anyMatch(file -> LogCopier.matches(it, file)))
+            .filter(it -> changed.stream().anyMatch(file -> LogPattern.matches(it, file)))
             .forEach(listener);
       }
     }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 
@@ -87,13 +86,6 @@ public record NodeLog(Path file) {
                 new ShortLines(Channels.newInputStream(FileChannel.open(file).position(offset))),
                 StandardCharsets.UTF_8));
     return reader.lines().onClose(() -> IOUtils.closeQuietly(reader));
-  }
-
-  /** The first line that is wanted, anywhere in the log. */
-  public Optional<String> firstLine(Predicate<String> isWanted) throws IOException {
-    try (Stream<String> lines = lines()) {
-      return lines.filter(isWanted).findFirst();
-    }
   }
 
   private static List<String> read(FileChannel channel, long from, long to) throws IOException {

@@ -77,13 +77,16 @@ final class LogRecorderTest {
     copier.patterns().forEach(copier::copyMatches);
     copier.store(0);
 
-    assertThat(LogCopier.copies(directory).getLast()).isEmptyFile();
+    assertThat(LogCopier.copies(directory)).hasSize(1);
     Path copy = LogCopier.copies(directory).getFirst();
     assertThat(Files.readAllLines(copy))
         .filteredOn(it -> !it.isEmpty())
         .containsExactly("one", banner, "two", "three", "four");
     assertThat(LogTimes.read(copy).orElseThrow().size()).isEqualTo(Files.size(copy));
-    assertThat(List.of(copier.hasFound(0), copier.hasFound(1))).containsExactly(true, false);
+    assertThat(LogFileWarnings.of(List.of("a", "b"), List.of(copier)))
+        .singleElement()
+        .asString()
+        .startsWith("--log-file b: no node wrote");
     assertThat(Stream.of("n1-b.log", "n1-db/3.log").filter(copier::follows))
         .containsExactly("n1-b.log");
   }
