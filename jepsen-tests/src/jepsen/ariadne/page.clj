@@ -12,7 +12,7 @@
    [jepsen.ariadne.timeline :as timeline])
   (:import
    (ariadne.chaos.page CounterexampleOperations HistorySpans)
-   (ariadne.chaos.report Exercise FileLink PhaseMark ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief RunReport$CoverageNote TestFacts TestRecord TestTitle TimeSpan VerdictKind)
+   (ariadne.chaos.report Exercise FileLink NoteKind PhaseMark ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief TestFacts TestRecord TestTitle TimeSpan VerdictKind)
    (java.util Optional OptionalLong)))
 
 (defn- kind [valid?]
@@ -40,7 +40,7 @@
                   (ReportVerdict$VerdictBrief.
                     (vec (brief/failure history results))
                     (for [[label text] (brief/limits test history results)]
-                      (RunReport$CoverageNote. label text))
+                      (.note NoteKind/NOT_TESTED label text))
                     "")))
 
 (defn- counterexample [results]

@@ -1,6 +1,7 @@
 package ariadne.checker;
 
 import ariadne.checker.CheckResult.CheckOutcome;
+import ariadne.checker.CheckerRemark.RemarkKind;
 import ariadne.checker.checks.ChainIntegrity;
 import ariadne.checker.checks.KeyCheck;
 import ariadne.checker.checks.NodeChain;
@@ -86,7 +87,7 @@ public final class Checker {
   private final List<CheckResult> results = new ArrayList<>();
   private final List<KeyFailure> failures = new ArrayList<>();
   private final List<List<Call>> orders = new ArrayList<>();
-  private final List<String> remarks;
+  private final List<CheckerRemark> remarks = new ArrayList<>();
 
   /** The verdicts on transactions at each isolation level. */
   private final List<LevelResult> levels = new ArrayList<>();
@@ -103,7 +104,7 @@ public final class Checker {
     this.options = options;
     this.level = level;
     this.beginNanos = now();
-    this.remarks = new ArrayList<>(history.remarks());
+    history.remarks().forEach(this::assume);
   }
 
   /**
@@ -208,7 +209,7 @@ public final class Checker {
       CountUnits units = CountUnits.of(history);
       Checker checker = new Checker(units.history(), model, budget, options, level);
       if (!units.remark().isEmpty()) {
-        checker.remarks.add(units.remark());
+        checker.assume(units.remark());
       }
       return checker.checkWithoutOrder();
     }
@@ -239,7 +240,7 @@ public final class Checker {
     if (report.linearizability() instanceof Verdict.Invalid) {
       for (Object value : StartState.alternatives(history, model)) {
         Checker other = new Checker(history.withStartValue(value), model, budget, options, level);
-        other.remarks.add(StartState.assumed(value));
+        other.assume(StartState.assumed(value));
         CheckerReport otherReport = other.run();
         if (!(otherReport.linearizability() instanceof Verdict.Invalid)) {
           return otherReport;
@@ -300,7 +301,7 @@ public final class Checker {
       searchSteps(undecided);
     }
     notJudged.remove("");
-    remarks.addAll(notJudged);
+    notJudged.forEach(this::noteUnjudged);
     return report(linearizability(false), List.of(), List.of(), keys.size());
   }
 
@@ -328,7 +329,7 @@ public final class Checker {
       }
     }
     if (open > 0) {
-      remarks.add(
+      noteUnjudged(
           "Not judged: whether one order explains all answers together, for "
               + open
               + " of "
@@ -349,10 +350,10 @@ public final class Checker {
       int keyCount) {
     OperationCounts stats = OperationCounts.of(history);
     if (options.minOkPerKind() == 0) {
-      stats.withoutSuccess().ifPresent(remarks::add);
+      stats.withoutSuccess().ifPresent(this::noteUnjudged);
     }
     // They come last.
-    remarks.forEach(remark -> results.add(CheckerReport.remark(remark)));
+    remarks.forEach(remark -> results.add(remark.asCheck()));
     return new CheckerReport(
         overall(linearizability, findings, lostWrites, stats),
         linearizability,
@@ -380,8 +381,16 @@ public final class Checker {
         : report;
   }
 
+  private void assume(String sentence) {
+    remarks.add(RemarkKind.ASSUMED.of(sentence));
+  }
+
+  private void noteUnjudged(String sentence) {
+    remarks.add(RemarkKind.NOT_JUDGED.of(sentence));
+  }
+
   private CheckerReport run(StartState start) {
-    remarks.addAll(start.remarks());
+    start.remarks().forEach(this::assume);
     List<KeyHistory> keys = start.keys();
     List<Call> calls = Calls.inOrder(keys, history.size());
     List<ChainIntegrity.Finding> findings = new ArrayList<>();

@@ -1,11 +1,13 @@
 package ariadne.checker;
 
+import ariadne.checker.CheckerRemark.RemarkKind;
 import ariadne.checker.checks.ChainIntegrity;
 import ariadne.checker.model.Call;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The answer of {@link Checker}. {@link ResultsFormatter} writes it as Jepsen's {@code
@@ -32,19 +34,21 @@ public record CheckerReport(
     OperationCounts stats,
     int keyCount,
     List<List<Call>> orders) {
-  private static final String REMARK = "remark";
 
   /** What had to be assumed, and what was not judged, in sentences. */
   public List<String> remarks() {
-    return checks.stream()
-        .filter(check -> check.name().equals(REMARK))
-        .map(CheckResult::summary)
-        .toList();
+    return typedRemarks().stream().map(CheckerRemark::sentence).toList();
   }
 
-  /** A sentence in the list of checks, for {@link #remarks}. */
-  static CheckResult remark(String sentence) {
-    return new CheckResult(REMARK, CheckResult.CheckOutcome.NOT_ASKED, sentence, 0);
+  /** The {@link #remarks} with their meanings. */
+  public List<CheckerRemark> typedRemarks() {
+    return checks.stream()
+        .flatMap(
+            check ->
+                Stream.of(RemarkKind.values())
+                    .filter(kind -> kind.checkName.equals(check.name()))
+                    .map(kind -> kind.of(check.summary())))
+        .toList();
   }
 
   /** Why the verdict is invalid; empty if it is not. */

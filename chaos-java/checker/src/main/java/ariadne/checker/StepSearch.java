@@ -1,6 +1,7 @@
 package ariadne.checker;
 
 import ariadne.checker.CheckResult.CheckOutcome;
+import ariadne.checker.CheckerRemark.RemarkKind;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.Call;
@@ -124,7 +125,9 @@ final class StepSearch {
     return new CheckerReport(
         stats.enough(verdict, options.minOkPerKind()),
         verdict,
-        Stream.concat(Stream.of(result), history.remarks().stream().map(CheckerReport::remark))
+        Stream.concat(
+                Stream.of(result),
+                history.remarks().stream().map(it -> RemarkKind.ASSUMED.of(it).asCheck()))
             .toList(),
         failures,
         List.of(),

@@ -13,7 +13,6 @@ import ariadne.command.Launcher;
 import ariadne.command.ProcessTrees;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
-import ariadne.command.Warnings;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -51,8 +50,7 @@ final class DependencyRulesTest {
           Launcher.class.getName(),
           ProcessTrees.class.getName(),
           ShellQuotes.class.getName(),
-          TextFile.class.getName(),
-          Warnings.class.getName());
+          TextFile.class.getName());
 
   /** A package, and what it may import besides itself, the JDK and those. */
   private static final Map<String, List<String>> ALLOWED =

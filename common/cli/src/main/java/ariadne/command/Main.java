@@ -97,7 +97,6 @@ public final class Main {
   }
 
   private static int run(CommandLine commandLine, String... args) {
-    Warnings.clear();
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false); // An argument @x is a plain text, not a file of arguments.
     commandLine.setParameterExceptionHandler(

@@ -100,7 +100,13 @@ public final class TextFile {
    */
   public static Properties properties(
       Path file, String what, BiPredicate<String, String> wholeValues) {
-    return properties(file, what, wholeValues, Set.of(), name -> {});
+    return properties(
+        file,
+        what,
+        wholeValues,
+        Set.of(),
+        name -> {},
+        text -> System.err.println("ariadne: warning: " + text));
   }
 
   /**
@@ -108,13 +114,15 @@ public final class TextFile {
    *
    * @param patterns the keys in whose values an undefined escape keeps its backslash
    * @param repeated gets each key that a later line overrides
+   * @param warnings gets a sentence for each value that seems to include a comment
    */
   public static Properties properties(
       Path file,
       String what,
       BiPredicate<String, String> wholeValues,
       Set<String> patterns,
-      Consumer<String> repeated) {
+      Consumer<String> repeated,
+      Consumer<String> warnings) {
     Properties properties = new Properties();
     Properties escaped =
         new Properties() {
@@ -146,7 +154,7 @@ public final class TextFile {
             return text.substring(0, comment.start());
           }
           // The value may be a secret.
-          Warnings.print(
+          warnings.accept(
               "%s: the value of %s includes a #; a comment needs its own line"
                   .formatted(file, name));
           return text;

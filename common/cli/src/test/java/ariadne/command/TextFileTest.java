@@ -106,7 +106,8 @@ final class TextFileTest {
       Path file = write("p:old\n#q=\\\nq=" + forms[0] + "\n p = " + forms[0], UTF_8);
       List<String> repeated = new ArrayList<>();
       assertThat(
-              TextFile.properties(file, "file", (name, value) -> true, Set.of("p"), repeated::add))
+              TextFile.properties(
+                  file, "file", (name, value) -> true, Set.of("p"), repeated::add, text -> {}))
           .isEqualTo(Map.of("p", forms[1], "q", forms[2]));
       assertThat(repeated).containsExactly("p");
     }

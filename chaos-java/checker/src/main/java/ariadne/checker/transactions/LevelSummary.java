@@ -1,5 +1,7 @@
 package ariadne.checker.transactions;
 
+import ariadne.checker.CheckerRemark;
+import ariadne.checker.CheckerRemark.RemarkKind;
 import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,8 +20,8 @@ public final class LevelSummary {
    * @param levels the weakest first
    * @param told a verdict that the reader knows already
    */
-  public static List<String> lines(List<LevelResult> levels, Verdict told) {
-    List<String> lines = new ArrayList<>();
+  public static List<CheckerRemark> lines(List<LevelResult> levels, Verdict told) {
+    List<CheckerRemark> lines = new ArrayList<>();
     Map<String, String> undecided = new LinkedHashMap<>();
     String broken = null;
     for (LevelResult result : levels) {
@@ -27,7 +29,8 @@ public final class LevelSummary {
       switch (result.verdict()) {
         case Verdict.Valid valid -> {
           lines.clear();
-          lines.add("proved: " + name + ", since " + result.level().promise());
+          lines.add(
+              RemarkKind.PROVED.of("proved: " + name + ", since " + result.level().promise()));
         }
         case Verdict.Unknown unknown ->
             undecided.merge(unknown.reason(), name, (some, more) -> some + ", " + more);
@@ -42,9 +45,11 @@ public final class LevelSummary {
         }
       }
     }
-    undecided.forEach((reason, names) -> lines.add("undecided: " + names + ", since " + reason));
+    undecided.forEach(
+        (reason, names) ->
+            lines.add(RemarkKind.NOT_JUDGED.of("undecided: " + names + ", since " + reason)));
     if (broken != null) {
-      lines.add(broken);
+      lines.add(RemarkKind.PROVED.of(broken));
     }
     return lines;
   }

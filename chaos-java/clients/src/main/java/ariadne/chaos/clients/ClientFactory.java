@@ -6,6 +6,7 @@ import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.chaos.workload.RedisDatabase;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Creates the clients of one test, and holds what they share, such as a calibration. */
 public interface ClientFactory {
@@ -30,6 +31,11 @@ public interface ClientFactory {
 
   /** The test is over: removes what the clients have created outside the lab. */
   default void endCluster() {}
+
+  /** A warning about data that {@link #endCluster} could not remove. */
+  default Optional<String> leftover() {
+    return Optional.empty();
+  }
 
   /** Each client is a process that speaks JSON lines. */
   static ClientFactory ofProgram(String command) {

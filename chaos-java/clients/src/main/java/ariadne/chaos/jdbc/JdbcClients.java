@@ -6,13 +6,13 @@ import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.command.BadInput;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +42,7 @@ final class JdbcClients implements ClientFactory {
   private volatile Connection keeper;
 
   private volatile boolean isEnding;
+  private volatile String leftover;
 
   /**
    * @param url with variables of the nodes, and references to secrets
@@ -201,16 +202,17 @@ final class JdbcClients implements ClientFactory {
           limited(this::drop);
         }
       } catch (SQLException | InterruptedException e) {
-        System.err.println(
-            "ariadne: "
-                + Warnings.add(
-                    "the table "
-                        + setup.name()
-                        + " is left; drop it yourself: "
-                        + SqlSession.reason(e)));
+        leftover =
+            "the table " + setup.name() + " is left; drop it yourself: " + SqlSession.reason(e);
+        System.err.println("ariadne: " + leftover);
       }
       keeper = null;
     }
+  }
+
+  @Override
+  public Optional<String> leftover() {
+    return Optional.ofNullable(leftover);
   }
 
   /** The first connection may have been idle for too long, or in a failed transaction. */

@@ -10,12 +10,14 @@ import ariadne.chaos.report.CrashFigures;
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.FindingCard.CardEvidence;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
-import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.verdict.CrashFinding;
 import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.FindingTags;
@@ -163,7 +165,7 @@ record CrashSummary(
   }
 
   /** What was tried, assumed and left out. */
-  private List<CoverageNote> coverage() {
+  private List<RunNote> coverage() {
     boolean isDatabase = scope.ofDatabase();
     long rollovers = count(CoverageCount.ROLLOVERS);
     String recorded =
@@ -193,11 +195,11 @@ record CrashSummary(
     String repaired =
         "on " + counted(repairs, "state") + " it started only after its repair program";
     return List.of(
-        new CoverageNote("recorded", recorded),
-        new CoverageNote("tried", tried),
-        new CoverageNote("repaired", repairs == 0 ? "" : repaired),
-        new CoverageNote("not tried", String.join("; ", gaps())),
-        new CoverageNote("assumed", String.join("; ", assumptions())));
+        NoteKind.STATISTIC.note("recorded", recorded),
+        NoteKind.STATISTIC.note("tried", tried),
+        NoteKind.STATISTIC.note("repaired", repairs == 0 ? "" : repaired),
+        NoteKind.NOT_TESTED.note("not tried", String.join("; ", gaps())),
+        NoteKind.ASSUMPTION.note(String.join("; ", assumptions())));
   }
 
   private String kindsOfWrites() {
@@ -321,16 +323,35 @@ record CrashSummary(
         .toList();
   }
 
-  void writeResults(RunCaveats caveats) throws IOException {
-    Map<Keyword, Object> results = new LinkedHashMap<>();
-    results.put(Keyword.of("format"), FORMAT);
-    results.put(Keyword.of("valid?"), validity().toEdn());
+  RunResult result(RunReport page) {
     String proved =
         outcome.findings().stream()
             .filter(CrashFinding::failsTest)
             .map(it -> " " + CrashText.sentence(it) + CrashText.otherEvents(it))
             .collect(Collectors.joining());
-    results.put(Keyword.of("summary"), verdict().headline() + ". " + verdict().sentence() + proved);
+    List<StoredFinding> findings = new ArrayList<>();
+    for (CrashFinding it : outcome.findings()) {
+      findings.add(
+          new StoredFinding(
+              it,
+              FindingStatus.NEW,
+              FindingTags.of(it),
+              "",
+              CrashText.sentence(it),
+              folder(findings.size())));
+    }
+    return RunResult.of(
+        "crash-test",
+        directory,
+        page,
+        verdict().headline() + ". " + verdict().sentence() + proved,
+        findings);
+  }
+
+  void writeResults(RunResult result) throws IOException {
+    Map<Keyword, Object> results = new LinkedHashMap<>();
+    results.put(Keyword.of("format"), FORMAT);
+    results.put(Keyword.of("valid?"), validity().toEdn());
     List<Object> findings = new ArrayList<>();
     for (int i = 0; i < outcome.findings().size(); i++) {
       CrashFinding finding = outcome.findings().get(i);
@@ -355,7 +376,7 @@ record CrashSummary(
     results.put(Keyword.of("files"), outcome.files());
     Files.writeString(
         directory.resolve(RunResult.CRASH_TEST_FILE),
-        Edn.pretty(caveats.addTo(new EdnMap(results)).map()) + "\n");
+        Edn.pretty(result.addTo(new EdnMap(results)).map()) + "\n");
     Files.writeString(
         directory.resolve(CrashProgress.FILE),
         new CrashProgress(CrashProgress.FORMAT, scope, (long) (seconds * 1000), outcome.toStore())

@@ -7,7 +7,6 @@ import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.UnfinishedRun;
-import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
 import java.io.IOException;
@@ -74,11 +73,11 @@ public final class CrashTestFolder {
     CrashSummary summary =
         new CrashSummary(scope, isMerged, minCoveragePercent, outcome, stored.path(), seconds);
     RunReport report = summary.report();
-    RunReport page = output.caveats().addTo(report);
-    summary.writeResults(RunCaveats.of(page.coverage()));
+    RunReport page = report.after(output.notes());
+    RunResult result = summary.result(page);
+    summary.writeResults(result);
     page.write(stored.path());
-    RunResult result = RunResult.read(stored.path());
-    JsonResult.of("crash-test", result, CrashSummary::folder).write(stored.path());
+    JsonResult.write(result);
     stored.publish();
     output.print(report, stored.path());
     output.print(report.verdict());
@@ -87,7 +86,7 @@ public final class CrashTestFolder {
 
   /** Stores an unknown verdict for a test that ended before its report. */
   void abort(String reason, boolean isResumed, TestOutput output) throws IOException {
-    EdnMap results = UnfinishedRun.write("crash-test", stored.path(), reason, output.caveats());
+    EdnMap results = UnfinishedRun.write("crash-test", stored.path(), reason, output.notes());
     Files.writeString(
         stored.path().resolve(RunResult.CRASH_TEST_FILE),
         results.with("format", CrashSummary.FORMAT) + "\n");

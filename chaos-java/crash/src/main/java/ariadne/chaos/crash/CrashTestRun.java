@@ -9,6 +9,7 @@ import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.terminal.TestOutput;
@@ -112,8 +113,7 @@ public final class CrashTestRun {
     SyncForwarder.unavailableReason()
         .ifPresent(
             it ->
-                output.print(
-                    "warning",
+                output.warn(
                     "the lab cannot see sync, syncfs or sync_file_range here ("
                         + it
                         + "), so it can prove no bug that needs a power loss"));
@@ -242,7 +242,7 @@ public final class CrashTestRun {
       throw new LabException(failure + log(worker));
     }
     Path kept = Files.copy(log(worker), shared.resolveSibling(log(worker).getFileName()));
-    output.print("ended early", failure + kept);
+    output.report(NoteKind.WARNING.note("ended early", failure + kept));
     hasLostWorker = true;
     askToStop();
   }

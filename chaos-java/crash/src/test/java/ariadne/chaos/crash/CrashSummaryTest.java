@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.crash.CrashCoverage.CoverageCount;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.Contract;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +53,7 @@ final class CrashSummaryTest {
   @Test
   void aPartialPassStatesItsCoverage() throws IOException {
     CrashSummary summary = summary(7, 0, 1, 0);
-    summary.writeResults(RunCaveats.NONE);
+    summary.writeResults(summary.result(summary.report()));
     summary.report().write(directory);
     String coverage =
         "7 of 200 groups of crash points, 0 of 100 failing calls; about 43 minutes for all."
@@ -84,7 +83,7 @@ final class CrashSummaryTest {
       int groups, int calls, int parts, double min, VerdictKind kind, int exitCode)
       throws IOException {
     CrashSummary summary = summary(groups, calls, parts, min);
-    summary.writeResults(RunCaveats.NONE);
+    summary.writeResults(summary.result(summary.report()));
     assertThat(summary.verdict().kind()).isEqualTo(kind);
     assertThat(summary.verdict().sentence()).contains(groups + " of 200 groups");
     assertThat(RunResult.read(directory).validity().exitCode()).isEqualTo(exitCode);

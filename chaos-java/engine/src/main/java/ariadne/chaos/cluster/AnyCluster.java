@@ -8,13 +8,14 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.BreakableClient;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.command.ProcessTrees;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** A database that the lab knows only by the programs of a user. */
@@ -48,7 +48,7 @@ public final class AnyCluster implements ClusterUnderTest {
   private final Lab lab;
   private final TestedProgram program;
   private final int concurrency;
-  private final Consumer<String> eventListener;
+  private final ClusterListener eventListener;
   private final Map<Long, Database> firstClients = new ConcurrentHashMap<>();
   private final Set<String> remarks = ConcurrentHashMap.newKeySet();
   private final Thread observer =
@@ -65,7 +65,7 @@ public final class AnyCluster implements ClusterUnderTest {
    * @param eventListener gets a line for each event that users should see
    */
   public AnyCluster(
-      Lab lab, TestedProgram program, int concurrency, Consumer<String> eventListener) {
+      Lab lab, TestedProgram program, int concurrency, ClusterListener eventListener) {
     this.lab = lab;
     this.program = program;
     this.concurrency = concurrency;
@@ -131,7 +131,8 @@ public final class AnyCluster implements ClusterUnderTest {
   /** Many clients meet the same thing, often with other numbers in it. */
   private void remark(String text) {
     if (remarks.size() < MAX_REMARKS && remarks.add(text.replaceAll("\\d+", "1"))) {
-      eventListener.accept(Warnings.assume(FindingText.plain(text)));
+      eventListener.report(
+          NoteKind.ASSUMPTION.note(FindingText.plain(text)).with(NotePriority.LOW));
     }
   }
 
@@ -361,6 +362,7 @@ public final class AnyCluster implements ClusterUnderTest {
     }
     firstClients.values().forEach(Database::close);
     program.clients().endCluster();
+    program.clients().leftover().map(NoteKind.WARNING::note).ifPresent(eventListener::keep);
   }
 
   /** Negative if the lab breaks no connections in this test. */

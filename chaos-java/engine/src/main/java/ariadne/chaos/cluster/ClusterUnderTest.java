@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,7 +25,7 @@ public interface ClusterUnderTest extends AutoCloseable {
     /**
      * @param eventListener gets a line for each event that users should see
      */
-    ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener)
+    ClusterUnderTest connect(Lab lab, TestSpec plan, ClusterListener eventListener)
         throws IOException;
   }
 

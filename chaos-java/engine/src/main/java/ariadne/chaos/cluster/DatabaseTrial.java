@@ -136,13 +136,13 @@ public final class DatabaseTrial {
             client = cluster.connect(lab.nodes().get(node));
           }
           if (usable.contains(operation)) {
-            replication.after(operation).ifPresent(text -> output.print("warning", text));
+            replication.after(operation).ifPresent(text -> output.warn(text));
           }
         }
       } finally {
         client.close();
       }
-      exit(lab).ifPresent(text -> output.print("warning", text));
+      exit(lab).ifPresent(text -> output.warn(text));
       return "";
     } catch (LabException e) {
       return e.getMessage();
@@ -162,7 +162,7 @@ public final class DatabaseTrial {
           : e;
     }
     if (lab instanceof SetupAdvisor advisor) {
-      advisor.setupWarnings().forEach(text -> output.print("warning", text));
+      advisor.setupWarnings().forEach(text -> output.warn(text));
     }
   }
 

@@ -2,16 +2,15 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation;
-import ariadne.command.Warnings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -33,7 +32,7 @@ final class ServingCheck implements AutoCloseable {
 
   private final Lab lab;
   private final Function<String, Database> connector;
-  private final Consumer<String> eventListener;
+  private final ClusterListener eventListener;
   private final LongSupplier clockNanos;
   private final Pause pause;
   private final long deadlineNanos;
@@ -56,7 +55,7 @@ final class ServingCheck implements AutoCloseable {
   ServingCheck(
       Lab lab,
       Function<String, Database> connector,
-      Consumer<String> eventListener,
+      ClusterListener eventListener,
       LongSupplier clockNanos,
       Pause pause,
       long timeoutNanos) {
@@ -87,8 +86,8 @@ final class ServingCheck implements AutoCloseable {
           reply.status() == ReplyStatus.UNSUPPORTED
               || isFailure(reply) && clockNanos.getAsLong() > deadline;
       if (operation.isOptional() && isGivenUp && !operation.isNotOffered(reply)) {
-        eventListener.accept(
-            Warnings.add(
+        eventListener.report(
+            NoteKind.WARNING.note(
                 "testing without "
                     + operation.function()
                     + ": "
@@ -102,8 +101,9 @@ final class ServingCheck implements AutoCloseable {
       }
       String problem = sentence(name, operation, client, reply, missing);
       if (!served.isEmpty() && isFailure(reply) && clockNanos.getAsLong() > deadline) {
-        eventListener.accept(
-            Warnings.add("no node is available for " + operation.function() + ": " + problem));
+        eventListener.report(
+            NoteKind.WARNING.note(
+                "no node is available for " + operation.function() + ": " + problem));
         return true;
       }
       await(name, since, deadline, problem);

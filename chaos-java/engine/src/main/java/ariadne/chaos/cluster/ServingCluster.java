@@ -96,7 +96,7 @@ public final class ServingCluster {
       (cluster.has(operation) ? served : refused).add(operation);
       // Other clusters are not sent the trial operations.
       if (cluster instanceof AnyCluster && served.contains(operation)) {
-        replication.after(operation).ifPresent(text -> output.print("warning", text));
+        replication.after(operation).ifPresent(text -> output.warn(text));
       }
     }
     return served.contains(operation);

@@ -70,11 +70,11 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final Pattern OWN_PORT = Pattern.compile("\\$\\{?LAB_IP\\b}?:(\\d{1,5})\\b");
 
   public static TargetFolder read(Path folder) {
-    return read(folder, name -> {});
+    return read(folder, text -> {});
   }
 
-  /** Reads a folder, and tells the listener each key that a later line overrides. */
-  public static TargetFolder read(Path folder, Consumer<String> repeated) {
+  /** Reads a folder, and tells the listener each warning about it. */
+  public static TargetFolder read(Path folder, Consumer<String> warnings) {
     Path file = folder.resolve("target.properties");
     Properties read =
         Files.exists(file)
@@ -83,7 +83,14 @@ public record TargetFolder(Path path, Map<String, String> properties) {
                 "file",
                 (name, value) -> ANY_TEXT.contains(name) || name.matches(EVENT),
                 PATTERNS,
-                repeated)
+                key ->
+                    warnings.accept(
+                        file
+                            + ": the key "
+                            + key
+                            + " is repeated, and only its last line counts;"
+                            + " join patterns by |, and headers or variables by \\n"),
+                warnings)
             : new Properties();
     Map<String, String> properties = new HashMap<>();
     for (String name : read.stringPropertyNames()) {

@@ -19,7 +19,7 @@ record ClientErrors(OperationCounts.Count operations, List<CountedError> errors)
   private static final int MAX_SHOWN = 2;
   private static final int MAX_CHARS = 1_000;
 
-  record CountedError(String example, long count) {}
+  record CountedError(String example, long exampleCount, long count) {}
 
   static ClientErrors of(List<Op> ops, OperationCounts.Count operations) {
     Map<String, Long> exact = new HashMap<>();
@@ -30,13 +30,15 @@ record ClientErrors(OperationCounts.Count operations, List<CountedError> errors)
         Comparator.comparing(CountedError::count).reversed().thenComparing(CountedError::example);
     Map<String, CountedError> similar =
         exact.entrySet().stream()
-            .map(it -> new CountedError(it.getKey(), it.getValue()))
+            .map(it -> new CountedError(it.getKey(), it.getValue(), it.getValue()))
             .sorted(order)
             .collect(
                 Collectors.toMap(
                     it -> it.example.replaceAll("[\\da-f-]{16,}|\\d+", "#"),
                     it -> it,
-                    (first, next) -> new CountedError(first.example, first.count + next.count)));
+                    (first, next) ->
+                        new CountedError(
+                            first.example, first.exampleCount, first.count + next.count)));
     return new ClientErrors(operations, similar.values().stream().sorted(order).toList());
   }
 
@@ -49,7 +51,15 @@ record ClientErrors(OperationCounts.Count operations, List<CountedError> errors)
   List<String> lines() {
     return errors.stream()
         .limit(MAX_SHOWN)
-        .map(it -> ReportFormatter.count(it.count) + " like \"" + quoted(it.example) + "\"")
+        .map(
+            it ->
+                ReportFormatter.count(it.count)
+                    + " like \""
+                    + quoted(it.example)
+                    + "\""
+                    + (it.exampleCount == it.count
+                        ? ""
+                        : " (" + ReportFormatter.count(it.exampleCount) + " with this text)"))
         .toList();
   }
 

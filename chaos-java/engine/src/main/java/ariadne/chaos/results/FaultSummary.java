@@ -73,14 +73,18 @@ record FaultSummary(JudgedTest result) {
     if (counts.suggestFailovers()) {
       seen += " (slowest recovery: " + seconds(counts.slowestMillis() * 1_000_000) + ")";
     }
-    long frozenNanos = result.recorded().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
-    return Optional.of(
-        seen
-            + (frozenNanos == 0
-                ? ""
-                : "; changing the cuts froze all links for "
-                    + ReportFormatter.duration(frozenNanos)
-                    + " in total"));
+    return Optional.of(seen);
+  }
+
+  Optional<String> freezes() {
+    long nanos = result.recorded().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
+    return Optional.of(nanos)
+        .filter(it -> it > 0)
+        .map(
+            it ->
+                "changing the cuts froze all links for "
+                    + ReportFormatter.duration(it)
+                    + " in total");
   }
 
   private boolean isSlowdown(NemesisChoice choice) {
@@ -155,12 +159,15 @@ record FaultSummary(JudgedTest result) {
       warnings.add(
           "while a minority was isolated, the other nodes acknowledged no write for "
               + seconds(counts.blockedMillis() * 1_000_000)
-              + "; if they should take over, see their logs");
+              + ". If they should take over, see their logs, and look for a blocking connect or"
+              + " send to an isolated node. At the standard pace, --served fails such an outage");
     }
     if (lacksFailovers() && result.validity() == Validity.VALID) {
       warnings.add(
           "the lab saw no change of leader. If the database elects one, "
-              + (counts.stalls() > 0 ? "" : "shorten its timeouts, raise --fault-seconds, or ")
+              + (counts.stalls() > 0 || counts.blockedMillis() > 0
+                  ? ""
+                  : "shorten its timeouts, raise --fault-seconds, or ")
               + "let a primaries program report it (see docs/failover.md)");
     }
     return warnings;

@@ -2,20 +2,21 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
-import ariadne.chaos.report.RunReport.CoverageNote;
+import ariadne.chaos.report.RunNote;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Describes how far the copies of the nodes were checked. */
 record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
-  List<CoverageNote> notes() {
-    List<CoverageNote> notes = new ArrayList<>();
-    checks.rotation().ifPresent(it -> notes.add(new CoverageNote("replicas", rotation(it))));
+  List<RunNote> notes() {
+    List<RunNote> notes = new ArrayList<>();
+    checks.rotation().ifPresent(it -> notes.add(NoteKind.STATISTIC.note("replicas", rotation(it))));
     // If copies differ, the cluster may have answered from the wrong one.
     if (!inState(CopyState.EQUAL).isEmpty() && inState(CopyState.DIVERGED).isEmpty()) {
       notes.add(
-          new CoverageNote(
+          NoteKind.STATISTIC.note(
               "replicas",
               "local reads of "
                   + ReportFormatter.listed(inState(CopyState.EQUAL))
@@ -24,23 +25,21 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
     for (ReplicaChecks.ComparedCopy copy : checks.copies()) {
       if (copy.state() == CopyState.DIVERGED) {
         notes.add(
-            new CoverageNote(
+            NoteKind.EVIDENCE.note(
                 "replicas",
                 ("local reads of %s kept differing on %s from the cluster's answers, although"
                         + " that node had a later write; either side may be wrong")
                     .formatted(copy.node(), ReportFormatter.counted(copy.keys(), "key"))));
       } else if (copy.state() == CopyState.REORDERED) {
         notes.add(
-            new CoverageNote(
-                "warning",
+            NoteKind.WARNING.note(
                 "local reads of "
                     + copy.node()
                     + " return appends in another order than the cluster,"
                     + " which --append-order would reject"));
       } else if (copy.state() == CopyState.UNCHECKED) {
         notes.add(
-            new CoverageNote(
-                "warning",
+            NoteKind.WARNING.note(
                 ("the replica on %s was not compared: it lagged, or reads failed or were"
                         + " redirected, until the deadline")
                     .formatted(copy.node())));

@@ -19,12 +19,11 @@ import ariadne.chaos.report.OperationSpan;
 import ariadne.chaos.report.PhaseMark;
 import ariadne.chaos.report.ReportData;
 import ariadne.chaos.report.ReportPage;
+import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.TestFacts;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TestTitle;
-import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.verdict.EvidenceFile;
-import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
@@ -32,7 +31,6 @@ import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -43,18 +41,22 @@ import java.util.OptionalLong;
 import java.util.Properties;
 
 /** Turns the result of a test into the data of the report page. */
-final class ReportBuilder {
+public final class ReportBuilder {
   /** Maven writes it into each jar. */
   private static final String BUILD = "/META-INF/maven/ariadne/ariadne-engine/pom.properties";
 
   private final TestSpec plan;
   private final JudgedTest result;
   private final TestSummary summary;
+  private final TestRecord test;
+  private final NodeFacts nodes;
 
-  ReportBuilder(JudgedTest result) {
+  public ReportBuilder(JudgedTest result, TestSummary summary) throws IOException {
     this.plan = result.plan();
     this.result = result;
-    this.summary = new TestSummary(result);
+    this.summary = summary;
+    this.test = result.test().withFaults(result.recorded().activeFaults());
+    this.nodes = new NodeFactsBuilder(result, summary).build();
   }
 
   /** The version of this program; empty when it does not run from a jar. */
@@ -68,18 +70,7 @@ final class ReportBuilder {
     return build.getProperty("version", "");
   }
 
-  IncidentTimeline write(RunCaveats caveats) throws IOException {
-    TestRecord test = result.test().withFaults(result.recorded().activeFaults());
-    NodeFacts nodes = new NodeFactsBuilder(result, summary).build();
-    IncidentTimeline timeline;
-    try {
-      timeline = timeline(test, nodes);
-    } catch (IOException | RuntimeException e) {
-      // No log, whatever it contains, may cost a test its verdict.
-      String reason = "the timeline can't be built: " + FindingText.plain(e.toString());
-      Warnings.print(reason);
-      timeline = IncidentTimeline.missing(reason);
-    }
+  void write(ReportVerdict verdict, IncidentTimeline timeline) throws IOException {
     List<OperationSpan> operations = HistorySpans.of(result.observed());
     ReportPage.write(
         result.directory().resolve("index.html"),
@@ -91,7 +82,7 @@ final class ReportBuilder {
                 OptionalLong.of(plan.seed()),
                 version()),
             test,
-            summary.verdict(caveats),
+            verdict,
             counterexample(operations.size()),
             facts(),
             operations,
@@ -107,7 +98,6 @@ final class ReportBuilder {
                 PhaseMark.workloadEnd(test.workedNanos()),
                 PhaseMark.finalReads(result.recorded().finalReads().startNanos()))),
         timeline);
-    return timeline;
   }
 
   private Optional<CounterexampleDrawing> counterexample(long historySize) {
@@ -132,7 +122,7 @@ final class ReportBuilder {
             result.messages()));
   }
 
-  private IncidentTimeline timeline(TestRecord test, NodeFacts nodes) throws IOException {
+  public IncidentTimeline timeline() throws IOException {
     TimelineBuilder builder = new TimelineBuilder(result.directory(), test, nodes, clocks());
     List<Incident> more = new ArrayList<>();
     for (LoggedCrash crash : result.evidence().loggedCrashes()) {
@@ -187,10 +177,8 @@ final class ReportBuilder {
   private List<String> findings() {
     List<String> findings = new ArrayList<>();
     result.analysis().report().findings().forEach(f -> findings.add(f.sentence()));
-    summary.keyEnding().forEach(line -> findings.add("Key " + line));
+    new EvidenceNotes(result, summary).keyEnding().forEach(line -> findings.add("Key " + line));
     findings.addAll(result.analysis().anomalies());
-    findings.addAll(summary.unforced());
-    new EventCoverage(result.recorded().events()).sentence().ifPresent(findings::add);
     return findings;
   }
 

@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.UnsyncedFile;
@@ -28,20 +29,20 @@ final class ResultsMap {
   private final JudgedTest judged;
   private final TestSummary summary;
 
-  ResultsMap(JudgedTest judged) {
+  ResultsMap(JudgedTest judged, TestSummary summary) {
     this.judged = judged;
-    this.summary = new TestSummary(judged);
+    this.summary = summary;
   }
 
-  Map<Keyword, Object> results() {
+  /** The result, and the measurements behind it. */
+  EdnMap results(RunResult result) {
     Map<Keyword, Object> map = new LinkedHashMap<>(ResultsFormatter.map(judged.report()));
-    map.put(Keyword.of("valid?"), judged.validity().toEdn());
     if (judged.validity() == Validity.INVALID) {
       map.put(Keyword.of("counterexample"), counterexample(judged.decisive().orElseThrow()));
     } else if (judged.validity() == Validity.UNKNOWN) {
-      map.put(Keyword.of("why"), summary.why());
+      map.put(Keyword.of("why"), result.reason());
     }
-    map.put(Keyword.of("summary"), summary.headline() + ". " + summary.sentence());
+    map.put(Keyword.of("summary"), result.summary());
     map.put(Keyword.of("findings"), judged.findings().stream().map(this::finding).toList());
     judged
         .decisive()
@@ -71,7 +72,7 @@ final class ResultsMap {
       map.put(Keyword.of("replicas"), EdnRecords.toEdn(judged.recorded().replicas()));
     }
     map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(this::fault).toList());
-    return map;
+    return result.addTo(new EdnMap(map));
   }
 
   /** A line of {@code rounds.edn}. */
@@ -138,7 +139,7 @@ final class ResultsMap {
     map.put(Keyword.of("tags"), FindingTags.of(finding));
     Optional<FailureLead> lead = summary.lead(finding).filter(it -> finding.type().isOfHistory());
     map.put(Keyword.of("nodes"), lead.map(FailureLead::nodes).orElse(finding.nodes()));
-    lead.ifPresent(it -> map.put(Keyword.of("observation"), it.observation() + " " + it.faults()));
+    summary.observation(finding).ifPresent(it -> map.put(Keyword.of("observation"), it));
     if (finding.nanos() < Long.MAX_VALUE) {
       map.put(Keyword.of("time-nanos"), finding.nanos());
     }

@@ -2,9 +2,14 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.ReportVerdict.VerdictBrief;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.TimeSpan;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.verdict.FindingGroup;
+import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
 import ariadne.command.BadInput;
 import java.io.IOException;
@@ -18,23 +23,85 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The stored result of a test or a crash test, of this release or an earlier one. Every command
- * that uses the result of a run reads it here.
+ * The result of a run, as one immutable value. The terminal, the page, EDN, JSON and JUnit only
+ * render it.
  *
+ * @param command {@code test}, {@code hunt}, {@code recheck} or {@code crash-test}
+ * @param verdict with the notes and the next command
  * @param summary the verdict with its coverage, for people
  * @param reason why a test did not pass; else empty
  * @param findings the most important first; empty before release 0.3
  */
 public record RunResult(
+    String command,
     Path directory,
-    Validity validity,
+    ReportVerdict verdict,
     String summary,
     String reason,
     List<StoredFinding> findings,
-    TestCoverage coverage,
-    RunCaveats caveats) {
+    TestCoverage coverage) {
   public static final String TEST_FILE = "results.edn";
   public static final String CRASH_TEST_FILE = "crash-test.edn";
+
+  public RunResult {
+    findings = List.copyOf(findings);
+  }
+
+  /** The result of a run whose page is a {@link RunReport}. */
+  public static RunResult of(
+      String command,
+      Path directory,
+      RunReport report,
+      String summary,
+      List<StoredFinding> findings) {
+    return new RunResult(
+        command,
+        directory,
+        report.verdict().withNotes(report.coverage()),
+        summary,
+        "",
+        findings,
+        TestCoverage.NONE);
+  }
+
+  public Validity validity() {
+    return switch (verdict.kind()) {
+      case VALID, PARTIAL -> Validity.VALID;
+      case INVALID -> Validity.INVALID;
+      case UNKNOWN -> Validity.UNKNOWN;
+    };
+  }
+
+  public List<RunNote> notes() {
+    return verdict.brief().notes();
+  }
+
+  /** The command to run next; may be empty. */
+  public String next() {
+    return verdict.brief().next();
+  }
+
+  public RunResult withNotes(List<RunNote> notes) {
+    return new RunResult(
+        command, directory, verdict.withNotes(notes), summary, reason, findings, coverage);
+  }
+
+  /** Adds the verdict and the notes to the EDN of a test or a crash test. */
+  public EdnMap addTo(EdnMap results) {
+    EdnMap head =
+        new EdnMap(Map.of())
+            .with("partial?", verdict.kind() == VerdictKind.PARTIAL)
+            .with("headline", verdict.headline())
+            .with("lead", verdict.brief().lead())
+            .with("sentence", verdict.sentence());
+    return RunNotes.addTo(
+        results
+            .with("valid?", validity().toEdn())
+            .with("summary", summary)
+            .with("verdict", head.map())
+            .with("next", next()),
+        notes());
+  }
 
   /**
    * A finding. That of a crash test has no title, group or declaration.
@@ -45,6 +112,7 @@ public record RunResult(
    * @param declaration the line of the contract that allows it, or would; may be empty
    * @param nanos its time in the test; the greatest number if that is unknown
    * @param incident the time around its first incident; empty before release 0.6
+   * @param directory of its evidence, relative to that of the run
    */
   public record StoredFinding(
       Standing standing,
@@ -55,10 +123,35 @@ public record RunResult(
       String group,
       String declaration,
       long nanos,
-      Optional<TimeSpan> incident) {}
+      Optional<TimeSpan> incident,
+      FindingStatus status,
+      String directory) {
+
+    /** A finding of a hunt, a recheck or a crash test, whose evidence is in another directory. */
+    public StoredFinding(
+        RunFinding finding,
+        FindingStatus status,
+        List<String> tags,
+        String title,
+        String sentence,
+        String directory) {
+      this(
+          finding.standing(),
+          finding.affectsVerdict(),
+          tags,
+          title,
+          sentence,
+          "",
+          "",
+          Long.MAX_VALUE,
+          Optional.empty(),
+          status,
+          directory);
+    }
+  }
 
   /**
-   * How much a test exercised; empty for a crash test.
+   * How much a test exercised; empty for other runs.
    *
    * @param faults that had an effect, by kind
    * @param missedEvents the number of faults whose trigger never occurred
@@ -69,13 +162,15 @@ public record RunResult(
       int missedEvents,
       long okOperations,
       double availableShare,
-      String sentence) {}
+      String sentence) {
+    static final TestCoverage NONE = new TestCoverage(Map.of(), List.of(), 0, 0, 0, "");
+  }
 
   /** A fault that was injected, but had no effect. */
   public record IneffectiveFault(String kind, String words) {}
 
   /**
-   * Reads the directory of a run.
+   * Reads the directory of a test or a crash test, of this release or an earlier one.
    *
    * @throws BadInput if it has no results, or they are malformed
    */
@@ -99,8 +194,9 @@ public record RunResult(
         .forEach(fault -> faults.merge(fault.text("kind"), 1, Integer::sum));
     EdnMap exercised = results.nested("exercised");
     return new RunResult(
+        file.endsWith(TEST_FILE) ? "test" : "crash-test",
         directory,
-        results.validity(),
+        verdict(results),
         results.text("summary"),
         results.has("counterexample")
             ? results.nested("counterexample").text("sentence")
@@ -115,8 +211,19 @@ public record RunResult(
             results.texts("missed-events").size(),
             results.nested("stats").number("ok-count"),
             exercised.decimal("served-share"),
-            exercised.text("words")),
-        RunCaveats.read(results));
+            exercised.text("words")));
+  }
+
+  /** Earlier releases stored the text of the verdict only as the summary. */
+  private static ReportVerdict verdict(EdnMap results) {
+    EdnMap head = results.nested("verdict");
+    boolean isPartial = results.validity() == Validity.VALID && head.isTrue("partial?");
+    return new ReportVerdict(
+        isPartial ? VerdictKind.PARTIAL : VerdictKind.valueOf(results.validity().name()),
+        head.text("headline"),
+        head.text("sentence"),
+        List.of(),
+        new VerdictBrief(head.texts("lead"), RunNotes.read(results), results.text("next")));
   }
 
   private static StoredFinding finding(EdnMap map, boolean isDecisive, Path file) {
@@ -138,12 +245,16 @@ public record RunResult(
         map.has("time-nanos") ? map.number("time-nanos") : Long.MAX_VALUE,
         Optional.of(map.nested("incident"))
             .filter(it -> it.number("start-nanos") < it.number("end-nanos"))
-            .map(it -> new TimeSpan(it.number("start-nanos"), it.number("end-nanos"))));
+            .map(it -> new TimeSpan(it.number("start-nanos"), it.number("end-nanos"))),
+        FindingStatus.NEW,
+        ".");
   }
 
   /** The findings that kept the run from passing. */
   public List<StoredFinding> failures() {
-    return findings.stream().filter(it -> validity != Validity.VALID && it.affectsVerdict).toList();
+    return findings.stream()
+        .filter(it -> validity() != Validity.VALID && it.affectsVerdict)
+        .toList();
   }
 
   /** The summary, and how much a test exercised. */

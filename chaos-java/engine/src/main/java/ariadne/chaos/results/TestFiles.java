@@ -8,8 +8,10 @@ import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.IncidentTimeline;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.verdict.EvidenceFile;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.checker.CheckSettings;
 import ariadne.checker.checks.NodeChain;
@@ -24,9 +26,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes the files of a test into its directory: what was asked, what happened, what was found. */
 public record TestFiles(TestSpec plan, StoreDirectory store) {
@@ -79,43 +83,53 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     }
   }
 
-  /** Writes what was found, and the page, with the caveats that were printed before the verdict. */
-  public IncidentTimeline write(JudgedTest judged, RunCaveats printed) throws IOException {
-    RunCaveats caveats = printed.plus(new TestSummary(judged).caveats());
-    EdnMap results = caveats.addTo(new EdnMap(new ResultsMap(judged).results()));
+  /** Writes the result in all formats. The notes are those that arose during the test. */
+  public RunResult write(JudgedTest judged, List<RunNote> earlier) throws IOException {
+    TestSummary summary = new TestSummary(judged);
+    ReportBuilder page = new ReportBuilder(judged, summary);
+    List<RunNote> notes = new ArrayList<>(earlier);
+    IncidentTimeline timeline;
+    try {
+      timeline = page.timeline();
+    } catch (IOException | RuntimeException e) {
+      // No log, whatever it contains, may cost a test its verdict.
+      String reason = "the timeline can't be built: " + FindingText.plain(e.toString());
+      notes.add(NoteKind.WARNING.note(reason));
+      timeline = IncidentTimeline.missing(reason);
+    }
+    RunResult result = summary.result(notes, timeline);
+    EdnMap results = new ResultsMap(judged, summary).results(result);
     if (judged.analysis().indeterminateInChain() > 0) { // Now they have positions.
       HistoryWriter.write(judged.analysis().history(), store.file("history.edn"));
     }
     Files.writeString(
         store.file(EvidenceFile.NAME), new EvidenceFile(judged.evidence(), plan.contract()).text());
     Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
-    JsonResult.of("test", RunResult.read(store.path()), finding -> ".").write(store.path());
+    JsonResult.write(result);
     for (NodeChain chain : judged.recorded().chains()) {
       ChainDump.write(chain, store.file(chain.node()));
     }
     if (CheckFile.isPromised()) {
       writeCheckPage(judged);
     }
-    return new ReportBuilder(judged).write(caveats);
+    page.write(result.verdict(), timeline);
+    return result;
   }
 
   /** Writes the results of a test that ended before its verdict. */
-  public void writeUnfinished(String reason, RunCaveats caveats) throws IOException {
-    EdnMap results = UnfinishedRun.write("test", store.path(), reason, caveats);
+  public void writeUnfinished(String reason, List<RunNote> notes) throws IOException {
+    EdnMap results = UnfinishedRun.write("test", store.path(), reason, notes);
     Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
   }
 
   /** Adds a line about a round to {@link #ROUNDS}. */
-  public void addRound(JudgedTest judged, List<String> workloads, RunCaveats printed)
+  public void addRound(JudgedTest judged, List<String> workloads, List<RunNote> earlier)
       throws IOException {
-    // A hunt reads these lines, and many of the triggers that it draws never occur.
-    RunCaveats caveats =
-        printed
-            .plus(new TestSummary(judged).caveats())
-            .without(new RunCaveats(judged.recorded().missedEvents(), List.of()));
+    TestSummary summary = new TestSummary(judged);
+    List<RunNote> notes = Stream.concat(earlier.stream(), summary.roundNotes().stream()).toList();
     Files.writeString(
         store.file(ROUNDS),
-        caveats.addTo(new EdnMap(new ResultsMap(judged).round(workloads))) + "\n",
+        RunNotes.addTo(new EdnMap(new ResultsMap(judged, summary).round(workloads)), notes) + "\n",
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }

@@ -38,19 +38,15 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
   private static final int MORE_ROUNDS = 10;
 
   /** The most important conditions that the test did not create. */
-  String untested(JudgedTest result) {
-    List<String> gaps = new ArrayList<>(new CoverageSummary(result).untested());
+  List<String> untested(JudgedTest result) {
+    List<String> gaps = new ArrayList<>();
     for (Map.Entry<FaultKind, String> fault : BASIC_FAULTS) {
       FaultKind kind = fault.getKey();
       if (!injected.contains(kind) && (plan.nodes() > 1 || !kind.traits().needsOthers())) {
         gaps.add(fault.getValue());
       }
     }
-    if (injected.contains(FaultKind.PARTITION)
-        && result.recorded().links().hasProxies()
-        && !plan.isOwnDatabase()) {
-      gaps.add("cuts of any traffic outside LAB_PEERS (they need --lab namespaces)");
-    }
+
     if (result.recorded().faults().stream().allMatch(it -> it.diskErrors().isEmpty())) {
       gaps.add("disk errors");
     }
@@ -58,6 +54,23 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
       if (plan.pacesFailovers() && plan.faultKinds().contains(kind) && !injected.contains(kind)) {
         gaps.add(kind == FaultKind.DISK ? "slow fsyncs" : "slow links");
       }
+    }
+
+    gaps.addAll(unchecked(result));
+    if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
+      gaps.add("rapid failovers");
+    }
+    gaps.add("other workloads");
+    return plan.rounds() > 1 ? List.of("in the last round: " + String.join(", ", gaps)) : gaps;
+  }
+
+  /** The gaps that more kinds of faults would not close. */
+  List<String> unchecked(JudgedTest result) {
+    List<String> gaps = new ArrayList<>(new CoverageSummary(result).untested());
+    if (injected.contains(FaultKind.PARTITION)
+        && result.recorded().links().hasProxies()
+        && !plan.isOwnDatabase()) {
+      gaps.add("cuts of any traffic outside LAB_PEERS (they need --lab namespaces)");
     }
     duplicates(result.workload().model()).ifPresent(gaps::add);
     gaps.addAll(operations(result));
@@ -72,11 +85,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     }
     if (new FaultSummary(result).lacksFailovers()) {
       gaps.add("failovers (none seen)");
-    } else if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
-      gaps.add("rapid failovers");
     }
-    gaps.add("other workloads");
-    return (plan.rounds() > 1 ? "in the last round: " : "") + String.join(", ", gaps);
+    return gaps;
   }
 
   /** The parts of the register workload that the database or the options left out. */

@@ -1,15 +1,13 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
-import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.report.HuntFigures;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.VerdictKind;
-import ariadne.chaos.terminal.RunCaveats;
 import ariadne.command.Main;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +78,7 @@ public final class UnfinishedRun {
         writer.accept(reason);
       }
     } catch (IOException | RuntimeException e) {
-      Warnings.print("the result can't be stored: " + Main.message(e));
+      System.err.println("ariadne: warning: the result can't be stored: " + Main.message(e));
     }
   }
 
@@ -89,20 +87,17 @@ public final class UnfinishedRun {
    *
    * @return the same for the EDN file of a test or a crash test
    */
-  public static EdnMap write(String command, Path directory, String reason, RunCaveats caveats)
+  public static EdnMap write(String command, Path directory, String reason, List<RunNote> notes)
       throws IOException {
     ReportVerdict verdict =
         new ReportVerdict(
             VerdictKind.UNKNOWN, "Unknown", "The " + command + " did not finish: " + reason);
     String summary = verdict.headline() + ". " + verdict.sentence();
-    new JsonResult(command, Validity.UNKNOWN, summary, List.of(), caveats).write(directory);
-    new RunReport(command, verdict, Map.of(), caveats.notes(), new HuntFigures(Map.of(), Map.of()))
-        .write(directory);
-    return caveats.addTo(
-        new EdnMap(Map.of())
-            .with("valid?", Validity.UNKNOWN.toEdn())
-            .with("why", reason)
-            .with("summary", summary)
-            .with("findings", List.of()));
+    RunReport report =
+        new RunReport(command, verdict, Map.of(), notes, new HuntFigures(Map.of(), Map.of()));
+    RunResult result = RunResult.of(command, directory, report, summary, List.of());
+    JsonResult.write(result);
+    report.write(directory);
+    return result.addTo(new EdnMap(Map.of())).with("why", reason).with("findings", List.of());
   }
 }

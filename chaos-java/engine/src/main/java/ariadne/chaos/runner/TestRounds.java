@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.RecordedTest;
+import ariadne.chaos.cluster.ClusterListener;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
@@ -9,6 +10,7 @@ import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.logs.LogRecorder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
@@ -19,7 +21,7 @@ import java.util.List;
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
  * first one that is not valid is the last.
  */
-final class TestRounds {
+final class TestRounds implements ClusterListener {
 
   private final TestSpec plan;
   private final Lab lab;
@@ -65,12 +67,12 @@ final class TestRounds {
             .map(node -> TestRunner.logCopier(plan, lab, node))
             .toList();
     try (LogRecorder logs = new LogRecorder(local.stream().map(lab::logFile).toList(), copiers);
-        ClusterUnderTest cluster = connector.connect(lab, plan, this::event)) {
+        ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, output);
       serving.start(clock);
       TestSpec next = plan;
       RoundRuns runs = new RoundRuns(lab);
-      NodeOperator operator = new NodeOperator(plan, lab, serving, this::event);
+      NodeOperator operator = new NodeOperator(plan, lab, serving, this);
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
@@ -81,7 +83,6 @@ final class TestRounds {
             new RoundRecord(number, now, workload, runner.run(), serving.workloads());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
           store(logs);
-          round.recorded().logWarnings().forEach(text -> output.print("warning", text));
           return round;
         }
         next = next.next();
@@ -97,12 +98,18 @@ final class TestRounds {
     try {
       logs.store(clock.originNanos());
     } catch (IOException e) {
-      output.print("warning", "the times of the logs can't be written: " + e.getMessage());
+      output.warn("the times of the logs can't be written: " + e.getMessage());
     }
   }
 
   /** Prints a line with the time of the round. */
-  private void event(String text) {
+  @Override
+  public void accept(String text) {
     output.event(clock.getAsLong(), text);
+  }
+
+  @Override
+  public void keep(RunNote note) {
+    output.keep(note);
   }
 }

@@ -356,8 +356,7 @@ final class TestRunner {
     Baseline baseline = new Baseline(recovery.baseline());
     if (new ClusterHealth(baseline, recovery.afterFaults(), faults, plan.contract())
         .excusesAnyNode()) {
-      output.print(
-          "warning",
+      output.warn(
           "the " + probe.name() + " failed on every node; a fault may have damaged its only copy");
       return false;
     } else if (hasRecovered()) {

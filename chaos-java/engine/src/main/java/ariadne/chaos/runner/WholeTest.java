@@ -12,13 +12,17 @@ import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
-import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.results.RunNotes;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.StoredTests;
 import ariadne.chaos.results.TestFiles;
 import ariadne.chaos.results.TestSummary;
 import ariadne.chaos.results.UnfinishedRun;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.checker.history.OpType;
@@ -32,7 +36,9 @@ import java.time.LocalDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
 /** A whole test: it runs the cluster, checks the history, and writes everything to the store. */
@@ -41,6 +47,10 @@ public final class WholeTest {
   private final TestSpec plan;
   private final TestOutput output;
   private final IOConsumer<Path> listener;
+  private final VerdictPrinter printer;
+
+  /** They belong to the result of the test, but not to those of later rounds. */
+  private final List<RunNote> roundWarnings = new CopyOnWriteArrayList<>();
 
   /** Of the files; null before they are complete. */
   private Path directory;
@@ -50,16 +60,17 @@ public final class WholeTest {
 
   /** A test that prints its progress and its verdict to {@code output}. */
   public WholeTest(TestSpec plan, TestOutput output) {
-    this(plan, output, directory -> {});
+    this(plan, new VerdictPrinter(output, false), directory -> {});
   }
 
   /**
    * @param listener gets the directory when it has results, even those of a failure
    */
-  public WholeTest(TestSpec plan, TestOutput output, IOConsumer<Path> listener) {
+  public WholeTest(TestSpec plan, VerdictPrinter printer, IOConsumer<Path> listener) {
     this.listener = listener;
     this.plan = plan;
-    this.output = output;
+    this.output = printer.output();
+    this.printer = printer;
   }
 
   /**
@@ -74,7 +85,7 @@ public final class WholeTest {
     UnfinishedRun run =
         new UnfinishedRun(
             reason -> {
-              new TestFiles(plan, store).writeUnfinished(reason, output.caveats());
+              new TestFiles(plan, store).writeUnfinished(reason, notes());
               publish(store);
             });
     return run.guard(
@@ -115,25 +126,28 @@ public final class WholeTest {
                 ? checked.abortedBy("the test was interrupted")
                 : checked;
     if (closeFailure != null && recorded.failure() != null) {
-      output.print(
-          "warning", closeFailure.getMessage()); // The verdict names only the first failure.
+      output.warn(closeFailure.getMessage()); // The verdict names only the first failure.
     }
-    AtomicReference<IncidentTimeline> timeline = new AtomicReference<>(IncidentTimeline.NONE);
+    AtomicReference<RunResult> result = new AtomicReference<>();
     run.finish(
         () -> {
-          timeline.set(files.write(judged, output.caveats()));
-          files.addRound(judged, last.workloads(), output.caveats());
+          result.set(files.write(judged, notes()));
+          files.addRound(judged, last.workloads(), output.notes());
           publish(store);
         });
     writeIndex();
     output.clear();
-    new TestSummary(judged).print(output, timeline.get());
+    printer.print(result.get());
     // What was found is true. What was not found may be due to a lab that failed.
     LabException failure = recorded.failure() != null ? recorded.failure() : closeFailure;
     if (failure != null && judged.validity() != Validity.INVALID) {
       throw failure;
     }
     return judged.validity();
+  }
+
+  private List<RunNote> notes() {
+    return Stream.concat(output.notes().stream(), roundWarnings.stream()).toList();
   }
 
   private void publish(StoreDirectory store) throws IOException {
@@ -152,7 +166,7 @@ public final class WholeTest {
     try {
       StoredTests.writeIndex(plan.store());
     } catch (IOException | RuntimeException e) {
-      output.print("warning", "the page of all tests can't be written: " + e.getMessage());
+      output.warn("the page of all tests can't be written: " + e.getMessage());
     }
   }
 
@@ -199,7 +213,7 @@ public final class WholeTest {
     if (!plan.schedule().isEmpty()) {
       NemesisRecorder.schedule(plan, labFactory.opener().names(plan.nodes()))
           .remarks()
-          .forEach(remark -> output.print("warning", remark));
+          .forEach(remark -> output.warn(remark));
     }
   }
 
@@ -241,7 +255,7 @@ public final class WholeTest {
           lab.prepare(Set.of(kind));
         } catch (BadInput e) {
           omitted.add(kind);
-          output.print("omitted", e.getMessage());
+          output.report(NoteKind.WARNING.note("omitted", e.getMessage()));
         }
       }
     }
@@ -263,14 +277,15 @@ public final class WholeTest {
     if (judged.validity() != Validity.VALID || hasLostANode) {
       return false;
     }
-    new TestFiles(round.plan(), store).addRound(judged, round.workloads(), output.caveats());
-    output.print(
-        "round " + (round.number() + 1),
-        new TestSummary(judged).headline() + ": " + judged.test().exercise().sentence());
-    new TestSummary(judged)
-        .caveats().without(output.caveats()).warnings().stream()
-            .filter(it -> !judged.recorded().missedEvents().contains(it))
-            .forEach(it -> output.print("warning", "in round " + (round.number() + 1) + ": " + it));
+    new TestFiles(round.plan(), store).addRound(judged, round.workloads(), output.notes());
+    String name = "round " + (round.number() + 1);
+    TestSummary summary = new TestSummary(judged);
+    output.print(name, summary.headline() + ": " + judged.test().exercise().sentence());
+    for (String warning : RunNotes.texts(summary.roundNotes(), NoteKind.WARNING)) {
+      RunNote note = NoteKind.WARNING.note("in " + name + ": " + warning);
+      roundWarnings.add(note);
+      output.print(note.label(), note.text());
+    }
     return true;
   }
 }

@@ -24,7 +24,6 @@ import ariadne.chaos.ssh.CopiedFiles;
 import ariadne.chaos.ssh.Inventory;
 import ariadne.chaos.ssh.SshLab;
 import ariadne.chaos.verdict.FindingText;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,11 +45,7 @@ public record TargetNodes(Target target) {
     if (target instanceof ImageTarget image) {
       imageName = ImageOptions.name(image.image());
       IMAGES.fetch(image.image(), System.err::println);
-      String remark = "The image has no volume, so %s is assumed to hold its data (see --volume).";
-      ImageProgram.assumedVolume(IMAGES.open(image.image()), image.volumes())
-          .ifPresent(
-              folder ->
-                  System.err.println(Warnings.add(remark.formatted(FindingText.plain(folder)))));
+      warning().ifPresent(System.err::println);
     }
     TestedProgram program = target.program();
     String fetch = target.folder().program("fetch");
@@ -67,6 +62,15 @@ public record TargetNodes(Target target) {
     if (program.clients() != null) {
       program.clients().fetch();
     }
+  }
+
+  /** The warning that {@link #fetch} has printed. */
+  public Optional<String> warning() throws IOException, InterruptedException {
+    String text = "The image has no volume, so %s is assumed to hold its data (see --volume).";
+    return target instanceof ImageTarget image
+        ? ImageProgram.assumedVolume(IMAGES.open(image.image()), image.volumes())
+            .map(folder -> text.formatted(FindingText.plain(folder)))
+        : Optional.empty();
   }
 
   /** The program of a node on this machine. The target must have been fetched. */

@@ -23,7 +23,6 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
-import ariadne.command.Warnings;
 import ariadne.faults.FaultTiming;
 import java.io.File;
 import java.io.IOException;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -56,6 +56,8 @@ public final class TargetOptions {
 
   /** A command may resolve its target several times. */
   private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -208,12 +210,22 @@ public final class TargetOptions {
 
   /** For a command that injects no timed faults, but has always accepted the option. */
   public void warnAboutFaultSeconds() {
-    if (faultSeconds != null && !NetworkNamespaces.isInside()) {
-      System.err.println(
-          "ariadne: "
-              + Warnings.add(
-                  "--fault-seconds has no effect on " + spec.commandLine().getCommandName()));
+    if (faultSeconds != null) {
+      warn("--fault-seconds has no effect on " + spec.commandLine().getCommandName());
     }
+  }
+
+  /** A command may resolve its options several times, and again inside namespaces. */
+  private void warn(String text) {
+    warnings.add(text);
+    if (!NetworkNamespaces.isInside() && WARNED.add(text)) {
+      System.err.println("ariadne: warning: " + text);
+    }
+  }
+
+  /** The warnings that were printed about these options. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Whether the test is of somebody's own database. */
@@ -255,7 +267,7 @@ public final class TargetOptions {
       javaStore = JavaDatabase.store(target.toString());
     } else if (target != null) {
       Path path = KnownTargets.folder(target).toAbsolutePath().normalize();
-      folder = TargetFolder.read(path, this::warnAboutRepeatedKey);
+      folder = TargetFolder.read(path, this::warn);
     }
     image.setDefaults(
         folder.path(), folder.property("image", ""), folder.property("arguments", ""));
@@ -278,16 +290,6 @@ public final class TargetOptions {
     return isRunningAlready()
         ? new ExternalTarget(program, contract)
         : new ShellTarget(program, contract, folder, variables(), cache);
-  }
-
-  private void warnAboutRepeatedKey(String key) {
-    String what = target.resolve("target.properties") + ": the key " + key;
-    if (!NetworkNamespaces.isInside() && WARNED.add(what)) {
-      Warnings.print(
-          what
-              + " is repeated, and only its last line counts;"
-              + " join patterns by |, and headers or variables by \\n");
-    }
   }
 
   private void addUpgrade() {

@@ -2,17 +2,20 @@ package ariadne.chaos.terminal;
 
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
-import ariadne.chaos.report.RunReport.CoverageNote;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +35,7 @@ public final class TestOutput implements AutoCloseable {
   private static final int CTRL_C_COLUMNS = 3;
 
   private static final int LABEL_COLUMNS = 13;
+  private static final int MAX_NOTES = 100;
   private static final Pattern SIZE = Pattern.compile("\\d+ (\\d+)\\s*");
 
   /** Colours of the verdict. */
@@ -57,8 +61,7 @@ public final class TestOutput implements AutoCloseable {
   private String status = "";
   private boolean midLine;
   private boolean closed;
-  private boolean isOfSystem;
-  private RunCaveats caveats = RunCaveats.NONE;
+  private final Set<RunNote> notes = new LinkedHashSet<>();
 
   private TestOutput(PrintStream terminal, boolean live, boolean coloured, IntSupplier columns) {
     this.terminal = terminal;
@@ -88,9 +91,7 @@ public final class TestOutput implements AutoCloseable {
    * the status line from now on.
    */
   public static TestOutput ofSystem() {
-    TestOutput output = isTerminal() ? ofSystemTerminal() : plain(System.out);
-    output.isOfSystem = true;
-    return output;
+    return isTerminal() ? ofSystemTerminal() : plain(System.out);
   }
 
   private static TestOutput ofSystemTerminal() {
@@ -180,44 +181,65 @@ public final class TestOutput implements AutoCloseable {
 
   /** Prints a label, and a path or command that people copy: it never wraps. */
   public void printWhole(String label, String text) {
-    record(label, text);
     out.println(String.format("%-" + LABEL_COLUMNS + "s", label) + text);
   }
 
   /** Prints a label and a text. The text wraps between words, and its lines are indented. */
   public void print(String label, String text) {
-    record(label, text);
+    wrap(label, text).forEach(out::println);
+  }
+
+  /** The number of rows that {@link #print(String, String)} takes. */
+  public int rows(String label, String text) {
+    return wrap(label, text).stream().mapToInt(line -> rows(line.length())).sum();
+  }
+
+  /** The number of rows that {@link #printWhole} takes, since the terminal folds long lines. */
+  public int rowsWhole(String text) {
+    return rows(LABEL_COLUMNS + text.length());
+  }
+
+  private int rows(int length) {
+    return Math.max(1, Math.ceilDiv(length, width));
+  }
+
+  private List<String> wrap(String label, String text) {
+    List<String> lines = new ArrayList<>();
     String indent = " ".repeat(label.isEmpty() ? 0 : LABEL_COLUMNS);
     int room = width - indent.length();
     StringBuilder line = new StringBuilder();
     String prefix = label.isEmpty() ? "" : String.format("%-" + LABEL_COLUMNS + "s", label);
     for (String word : text.split(" ")) {
       if (!line.isEmpty() && line.length() + 1 + word.length() > room) {
-        out.println(prefix + line);
+        lines.add(prefix + line);
         prefix = indent;
         line.setLength(0);
       }
       line.append(line.isEmpty() ? "" : " ").append(word);
     }
-    out.println(prefix + line);
+    lines.add(prefix + line);
+    return lines;
   }
 
-  /** Prints the caveats of another run that are new here, and so adopts them. */
-  public void print(RunCaveats others) {
-    others.without(caveats()).notes().forEach(note -> print(note.label(), note.sentence()));
+  /** Prints a note that arises during the run, and keeps it for the result. */
+  public void report(RunNote note) {
+    keep(note);
+    print(note.label(), note.text());
   }
 
-  private synchronized void record(String label, String text) {
-    caveats = caveats.plus(RunCaveats.of(List.of(new CoverageNote(label, text))));
+  public void warn(String text) {
+    report(NoteKind.WARNING.note(text));
   }
 
-  /** The caveats that were printed so far. The output of the process includes {@link Warnings}. */
-  public RunCaveats caveats() {
-    RunCaveats ofProcess =
-        isOfSystem ? new RunCaveats(Warnings.all(), Warnings.assumptions()) : RunCaveats.NONE;
-    synchronized (this) {
-      return ofProcess.plus(caveats);
-    }
+  /** Keeps a note for the result, without printing it. */
+  public synchronized void keep(RunNote note) {
+    boolean fits = notes.size() < MAX_NOTES || notes.contains(note);
+    notes.add(fits ? note : NoteKind.WARNING.note("further warnings were printed, but not stored"));
+  }
+
+  /** The notes that were reported or kept so far. */
+  public synchronized List<RunNote> notes() {
+    return List.copyOf(notes);
   }
 
   /** Prints a line, in colour if colours are on. */
@@ -253,9 +275,12 @@ public final class TestOutput implements AutoCloseable {
               cards.forEach(card -> print(card, directory));
             });
     out.println();
-    for (CoverageNote note : report.coverage()) {
-      print(note.label(), note.sentence());
+    for (RunNote note : RunNote.rows(report.coverage())) {
+      print(note.label(), note.text());
       note.files().ifPresent(it -> printWhole("", directory.resolve(it.path()).toString()));
+    }
+    if (!report.verdict().brief().next().isEmpty()) {
+      printWhole("next", report.verdict().brief().next());
     }
     printWhole("report", directory.resolve(RunReport.PAGE).toString());
   }

@@ -13,11 +13,16 @@ import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.TestSummary;
+import ariadne.chaos.results.VerdictPrinter;
+import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.checks.NodeChain;
@@ -30,8 +35,11 @@ import ariadne.disk.UnforcedFile;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -420,5 +428,17 @@ public final class TestFixture {
             .ok(value, second * SECOND + 5)
             .withPosition(ChainPosition.read(height))
             .withNode("n3"));
+  }
+
+  public static RunResult resultOf(JudgedTest test) {
+    return new TestSummary(test).result(List.of(), IncidentTimeline.NONE);
+  }
+
+  public static String printed(RunResult result, boolean isVerbose) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    new VerdictPrinter(
+            TestOutput.plain(new PrintStream(bytes, true, StandardCharsets.UTF_8)), isVerbose)
+        .print(result);
+    return bytes.toString(StandardCharsets.UTF_8);
   }
 }

@@ -10,13 +10,15 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TimelineEvent;
+import ariadne.chaos.results.ReportBuilder;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.TestFiles;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.results.TestSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -182,7 +184,8 @@ final class TimelineBuilderTest {
     TestFiles files = new TestFiles(TestFixture.PLAN, store);
     JudgedTest test = TestFixture.stale().result(directory);
     files.write(test.recorded());
-    IncidentTimeline timeline = files.write(test, RunCaveats.NONE);
+    files.write(test, List.of());
+    IncidentTimeline timeline = new ReportBuilder(test, new TestSummary(test)).timeline();
 
     assertThat(rows(timeline))
         .extracting(TimelineEvent::text)

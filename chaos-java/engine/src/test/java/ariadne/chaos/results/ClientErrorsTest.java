@@ -23,7 +23,8 @@ final class ClientErrorsTest {
             .map(error -> call.info(error, 1))
             .toList();
     ClientErrors errors = ClientErrors.of(ops, new OperationCounts.Count(5, 0, 6));
-    assertThat(errors.lines()).containsExactly("3 like \"MOVED 22 n3\"", "2 like \"timeout\"");
+    assertThat(errors.lines())
+        .containsExactly("3 like \"MOVED 22 n3\" (2 with this text)", "2 like \"timeout\"");
     assertThat(errors.areMajority()).isTrue();
     assertThat(ClientErrors.of(ops, new OperationCounts.Count(1, 5, 6)).areMajority())
         .as("a compare-and-set that finds another value has no error")

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.results.RunResult.StoredFinding;
-import ariadne.checker.edn.Edn;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,10 @@ final class RunResultTest {
   @Test
   void writtenFindingsAreReadBack() throws IOException {
     JudgedTest judged = TestFixture.stale().crashed("gap 7").result(directory);
-    RunResult result = read(Edn.print(new ResultsMap(judged).results()));
+    RunResult written = TestFixture.resultOf(judged);
+    RunResult result =
+        read(new ResultsMap(judged, new TestSummary(judged)).results(written).toString());
+    assertThat(result).isEqualTo(written);
     assertThat(result.failures())
         .extracting(StoredFinding::group)
         .containsExactly("wrong answers: lost writes", "gap #");
@@ -68,6 +72,15 @@ final class RunResultTest {
       } catch (BadInput e) {
         assertThat(e).hasMessageContaining("results.edn can't be read");
       }
+    }
+  }
+
+  @Test
+  void notesOfAnEarlierOrLaterReleaseAreReadFromTheirLists() throws IOException {
+    for (String notes : List.of("", ":notes [{:kind :future}]", ":notes 7")) {
+      assertThat(
+              read("{:valid? true :warnings [\"slow\"] :assumed [\"lag\"] " + notes + "}").notes())
+          .containsExactly(NoteKind.WARNING.note("slow"), NoteKind.ASSUMPTION.note("lag"));
     }
   }
 }

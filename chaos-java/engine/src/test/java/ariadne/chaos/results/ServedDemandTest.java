@@ -5,15 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.terminal.RunCaveats;
-import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -71,7 +66,7 @@ final class ServedDemandTest {
     new TestFiles(plan(served), directory)
         .write(
             TestFixture.valid().thatWasSilent(0.08).result(directory.path(), plan(served)),
-            RunCaveats.NONE);
+            List.of());
     Map<?, ?> results = (Map<?, ?>) Edn.parse(Files.readString(directory.file("results.edn")));
     assertThat(results.get(Keyword.of("valid?"))).isEqualTo(false);
     Map<?, ?> exercised = (Map<?, ?>) results.get(Keyword.of("exercised"));
@@ -83,10 +78,8 @@ final class ServedDemandTest {
   }
 
   private String printed(TestFixture run, Contract served) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    new TestSummary(run.result(store, plan(served)))
-        .print(TestOutput.plain(new PrintStream(bytes, true, StandardCharsets.UTF_8)));
-    return bytes.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+    return TestFixture.printed(TestFixture.resultOf(run.result(store, plan(served))), false)
+        .replaceAll("\\s+", " ");
   }
 
   private static Contract served(String percent) {

@@ -12,7 +12,6 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.CounterexampleDrawing.Arrow;
 import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.runner.WholeTest;
-import ariadne.chaos.terminal.RunCaveats;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.EvidenceFile;
@@ -320,7 +319,7 @@ final class StoredFilesTest {
     files.write(now, LocalLabChoice.of("proxy").factory(null));
     JudgedTest judged = run.result(directory.path());
     files.write(judged.recorded());
-    files.write(judged, RunCaveats.NONE);
+    files.write(judged, List.of());
     return directory.path();
   }
 

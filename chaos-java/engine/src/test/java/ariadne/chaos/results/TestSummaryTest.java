@@ -9,8 +9,11 @@ import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
+import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.disk.UnforcedFile;
@@ -84,7 +87,7 @@ final class TestSummaryTest {
   @Test
   void aCasMismatchIsNoFailure() {
     Op cas = Op.invoke(1, "cas", 7L, List.of(1L, 9L), 9 * TestFixture.SECOND);
-    assertThat(printed(TestFixture.valid().with(cas, cas.failedCas(3L, cas.timeNanos() + 1))))
+    assertThat(verbose(TestFixture.valid().with(cas, cas.failedCas(3L, cas.timeNanos() + 1))))
         .contains("3 ok, 1 cas mismatch, 1 failed, 1 indeterminate");
   }
 
@@ -224,10 +227,7 @@ final class TestSummaryTest {
         TestFixture.PLAN
             .with(it -> it.pace = FaultPace.FAILOVER)
             .with(it -> it.nemeses = List.of("kill", "power"));
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    new TestSummary(run.result(DIRECTORY, plan))
-        .print(TestOutput.plain(new PrintStream(bytes, true, StandardCharsets.UTF_8)));
-    return bytes.toString(StandardCharsets.UTF_8);
+    return TestFixture.printed(TestFixture.resultOf(run.result(DIRECTORY, plan)), false);
   }
 
   @Test
@@ -272,14 +272,14 @@ final class TestSummaryTest {
     assertThat(summary(TestFixture.stale().unforced(lost)).sentence())
         .contains("1 of 2 acknowledged writes")
         .doesNotContain("synced");
-    assertThat(summary(TestFixture.stale().unforced(lost)).unforced()).containsExactly(said);
+    assertThat(unsynced(TestFixture.stale().unforced(lost))).containsExactly(said);
     assertThat(summary(TestFixture.valid().unforced(lost)).sentence()).startsWith("3 operations");
-    assertThat(summary(TestFixture.valid().unforced(lost)).unforced())
+    assertThat(unsynced(TestFixture.valid().unforced(lost)))
         .containsExactly(said + "; it was lost, but not needed this time");
     UnforcedFile saved = state(9.84, LaterUse.READ, false);
     assertThat(summary(TestFixture.stale().unforced(saved)).sentence())
         .doesNotContain("had not synced");
-    assertThat(summary(TestFixture.stale().unforced(saved)).unforced())
+    assertThat(unsynced(TestFixture.stale().unforced(saved)))
         .containsExactly(said + "; a power cut before the workload began would have lost it");
   }
 
@@ -289,7 +289,7 @@ final class TestSummaryTest {
         TestFixture.stale()
             .unforced(state(0.9, LaterUse.READ, true), state(9, LaterUse.NONE, true));
     assertThat(summary(run).sentence()).doesNotContain("had not synced");
-    assertThat(summary(run).unforced()).isEmpty();
+    assertThat(unsynced(run)).isEmpty();
   }
 
   @Test
@@ -301,10 +301,7 @@ final class TestSummaryTest {
             Linearizable.
             3 operations succeeded on three nodes, under 3 faults.
 
-            operations   3 ok, 1 failed, 1 indeterminate
             faults       partition 2, kill 1
-            exercised    2 leader changes seen, 1 restart, 2 of 3 faults overlapped an
-                         in-flight write
             available    62 % of the time; longest outage 1.0 s
             not tested   pauses, clock skew, power cuts, disk errors, rapid failovers, other
                          workloads
@@ -316,7 +313,7 @@ final class TestSummaryTest {
   @Test
   void everyVerdictSaysWhatWasExercised() {
     for (TestFixture run : List.of(TestFixture.valid(), TestFixture.stale())) {
-      assertThat(printed(run))
+      assertThat(verbose(run))
           .contains("available    62 % of the time;")
           .contains("exercised    2 leader changes seen, 1 restart, 2 of 3 faults");
     }
@@ -426,7 +423,9 @@ final class TestSummaryTest {
   private static String printed(TestFixture run, boolean coloured) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-    summary(run).print(coloured ? TestOutput.terminal(out, true, () -> 80) : TestOutput.plain(out));
+    new VerdictPrinter(
+            coloured ? TestOutput.terminal(out, true, () -> 80) : TestOutput.plain(out), false)
+        .print(result(run));
     return bytes.toString(StandardCharsets.UTF_8);
   }
 
@@ -448,5 +447,52 @@ final class TestSummaryTest {
     assertThat(new TestSummary(lenient).headline()).isEqualTo("Linearizable");
     assertThat(new TestSummary(lenient).sentence()).startsWith("But --may-lag excused 1 read ");
     assertThat(lenient.report().stats()).isEqualTo(strict.report().stats());
+  }
+
+  private static RunResult result(TestFixture run) {
+    return TestFixture.resultOf(run.result(DIRECTORY));
+  }
+
+  private static String verbose(TestFixture run) {
+    return TestFixture.printed(result(run), true);
+  }
+
+  private static List<String> unsynced(TestFixture run) {
+    return RunNotes.texts(result(run).notes(), NoteKind.UNSYNCED);
+  }
+
+  @Test
+  void aProofIsNoAssumptionAndWhatWasNotJudgedIsNotTested() {
+    Op txn = Op.invoke(1, "txn", null, Edn.parse("[[:append 1 2]]"), TestFixture.SECOND);
+    List<RunNote> notes =
+        result(TestFixture.of("append").with(txn, txn.ok(2 * TestFixture.SECOND))).notes();
+    assertThat(RunNotes.texts(notes, NoteKind.PROOF))
+        .singleElement()
+        .asString()
+        .startsWith("proved: strict-serializable");
+    assertThat(RunNotes.texts(notes, NoteKind.ASSUMPTION)).isEmpty();
+    notes = result(TestFixture.of("queue").ok(1, "n1", "enqueue", 1, "5")).notes();
+    assertThat(RunNotes.texts(notes, NoteKind.NOT_TESTED))
+        .anyMatch(it -> it.contains("the order of the elements"));
+  }
+
+  @Test
+  void aPowerCutBesideAnotherFaultGetsAHintOnlyWithAnUnsyncedFile() {
+    TestFixture run =
+        TestFixture.stale()
+            .withInjected(
+                NodeFaultTextTest.fault(FaultKind.POWER, "n1", 1, 2),
+                NodeFaultTextTest.fault(FaultKind.KILL, "n2", 1, 2));
+    assertThat(printedAtFailoverPace(run)).doesNotContain("--nemesis");
+    assertThat(printedAtFailoverPace(run.unforced(state(9, LaterUse.READ, true))))
+        .contains("--nemesis");
+  }
+
+  @Test
+  void theFailoverPaceExcusesOnlyItsUsualUnavailability() {
+    assertThat(printedAtFailoverPace(TestFixture.valid().thatServed(0.3, false)))
+        .doesNotContain("But ")
+        .contains("30 % of the time");
+    assertThat(printedAtFailoverPace(TestFixture.valid().thatServed(0.29, false))).contains("But ");
   }
 }

@@ -21,7 +21,9 @@ import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
@@ -33,6 +35,7 @@ import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -366,12 +369,18 @@ public final class CrashTestCommand implements Subcommand {
         CrashScope.of(
             plan, Launcher.named("./ariadne crash-test"), OptionWords.of(spec, NOT_FOR_REPLAY));
     boolean usesImage = test.database().orElse(null) instanceof ImageTarget;
+    List<String> warnings = new ArrayList<>(targetOptions.warnings());
+    if (usesImage) {
+      new TargetNodes(test.database().orElseThrow()).warning().ifPresent(warnings::add);
+    }
     return reported(
         report,
         plan.name(),
-        output ->
-            new CrashTestRun(plan, scope, test::workerCommand, usesImage, output)
-                .run(store, Optional.ofNullable(workers), Optional.ofNullable(resume)));
+        output -> {
+          warnings.forEach(it -> output.keep(NoteKind.WARNING.note(it)));
+          return new CrashTestRun(plan, scope, test::workerCommand, usesImage, output)
+              .run(store, Optional.ofNullable(workers), Optional.ofNullable(resume));
+        });
   }
 
   private interface CrashTestWork {
@@ -392,8 +401,7 @@ public final class CrashTestCommand implements Subcommand {
               exitCode,
               result.summary(),
               TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
-              result.directory().resolve("index.html").toString(),
-              result.caveats()));
+              result));
       TestProcess.tell(result.directory());
       return exitCode;
     }

@@ -2,8 +2,10 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
+import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.hunt.Hunt;
 import ariadne.chaos.hunt.HuntLab;
+import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.hunt.HuntMerge;
 import ariadne.chaos.hunt.HuntNumbers;
@@ -17,12 +19,15 @@ import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
-import ariadne.chaos.results.JsonResult;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
+import ariadne.command.Launcher;
+import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
@@ -167,8 +172,7 @@ public final class HuntCommand implements Subcommand {
           others.isEmpty() && failoverEnv.isEmpty() && !recheck,
           "--merge accepts no other option than --store DIR and --junit-xml FILE");
       Path folder = store.resolve("hunts");
-      return reported(
-          report, "hunts", folder, output -> new HuntMerge(merged).write(folder, output));
+      return reported(report, "hunts", output -> new HuntMerge(merged).write(folder, output));
     }
     require(hours > 0 && hours <= 10_000, "--hours " + hours + ": above 0, at most 10000");
     require(clusters >= 0 && clusters <= 1000, "--clusters " + clusters + ": at most 1000");
@@ -189,33 +193,30 @@ public final class HuntCommand implements Subcommand {
       return reported(
           report,
           "recheck-" + database,
-          folder.resolve(HuntRecheck.FOLDER),
           output -> new HuntRecheck(folder, lab, output).run(Optional.ofNullable(tries)));
     }
     return reported(
         report,
         "hunt-" + database,
-        folder,
         output -> hunt(widened(asked), database, folder, share, output, report));
   }
 
   /** A hunt, a merge or a recheck. It blocks until its report is written. */
   private interface HuntWork {
-    JsonResult run(TestOutput output) throws Exception;
+    RunResult run(TestOutput output) throws Exception;
   }
 
   /** Returns the exit code of the work, and adds its result to the report. */
-  private int reported(JunitReport report, String suite, Path folder, HuntWork work)
-      throws Exception {
+  private int reported(JunitReport report, String suite, HuntWork work) throws Exception {
     try (TestOutput output = TestOutput.ofSystem()) {
       report.begin(suite, output);
-      JsonResult result = work.run(output);
-      report.add(result, folder);
-      return result.verdict().exitCode();
+      RunResult result = work.run(output);
+      report.add(result);
+      return result.validity().exitCode();
     }
   }
 
-  private JsonResult hunt(
+  private RunResult hunt(
       TestSpec plan,
       String database,
       Path folder,
@@ -253,7 +254,7 @@ public final class HuntCommand implements Subcommand {
             new HuntOutput(output));
     Runnable stop =
         () -> {
-          output.print("ended early", "a signal stopped the hunt");
+          output.report(NoteKind.WARNING.note("ended early", "a signal stopped the hunt"));
           hunt.stop();
         };
     InterruptHandler.onFirst(
@@ -266,10 +267,20 @@ public final class HuntCommand implements Subcommand {
         new UnfinishedRun(
                 reason ->
                     report.abort(
-                        HuntSummary.writeUnfinished(hunt.record(), folder, reason, output), folder))
+                        HuntSummary.writeUnfinished(hunt.record(), folder, reason, output)))
             .guard(() -> hunt.run(Math.round(hours * 3600)));
     output.clear();
-    return HuntSummary.write(record, folder, output);
+    return HuntSummary.write(record, folder, recheckCommand(), output);
+  }
+
+  /** Empty if the arguments may include a secret, which no result may store. */
+  private String recheckCommand() {
+    if (!Secrets.environment().isEmpty()) {
+      return "";
+    }
+    List<String> words = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
+    words.remove(spec.name());
+    return Launcher.named("./ariadne hunt --recheck") + ShellQuotes.words(words);
   }
 
   /**

@@ -1,13 +1,13 @@
 package ariadne.chaos.cli;
 
 import ariadne.chaos.lab.JvmExit;
-import ariadne.chaos.results.JsonResult;
-import ariadne.chaos.results.JsonResult.FindingStatus;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.results.FindingStatus;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
-import ariadne.command.Warnings;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -30,15 +30,41 @@ final class JunitReport {
   private String suite;
   private boolean isFinal;
   private final List<JunitCase> results = new ArrayList<>();
-  private Supplier<RunCaveats> caveats = () -> new RunCaveats(Warnings.all(), List.of());
+  private Supplier<List<RunNote>> notes = List::of;
 
   /**
    * A test of the report.
    *
    * @param place of its page; empty if there is none
+   * @param next the command to run next; may be empty
    */
   record JunitCase(
-      String name, int exitCode, String sentence, long seconds, String place, RunCaveats caveats) {}
+      String name,
+      int exitCode,
+      String sentence,
+      long seconds,
+      String place,
+      List<RunNote> notes,
+      String next) {
+    JunitCase(String name, int exitCode, String sentence, long seconds, RunResult result) {
+      this(
+          name,
+          exitCode,
+          sentence,
+          seconds,
+          page(result.directory()),
+          result.notes(),
+          result.next());
+    }
+
+    private String text() {
+      return sentence
+          + RunNote.rows(notes).stream()
+              .map(it -> "\n" + it.label() + ": " + it.text())
+              .collect(Collectors.joining())
+          + (next.isEmpty() ? "" : "\nnext: " + next);
+    }
+  }
 
   /** Adds its cases to a report, and returns an exit code. */
   interface ReportedWork {
@@ -91,28 +117,29 @@ final class JunitReport {
     try {
       writeUnfinished();
     } catch (IOException e) {
-      Warnings.print("--junit-xml " + file + " can't be written: " + Main.message(e));
+      System.err.println(
+          "ariadne: warning: --junit-xml " + file + " can't be written: " + Main.message(e));
     }
   }
 
   /** Writes the causes of a hunt that did not finish, and its error. */
-  synchronized void abort(JsonResult result, Path folder) throws IOException {
-    if (result.findings().stream().anyMatch(JsonResult.JsonFinding::affectsVerdict)) {
-      add(result, folder);
+  synchronized void abort(RunResult result) throws IOException {
+    if (result.findings().stream().anyMatch(StoredFinding::affectsVerdict)) {
+      add(result);
     }
-    add(new JunitCase(suite, Main.FAILED, result.summary(), 0, page(folder), result.caveats()));
+    add(new JunitCase(suite, Main.FAILED, result.summary(), 0, result));
     write();
   }
 
-  /** Names the suite, and the output whose caveats accompany an error. */
+  /** Names the suite, and the output whose notes accompany an error. */
   synchronized void begin(String name, TestOutput output) throws IOException {
     suite = name;
-    caveats = output::caveats;
+    notes = output::notes;
     writeUnfinished();
   }
 
   JunitCase error(String message) {
-    return new JunitCase(suite, Main.FAILED, message, 0, "", caveats.get());
+    return new JunitCase(suite, Main.FAILED, message, 0, "", notes.get(), "");
   }
 
   synchronized void add(JunitCase result) {
@@ -120,9 +147,9 @@ final class JunitReport {
   }
 
   /** Adds a case for each cause of a hunt or a recheck, or one for a run without causes. */
-  void add(JsonResult result, Path folder) {
+  void add(RunResult result) {
     int number = 0;
-    for (JsonResult.JsonFinding finding : result.findings()) {
+    for (StoredFinding finding : result.findings()) {
       if (finding.affectsVerdict() || finding.status() == FindingStatus.NOT_REPRODUCED) {
         int exitCode =
             switch (finding.status()) {
@@ -135,21 +162,17 @@ final class JunitReport {
             new JunitCase(
                 "cause " + number + ": " + readable(finding.title()),
                 exitCode,
-                finding.description(),
+                finding.sentence(),
                 0,
-                page(folder.resolve(finding.directory())),
-                result.caveats()));
+                page(result.directory().resolve(finding.directory())),
+                result.notes(),
+                result.next()));
       }
     }
     if (number == 0) {
       add(
           new JunitCase(
-              result.command(),
-              result.verdict().exitCode(),
-              result.summary(),
-              0,
-              page(folder),
-              result.caveats()));
+              result.command(), result.validity().exitCode(), result.summary(), 0, result));
     }
   }
 
@@ -196,10 +219,6 @@ final class JunitReport {
     xml.writeAttribute("errors", Long.toString(results.size() - failures - passed));
     xml.writeAttribute("time", Long.toString(results.stream().mapToLong(JunitCase::seconds).sum()));
     for (JunitCase each : results) {
-      String notes =
-          each.caveats().notes().stream()
-              .map(it -> "\n" + it.label() + ": " + it.sentence())
-              .collect(Collectors.joining());
       xml.writeStartElement("testcase");
       xml.writeAttribute("classname", suite);
       xml.writeAttribute("name", each.name());
@@ -208,10 +227,10 @@ final class JunitReport {
         xml.writeStartElement(each.exitCode() == Main.NOT_DONE ? "failure" : "error");
         xml.writeAttribute("message", readable(each.sentence()));
         // GitLab shows only the body.
-        xml.writeCharacters(readable(each.sentence() + notes + "\n" + each.place()));
+        xml.writeCharacters(readable(each.text() + "\n" + each.place()));
       } else {
         xml.writeStartElement("system-out");
-        xml.writeCharacters(readable(each.sentence() + notes));
+        xml.writeCharacters(readable(each.text()));
       }
       xml.writeEndElement();
       xml.writeEndElement();

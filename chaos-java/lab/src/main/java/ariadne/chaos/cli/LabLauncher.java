@@ -18,12 +18,13 @@ import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.runner.WholeTest;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.ChildJvm;
 import ariadne.command.Main;
-import ariadne.command.Warnings;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
@@ -47,9 +48,6 @@ import org.apache.commons.io.function.IOConsumer;
  */
 final class LabLauncher {
   private static final long MIN_CHILD_HEAP_BYTES = 1L << 30;
-
-  /** In the environment of a JVM in namespaces: the warnings of its parent, a line each. */
-  private static final String WARNINGS = "ARIADNE_WARNINGS";
 
   private LabLauncher() {}
 
@@ -77,9 +75,15 @@ final class LabLauncher {
     }
   }
 
-  /** Runs a test on this terminal. The listener gets its directory, in the process that ran it. */
-  static int run(TestSpec test, IOConsumer<Path> listener) throws Exception {
-    LabWork work = labs -> runIn(labs, test, listener);
+  /**
+   * Runs a test on this terminal.
+   *
+   * @param warnings that were printed about its options; the result repeats them
+   * @param listener gets its directory, in the process that ran it
+   */
+  static int run(TestSpec test, boolean isVerbose, List<String> warnings, IOConsumer<Path> listener)
+      throws Exception {
+    LabWork work = labs -> runIn(labs, test, isVerbose, warnings, listener);
     if (test.target() instanceof MaelstromTarget maelstrom) {
       return work.run(new MaelstromProgram(maelstrom).lab(test.workload(), test.seed()));
     } else if (test.hosts().isRemote()) {
@@ -94,11 +98,13 @@ final class LabLauncher {
             && test.choices().stream()
                 .allMatch(it -> it.kind() != FaultKind.DELAY || FailoverDraw.times(it));
     Set<FaultKind> deciding = needsNamespaces(test.target()) || isPaced ? Set.of() : kinds;
+    List<String> arguments = new ArrayList<>(arguments(test));
+    arguments.addAll(1, isVerbose ? List.of(VerboseOption.NAME) : List.of());
     return runLocally(
         test.target(),
         () -> LocalLabChoice.of(test.hosts().lab(), deciding),
         disks(test),
-        arguments(test),
+        arguments,
         work);
   }
 
@@ -114,11 +120,21 @@ final class LabLauncher {
         : DataDisks.of(kinds, !test.schedule().isEmpty() && test.readSchedule().waitsForAWrite());
   }
 
-  private static int runIn(LabFactory labs, TestSpec test, IOConsumer<Path> listener)
+  private static int runIn(
+      LabFactory labs,
+      TestSpec test,
+      boolean isVerbose,
+      List<String> warnings,
+      IOConsumer<Path> listener)
       throws IOException, InterruptedException {
-    try (TestOutput output = TestOutput.ofSystem()) {
-      LoggedWarnings.install();
-      WholeTest whole = new WholeTest(test, output, TestProcess::tell);
+    TestOutput output = TestOutput.ofSystem();
+    LoggedWarnings logged = new LoggedWarnings(output);
+    try (output;
+        logged) {
+      Stream.concat(warnings.stream(), new TargetNodes(test.target()).warning().stream())
+          .forEach(it -> output.keep(NoteKind.WARNING.note(it)));
+      WholeTest whole =
+          new WholeTest(test, new VerdictPrinter(output, isVerbose), TestProcess::tell);
       Validity validity = whole.run(labs, new TargetNodes(test.target()).connector());
       listener.accept(whole.directory());
       return validity.exitCode();
@@ -167,7 +183,6 @@ final class LabLauncher {
       return ChildJvm.exitCode(NetworkNamespaces.reexec(childInNamespaces(target, arguments)));
     }
     NetworkNamespaces.endWithParent();
-    System.getenv().getOrDefault(WARNINGS, "").lines().forEach(Warnings::add);
     return work.call();
   }
 
@@ -201,7 +216,6 @@ final class LabLauncher {
         new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
     options.add(ChildJvm.DISTINCT_EXIT_OPTION);
     ProcessBuilder child = jvm(options, arguments);
-    child.environment().put(WARNINGS, String.join("\n", Warnings.all()));
     return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
   }
 

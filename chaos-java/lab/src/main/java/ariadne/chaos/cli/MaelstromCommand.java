@@ -9,7 +9,6 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
-import ariadne.command.Warnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -206,6 +206,8 @@ public final class MaelstromCommand implements Subcommand {
       description = "Accepted for compatibility; ignored.")
   private Integer sizes;
 
+  @Mixin private VerboseOption verbose = new VerboseOption();
+
   @Override
   public Integer call() throws Exception {
     if (!action.equals("test")) {
@@ -215,35 +217,33 @@ public final class MaelstromCommand implements Subcommand {
               + ": there is only maelstrom test; store/latest/index.html shows its"
               + " result");
     }
+    List<String> warnings = new ArrayList<>();
     withoutEffect()
-        .forEach(
-            (option, reason) ->
-                System.out.println(Warnings.add(option + " has no effect here: " + reason)));
-    printWeakerLevels();
+        .forEach((option, reason) -> warnings.add(option + " has no effect here: " + reason));
+    warnings.addAll(weakerLevels());
+    warnings.forEach(System.out::println);
     int exitCode = Main.DONE;
     for (int i = 0; i < tests && exitCode == Main.DONE; i++) {
-      exitCode = LabLauncher.run(test(), this::printLatencies);
+      exitCode = LabLauncher.run(test(), verbose.isOn, warnings, this::printLatencies);
     }
     printNext(exitCode);
     return exitCode;
   }
 
   /** A level that nobody judges here is judged as the next weaker one. */
-  private void printWeakerLevels() {
+  private List<String> weakerLevels() {
     if (level == null || !hasLevels()) {
-      return;
+      return List.of();
     }
-    for (String name : levelNames()) {
-      String judged = judgedFor(name).label();
-      if (IsolationLevel.isJudgedAsWeaker(name)) {
-        System.out.println(
-            Warnings.add(
+    return levelNames().stream()
+        .filter(IsolationLevel::isJudgedAsWeaker)
+        .map(
+            name ->
                 name
                     + " is checked as "
-                    + judged
-                    + ", the next weaker isolation level that is supported"));
-      }
-    }
+                    + judgedFor(name).label()
+                    + ", the next weaker isolation level that is supported")
+        .toList();
   }
 
   private void printNext(int exitCode) {

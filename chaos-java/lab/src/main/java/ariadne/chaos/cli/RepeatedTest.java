@@ -1,19 +1,27 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.results.NoteMerger;
+import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Repeats a test with new seeds until one fails or the time is over. For builds. */
 final class RepeatedTest {
@@ -22,7 +30,13 @@ final class RepeatedTest {
 
   private final TestSpec plan;
   private final ReportingStarter test;
-  private final TestOutput output = TestOutput.plain(System.out);
+  private final TestOutput output;
+  private final VerdictPrinter printer;
+  private final NoteMerger notes = new NoteMerger("test");
+
+  /** The result of the last test; empty if it stored none. */
+  private Optional<RunResult> last = Optional.empty();
+
   private volatile boolean interrupted;
 
   /** Blocks and fails as {@link TestProcess#runReporting} does. */
@@ -31,7 +45,9 @@ final class RepeatedTest {
         throws IOException, InterruptedException;
   }
 
-  RepeatedTest(TestSpec plan, ReportingStarter test) {
+  RepeatedTest(TestSpec plan, ReportingStarter test, VerdictPrinter printer) {
+    this.printer = printer;
+    this.output = printer.output();
     this.plan = plan;
     this.test = test;
   }
@@ -68,9 +84,7 @@ final class RepeatedTest {
       } while (result.exitCode() == Main.DONE
           && !isCancelled()
           && System.nanoTime() - startNanos < TimeUnit.MINUTES.toNanos(minutes));
-      if (!result.place().isEmpty()) {
-        output.printWhole("report", result.place());
-      }
+      printResult();
       if (result.exitCode() == Main.DONE && isCancelled()) {
         report.add(report.error("a signal ended the run"));
         return INTERRUPTED;
@@ -85,6 +99,30 @@ final class RepeatedTest {
         written.complete(null);
       }
     }
+  }
+
+  /** Prints the verdict of the last test. A pass speaks for all tests; warnings always do. */
+  private void printResult() {
+    if (last.isEmpty()) {
+      printWarnings();
+      return;
+    }
+    RunResult result = last.orElseThrow();
+    Predicate<RunNote> isMerged =
+        it ->
+            result.validity() == Validity.VALID
+                ? RunNotes.qualifies(it)
+                : it.kind() == NoteKind.WARNING;
+    printer.print(
+        result.withNotes(
+            Stream.concat(
+                    result.notes().stream().filter(isMerged.negate()),
+                    notes.notes().stream().filter(isMerged))
+                .toList()));
+  }
+
+  private void printWarnings() {
+    RunNotes.texts(notes.notes(), NoteKind.WARNING).forEach(it -> output.print("warning", it));
   }
 
   private boolean isCancelled() {
@@ -108,25 +146,29 @@ final class RepeatedTest {
       sentence = failure == null ? "Unknown. A signal ended the run." : e.getMessage();
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-    Optional<RunResult> files = Optional.ofNullable(stored.get());
+    last = Optional.ofNullable(stored.get());
+    last.ifPresent(it -> notes.add(it.notes()));
+    String name = "seed " + seed;
     JunitReport.JunitCase result =
-        new JunitReport.JunitCase(
-            "seed " + seed,
-            exitCode,
-            sentence,
-            seconds,
-            files.map(it -> it.directory().resolve("index.html").toString()).orElse(""),
-            files.map(RunResult::caveats).orElse(RunCaveats.NONE));
+        last.isPresent()
+            ? new JunitReport.JunitCase(name, exitCode, sentence, seconds, last.orElseThrow())
+            : new JunitReport.JunitCase(name, exitCode, sentence, seconds, "", List.of(), "");
     report.add(result);
     if (failure == null) {
-      output.out().printf("seed %d, %d s: %s%n", seed, seconds, sentence);
+      output
+          .out()
+          .printf(
+              "seed %d, %d s: %s%n",
+              seed,
+              seconds,
+              last.isPresent() && exitCode != Main.DONE
+                  ? last.orElseThrow().verdict().headline() + "."
+                  : sentence);
+      return result;
     }
     if (!(failure instanceof BadInput)) { // TestProcess has printed all output of a refused test.
-      output.print(result.caveats());
+      printWarnings();
     }
-    if (failure != null) {
-      throw failure;
-    }
-    return result;
+    throw failure;
   }
 }

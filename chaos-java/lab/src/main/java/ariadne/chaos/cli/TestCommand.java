@@ -4,6 +4,8 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.results.VerdictPrinter;
+import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.Subcommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -16,6 +18,7 @@ import picocli.CommandLine.Option;
     description = "Start a cluster, inject faults, check the history and print the verdict.")
 public final class TestCommand implements Subcommand {
   @Mixin private TestOptions options = new TestOptions();
+  @Mixin private VerboseOption verbose = new VerboseOption();
 
   @Option(
       names = "--fetch-only",
@@ -51,10 +54,14 @@ public final class TestCommand implements Subcommand {
       return LabLauncher.fetch(test);
     }
     if (budget != null || junitXml != null) {
-      RepeatedTest repeated = new RepeatedTest(test, TestProcess::runReporting);
+      RepeatedTest repeated =
+          new RepeatedTest(
+              test,
+              TestProcess::runReporting,
+              new VerdictPrinter(TestOutput.plain(System.out), verbose.isOn));
       InterruptHandler.onFirst(repeated::interrupt);
       return repeated.run(budget == null ? 0 : budget, report);
     }
-    return LabLauncher.run(test, directory -> {});
+    return LabLauncher.run(test, verbose.isOn, options.target.warnings(), directory -> {});
   }
 }

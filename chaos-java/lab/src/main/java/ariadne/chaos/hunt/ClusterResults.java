@@ -2,6 +2,8 @@ package ariadne.chaos.hunt;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.results.StoredRounds;
@@ -68,6 +70,7 @@ record ClusterResults(Path folder, RoundLoads loads) {
               .with("symptom", finding.title())
               .with("group", finding.group())
               .with("tags", finding.tags())
+              .with("unsynced", RunNotes.texts(result.notes(), NoteKind.UNSYNCED))
               .with("allowed?", finding.standing() == Standing.ALLOWED)
               .with("declaration", finding.declaration())
               .with("sentence", finding.sentence())

@@ -96,6 +96,14 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
     return Optional.ofNullable(shrunk).map(ShrunkFailure::faults).filter(it -> it.with() > 0);
   }
 
+  /** The first failure, and its unsynced file unless the cause is known to need no power cut. */
+  String sentence() {
+    return first.sentence()
+        + (kinds().contains(POWER) && !first.unsynced().isEmpty()
+            ? " In that round, " + first.unsynced().getFirst() + "."
+            : "");
+  }
+
   /** All that was seen of it. */
   Set<String> symptoms() {
     return failures.stream()

@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param directory of the test
  * @param finding its index among the failures of that test
  * @param tags of the finding; empty before release 0.5
+ * @param unsynced the files that nodes needed after a power cut, the most important first
  */
 public record HuntFailure(
     String symptom,
@@ -30,7 +31,8 @@ public record HuntFailure(
     Set<String> kinds,
     String directory,
     int finding,
-    List<String> tags) {
+    List<String> tags,
+    List<String> unsynced) {
 
   static HuntFailure of(EdnMap line, String place) {
     return new HuntFailure(
@@ -46,7 +48,8 @@ public record HuntFailure(
         new TreeSet<>(line.texts("kinds")),
         place + line.text("directory"),
         (int) line.number("finding"),
-        line.texts("tags"));
+        line.texts("tags"),
+        line.texts("unsynced"));
   }
 
   /** Whether it is behaviour that correct databases have, too, and that a key can declare. */

@@ -1,8 +1,8 @@
 package ariadne.chaos.hunt;
 
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.results.JsonResult;
-import ariadne.chaos.results.JsonResult.FindingStatus;
+import ariadne.chaos.results.FindingStatus;
+import ariadne.chaos.results.NoteMerger;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.results.StoredRounds;
@@ -39,6 +39,7 @@ public final class HuntRecheck {
   private final TestOutput output;
   private final HuntJournal journal;
   private final Set<String> changedOptions = new LinkedHashSet<>();
+  private final NoteMerger notes = new NoteMerger("replay");
 
   /** Repeats failed rounds. */
   public interface ReplayLab {
@@ -76,23 +77,23 @@ public final class HuntRecheck {
    *
    * @param tries the number of replays that each cause must pass; empty for the default
    */
-  public JsonResult run(Optional<Integer> tries) throws IOException, InterruptedException {
+  public RunResult run(Optional<Integer> tries) throws IOException, InterruptedException {
     FileTrees.delete(folder);
     Files.createDirectories(folder);
     return new UnfinishedRun(
-            reason -> UnfinishedRun.write("recheck", folder, reason, output.caveats()))
+            reason -> UnfinishedRun.write("recheck", folder, reason, notes.notes()))
         .guard(() -> recheckAll(tries));
   }
 
-  private JsonResult recheckAll(Optional<Integer> tries) throws IOException, InterruptedException {
+  private RunResult recheckAll(Optional<Integer> tries) throws IOException, InterruptedException {
     List<RecheckedCause> results = new ArrayList<>();
     for (HuntCause cause : journal.record().causes()) {
       if (cause.failsTest()) {
         results.add(recheck(cause, results.size() + 1, tries.orElse(defaultTries(cause))));
       }
     }
-    JsonResult result =
-        new RecheckSummary(journal.record(), results, List.copyOf(changedOptions))
+    RunResult result =
+        new RecheckSummary(journal.record(), results, List.copyOf(changedOptions), notes.notes())
             .write(folder, output);
     for (RecheckedCause each : results) {
       if (each.status() == FindingStatus.STILL_FAILS) {
@@ -131,7 +132,7 @@ public final class HuntRecheck {
                 minimal,
                 needsEarlierRounds,
                 folder.resolve("cause-" + number));
-        output.print(replay.result().caveats());
+        notes.add(replay.result().notes());
         changedOptions.add(replay.changedOptions());
         files = folder.toRealPath().relativize(replay.result().directory().toRealPath()).toString();
         Optional<StoredFinding> failure = failure(cause, replay.result());

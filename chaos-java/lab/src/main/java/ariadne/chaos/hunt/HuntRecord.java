@@ -2,10 +2,11 @@ package ariadne.chaos.hunt;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.report.RunReport.CoverageNote;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.EventCoverage;
-import ariadne.chaos.results.JsonResult.FindingStatus;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.results.FindingStatus;
+import ariadne.chaos.results.NoteMerger;
+import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultPace;
@@ -25,8 +26,6 @@ import java.util.TreeSet;
 public final class HuntRecord {
   /** Some failures need more luck than a few tests have. */
   private static final int MOST_IN_VAIN = 3;
-
-  private static final int MAX_CAVEATS = 20;
 
   private final List<HuntFailure> failures = new ArrayList<>();
 
@@ -86,11 +85,10 @@ public final class HuntRecord {
   private Set<ShrunkFailure> earlierShrunk = Set.of();
   private long earlierRounds;
 
-  /** The caveats of the rounds, by their text without numbers. */
-  private final Map<String, CoverageNote> caveats = new LinkedHashMap<>();
+  private final NoteMerger notes = new NoteMerger("round");
 
-  synchronized List<CoverageNote> caveats() {
-    return List.copyOf(caveats.values());
+  synchronized List<RunNote> notes() {
+    return notes.notes();
   }
 
   /** Whether any round had a verdict. */
@@ -165,11 +163,7 @@ public final class HuntRecord {
 
   private void addRound(EdnMap line, String place) {
     rounds++;
-    for (CoverageNote note : RunCaveats.read(line).notes()) {
-      if (caveats.size() < MAX_CAVEATS) {
-        caveats.putIfAbsent(note.sentence().replaceAll("\\d+", "#"), note);
-      }
-    }
+    notes.add(RunNotes.read(line));
     clusters.merge(place, line.number("cluster"), Math::max);
     operations += line.number("operations");
     met += line.number("faults-that-met-a-write");

@@ -7,15 +7,16 @@ import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.HuntFigures;
 import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
-import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.JsonResult;
-import ariadne.chaos.results.JsonResult.FindingStatus;
-import ariadne.chaos.results.JsonResult.JsonFinding;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -30,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,18 +53,24 @@ public final class HuntSummary {
     this.numbers = record.numbers();
   }
 
-  /** Writes the page and the result into the folder of the hunt, and prints the text. */
-  public static JsonResult write(HuntRecord record, Path folder, TestOutput output)
+  /**
+   * Writes the page and the result into the folder of the hunt, and prints the text.
+   *
+   * @param recheck the command that checks a fix; empty if there is none
+   */
+  public static RunResult write(HuntRecord record, Path folder, String recheck, TestOutput output)
       throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
-    RunReport report = summary.report(summary.verdict());
-    JsonResult result = summary.store(report, summary.validity(), output);
+    RunReport report =
+        summary.report(
+            summary.verdict().withNext(summary.validity() == Validity.INVALID ? recheck : ""));
+    RunResult result = summary.store(report, output);
     print(report, result, folder, output);
     return result;
   }
 
   /** Stores the findings of a hunt that an error or a signal has ended. It never passes. */
-  public static JsonResult writeUnfinished(
+  public static RunResult writeUnfinished(
       HuntRecord record, Path folder, String reason, TestOutput output) throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
     Validity validity =
@@ -74,26 +80,25 @@ public final class HuntSummary {
             VerdictKind.valueOf(validity.name()),
             "Unfinished hunt",
             "The hunt did not finish: " + reason);
-    return summary.store(summary.report(verdict), validity, output);
+    return summary.store(summary.report(verdict), output);
   }
 
   private RunReport report(ReportVerdict verdict) {
     return new RunReport(
-        "hunt of " + record.database(), verdict, sections(), coverage(), figures());
+        "hunt of " + record.database(), verdict, sections(), coverage(verdict), figures());
   }
 
-  private JsonResult store(RunReport report, Validity validity, TestOutput output)
-      throws IOException {
-    RunReport page = output.caveats().addTo(report);
+  private RunResult store(RunReport report, TestOutput output) throws IOException {
+    RunReport page = report.after(output.notes());
     page.write(folder);
-    JsonResult result =
-        new JsonResult(
+    RunResult result =
+        RunResult.of(
             "hunt",
-            validity,
+            folder,
+            page,
             firstLine(report.verdict(), record),
-            sorted().map(this::finding).toList(),
-            RunCaveats.of(page.coverage()));
-    result.write(folder);
+            sorted().map(this::finding).toList());
+    JsonResult.write(result);
     return result;
   }
 
@@ -101,7 +106,7 @@ public final class HuntSummary {
     return verdict.headline() + " in " + record.database() + ". " + verdict.sentence();
   }
 
-  static void print(RunReport report, JsonResult result, Path folder, TestOutput output) {
+  static void print(RunReport report, RunResult result, Path folder, TestOutput output) {
     output.out().println();
     output.print("", result.summary());
     output.print(report, folder);
@@ -112,15 +117,14 @@ public final class HuntSummary {
         .sorted(Comparator.comparing(HuntCause::section).thenComparing(record::status));
   }
 
-  private JsonFinding finding(HuntCause cause) {
+  private StoredFinding finding(HuntCause cause) {
     HuntFailure first = cause.first();
-    return new JsonFinding(
-        cause.standing(),
+    return new StoredFinding(
+        cause,
         record.status(cause),
-        cause.affectsVerdict(),
         first.tags(),
         first.symptom(),
-        first.sentence() + " " + often(cause),
+        cause.sentence() + " " + often(cause),
         first.directory());
   }
 
@@ -166,29 +170,29 @@ public final class HuntSummary {
                 count(FindingStatus.NOT_SEEN));
   }
 
-  private List<CoverageNote> coverage() {
-    List<CoverageNote> notes = new ArrayList<>();
+  private List<RunNote> coverage(ReportVerdict verdict) {
+    List<RunNote> notes = new ArrayList<>();
     String faults =
         new TreeMap<>(numbers.faults())
             .entrySet().stream()
                 .map(it -> it.getKey() + " " + it.getValue())
                 .collect(Collectors.joining(", "));
     notes.add(
-        new CoverageNote(
+        NoteKind.STATISTIC.note(
             "tried",
             listed((faults.isEmpty() ? "no fault" : faults) + "; with ", record.workloads(), "")));
-    notes.add(new CoverageNote("time", timeShares()));
-    notes.add(new CoverageNote("events", record.events().sentence().orElse("")));
+    notes.add(NoteKind.STATISTIC.note("time", timeShares()));
+    notes.add(NoteKind.STATISTIC.note("events", record.events().sentence().orElse("")));
     notes.add(
-        new CoverageNote(
+        NoteKind.NOT_TESTED.note(
             "not tried",
             listed("", record.coverage().missing(false), ": not reached yet; hunt for longer.")));
     notes.add(
-        new CoverageNote(
+        NoteKind.WARNING.note(
             "no effect",
             listed("", record.coverage().missing(true), ": injected, but never took effect.")));
     notes.add(
-        new CoverageNote(
+        NoteKind.NOT_TESTED.note(
             "left out",
             listed(
                 "",
@@ -199,15 +203,19 @@ public final class HuntSummary {
         .limit(MAX_REASONS)
         .map(
             it ->
-                new CoverageNote(
-                    "no verdict",
-                    times(it.getValue().size()) + ": " + it.getKey(),
-                    Optional.of(new FileLink(it.getValue().getFirst(), "Files"))))
+                NoteKind.WARNING
+                    .note("no verdict", times(it.getValue().size()) + ": " + it.getKey())
+                    .with(new FileLink(it.getValue().getFirst(), "Files")))
         .forEach(notes::add);
-    notes.addAll(record.caveats());
-    if (validity() == Validity.INVALID) {
+    List<String> workloads =
+        record.askedForAllWorkloads()
+            ? record.missingWorkloads().stream().map(it -> "the workload " + it).toList()
+            : List.of("other workloads");
+    notes.addAll(record.notes());
+    workloads.forEach(it -> notes.add(NoteKind.NOT_TESTED.note(it)));
+    if (validity() == Validity.INVALID && verdict.brief().next().isEmpty()) {
       notes.add(
-          new CoverageNote("next", "To check a fix, repeat the hunt's command with --recheck."));
+          NoteKind.HINT.note("next", "To check a fix, repeat the hunt's command with --recheck."));
     }
     return notes;
   }
@@ -218,9 +226,9 @@ public final class HuntSummary {
       return "";
     }
     long failover = Math.round(100.0 * time.failoverNanos() / time.totalNanos());
-    return (failover == 0 ? "" : failover + " % at the failover pace; ")
+    return (failover == 0 ? "" : failover + " % at the failover pace. Of all the time, ")
         + Math.round(100.0 * time.betweenNanos() / time.totalNanos())
-        + " % between rounds, for starts, recovery and checks.";
+        + " % was between rounds, for starts, recovery and checks.";
   }
 
   private static String listed(String before, List<String> names, String after) {
@@ -302,7 +310,7 @@ public final class HuntSummary {
     return new FindingCard(
         first.standing().label(),
         FindingText.capitalized(first.symptom()) + ". " + often(cause),
-        first.sentence(),
+        cause.sentence(),
         shrunk == null ? unshrunk : shrunk.faults().sentence(),
         new CardEvidence("faults", schedule, List.of(), List.of()),
         shrunk == null ? shrink : ShellQuotes.quote(folder.resolve(shrunk.program()).toString()),

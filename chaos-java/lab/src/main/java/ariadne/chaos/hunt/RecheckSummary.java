@@ -7,13 +7,14 @@ import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.HuntFigures;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
-import ariadne.chaos.report.RunReport.CoverageNote;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.JsonResult;
-import ariadne.chaos.results.JsonResult.JsonFinding;
-import ariadne.chaos.terminal.RunCaveats;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -24,9 +25,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The report of a recheck. */
-record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<String> changedOptions) {
+record RecheckSummary(
+    HuntRecord record,
+    List<RecheckedCause> causes,
+    List<String> changedOptions,
+    List<RunNote> ofReplays) {
 
-  JsonResult write(Path folder, TestOutput output) throws IOException {
+  RunResult write(Path folder, TestOutput output) throws IOException {
     Validity validity = RunFinding.verdict(causes, record.hasJudged() || !causes.isEmpty());
     RunReport report =
         new RunReport(
@@ -35,16 +40,15 @@ record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<Strin
             Map.of("Known causes", causes.stream().map(this::card).toList()),
             notes(),
             new HuntFigures(Map.of(), Map.of()));
-    RunReport page = output.caveats().addTo(report);
-    JsonResult result =
-        new JsonResult(
+    RunResult result =
+        RunResult.of(
             "recheck",
-            validity,
+            folder,
+            report,
             HuntSummary.firstLine(report.verdict(), record),
-            causes.stream().map(this::finding).toList(),
-            RunCaveats.of(page.coverage()));
-    page.write(folder);
-    result.write(folder);
+            causes.stream().map(this::finding).toList());
+    report.write(folder);
+    JsonResult.write(result);
     HuntSummary.print(report, result, folder, output);
     return result;
   }
@@ -75,13 +79,13 @@ record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<Strin
     };
   }
 
-  private List<CoverageNote> notes() {
-    List<CoverageNote> notes = new ArrayList<>();
-    changedOptions.forEach(change -> notes.add(new CoverageNote("options", change)));
+  private List<RunNote> notes() {
+    List<RunNote> notes = new ArrayList<>();
+    changedOptions.forEach(change -> notes.add(NoteKind.WARNING.note("options", change)));
+    notes.addAll(ofReplays);
     int others = record.causes().size() - causes.size();
     notes.add(
-        new CoverageNote(
-            "not tested",
+        NoteKind.NOT_TESTED.note(
             (others == 0 ? "" : counted(others, "unconfirmed or allowed finding") + "; ")
                 + "new schedules: hunt again without --recheck."));
     return notes;
@@ -100,11 +104,10 @@ record RecheckSummary(HuntRecord record, List<RecheckedCause> causes, List<Strin
         List.of(new FileLink(result.directory() + "/" + RunReport.PAGE, "last test")));
   }
 
-  private JsonFinding finding(RecheckedCause result) {
-    return new JsonFinding(
-        result.standing(),
+  private StoredFinding finding(RecheckedCause result) {
+    return new StoredFinding(
+        result,
         result.status(),
-        result.affectsVerdict(),
         result.cause().first().tags(),
         result.cause().first().symptom(),
         outcome(result) + " " + history(result),

@@ -1,6 +1,6 @@
 package ariadne.chaos.hunt;
 
-import ariadne.chaos.results.JsonResult.FindingStatus;
+import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
 

@@ -189,6 +189,9 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (has(StoreTrait.APPEND_ORDER, "yes")) {
       words.add("--append-order");
     }
+    if (has(StoreTrait.VERBOSE, "yes")) {
+      words.add("--verbose");
+    }
     return words;
   }
 

@@ -7,9 +7,11 @@ import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.results.JsonResult;
-import ariadne.chaos.results.JsonResult.FindingStatus;
-import ariadne.chaos.results.JsonResult.JsonFinding;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.results.FindingStatus;
+import ariadne.chaos.results.RunNotes;
+import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
 import ariadne.faults.FaultPace;
@@ -96,7 +98,7 @@ final class HuntRecheckTest {
   }
 
   /** The replays end as the script says. Its last word repeats. */
-  private JsonResult recheck(Integer tries, String script) throws Exception {
+  private RunResult recheck(Integer tries, String script) throws Exception {
     tests.clear();
     List<String> names = List.of(script.split(" "));
     TestProcess.TestStarter starter =
@@ -154,13 +156,13 @@ final class HuntRecheckTest {
   })
   void onlyConclusiveReplaysCount(String script, FindingStatus status, int exitCode, int replays)
       throws Exception {
-    JsonResult result = recheck(2, script);
-    assertThat(result.findings()).extracting(JsonFinding::status).containsExactly(status);
-    assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
+    RunResult result = recheck(2, script);
+    assertThat(result.findings()).extracting(StoredFinding::status).containsExactly(status);
+    assertThat(result.validity().exitCode()).isEqualTo(exitCode);
     assertThat(tests).hasSize(replays);
 
     JunitReport report = new JunitReport(store.resolve("junit.xml"), "recheck");
-    report.add(result, hunt);
+    report.add(result);
     report.write();
     assertThat(store.resolve("junit.xml"))
         .content()
@@ -177,12 +179,12 @@ final class HuntRecheckTest {
   })
   void thePageAndTheSummaryAgreeWithTheReplays(
       String script, String standing, String counts, String outcome) throws Exception {
-    JsonResult result = recheck(2, script);
+    RunResult result = recheck(2, script);
     assertThat(result.summary()).endsWith(counts);
-    assertThat(result.findings().getFirst().description())
+    assertThat(result.findings().getFirst().sentence())
         .startsWith(outcome)
         .doesNotContain("..", "0 rechecks");
-    assertThat(result.findings().getFirst().description().contains("weak evidence"))
+    assertThat(result.findings().getFirst().sentence().contains("weak evidence"))
         .isEqualTo(script.equals("pass"));
     assertThat(page()).contains("standing " + standing + "\">", "<dd>new schedules");
   }
@@ -213,16 +215,16 @@ final class HuntRecheckTest {
         .containsSubsequence(
             "cause 1 stale read: try 1 of 2",
             "ignored it had no verdict: unavailable",
-            "n2 was slow",
             "try 2 of 2",
-            "Still fails, in try 2.");
+            "Still fails, in try 2.",
+            "n2 was slow");
   }
 
   @Test
   void aStaleReadReproducesALostWrite() throws Exception {
     journal("failure", 1, ":group \"" + LOST + "\" :symptom \"lost write\"");
     assertThat(recheck(1, "stale").findings())
-        .extracting(JsonFinding::status)
+        .extracting(StoredFinding::status)
         .containsExactly(FindingStatus.STILL_FAILS, FindingStatus.STILL_FAILS);
   }
 
@@ -257,23 +259,23 @@ final class HuntRecheckTest {
   @Test
   void aWholeRoundNeedsHalfOfItsEffectiveFaults() throws Exception {
     edit("results.edn", ":nemesis\\s+\\[", "$0" + CUT + CUT + IDLE);
-    assertThat(recheck(1, "two-cuts").verdict()).isEqualTo(Validity.VALID);
-    assertThat(recheck(1, "cut-and-idle").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "two-cuts").validity()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "cut-and-idle").validity()).isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
   void eachKindOfFaultIsCountedSeparately() throws Exception {
     edit("results.edn", ":nemesis\\s+\\[", "$0" + KILL);
     journal("shrunk", 0, ":of 5 :with 5 :schedule \"" + TWO_CUTS + "4.000 kill n1 for 1.000\\n\"");
-    assertThat(recheck(1, "two-cuts-and-kill").verdict()).isEqualTo(Validity.VALID);
-    assertThat(recheck(1, "two-cuts").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "two-cuts-and-kill").validity()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "two-cuts").validity()).isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
   void aMinimizedScheduleNeedsAllItsFaults() throws Exception {
     minimized(0, 5);
-    assertThat(recheck(1, "one-cut").verdict()).isEqualTo(Validity.UNKNOWN);
-    assertThat(recheck(1, "two-cuts").findings().getFirst().description())
+    assertThat(recheck(1, "one-cut").validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "two-cuts").findings().getFirst().sentence())
         .contains("Not reproduced in 1 try.", "5 of 5 replays")
         .doesNotContain("weak evidence");
     assertThat(page()).contains("1.000 cut n1-n2");
@@ -295,15 +297,15 @@ final class HuntRecheckTest {
   void aFaultThatNeverHadAnEffectIsNotRequired() throws Exception {
     edit("results.edn", ":nemesis\\s+\\[", "$0" + IDLE + IDLE_KILL);
     minimized(0, 5);
-    assertThat(recheck(1, "cut-and-idle").verdict()).isEqualTo(Validity.VALID);
-    assertThat(recheck(1, "cut-and-idle-kill").verdict()).isEqualTo(Validity.UNKNOWN);
-    assertThat(recheck(1, "all-idle").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "cut-and-idle").validity()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "cut-and-idle-kill").validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "all-idle").validity()).isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
   void aFailoverRoundIsPacedAgain() throws Exception {
     edit("test.edn", "(:options .*?)( --pace \\w+)?\",", "$1 --pace failover\",");
-    assertThat(recheck(1, "no-fault one-idle").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "no-fault one-idle").validity()).isEqualTo(Validity.VALID);
     assertThat(tests)
         .hasSize(2)
         .allMatch(it -> it.pace() == FaultPace.FAILOVER && it.pacesFailovers());
@@ -315,11 +317,11 @@ final class HuntRecheckTest {
     assertThat(recheck(1, "pass").findings()).hasSize(1);
     assertThat(page()).contains("<dd>1 unconfirmed or allowed finding;");
     minimized(1, 5);
-    JsonResult result = recheck(1, "slow");
+    RunResult result = recheck(1, "slow");
     assertThat(result.findings())
-        .extracting(JsonFinding::status)
+        .extracting(StoredFinding::status)
         .containsExactly(FindingStatus.STILL_FAILS, FindingStatus.INCONCLUSIVE);
-    assertThat(result.verdict()).isEqualTo(Validity.INVALID);
+    assertThat(result.validity()).isEqualTo(Validity.INVALID);
     assertThat(result.summary()).startsWith("1 of 2 causes still fails ");
     assertThat(recheck(1, "crash").summary()).startsWith("2 of 2 causes still fail ");
   }
@@ -329,25 +331,25 @@ final class HuntRecheckTest {
     evidence =
         Files.readString(
             Path.of("../verdict/src/test/resources/ariadne/chaos/verdict/everysec.edn"));
-    assertThat(recheck(1, "allowed").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "allowed").validity()).isEqualTo(Validity.VALID);
     evidence = evidence.replace(":too-low false", ":too-low true");
-    assertThat(recheck(1, "allowed").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "allowed").validity()).isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
   void aForgottenAvailabilityRequirementIsNoFix() throws Exception {
     edit("test.edn", ":served nil", ":served 90.0");
-    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.UNKNOWN);
     options.add("--served=90");
-    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.VALID);
   }
 
   @Test
   void aPassIsWeakEvidenceUntilAReplayHasFailed() throws Exception {
-    assertThat(recheck(1, "pass").findings().getFirst().description()).contains("weak evidence");
+    assertThat(recheck(1, "pass").findings().getFirst().sentence()).contains("weak evidence");
     assertThat(page()).contains(PARTIAL);
     recheck(1, "stale");
-    assertThat(recheck(1, "pass").findings().getFirst().description())
+    assertThat(recheck(1, "pass").findings().getFirst().sentence())
         .contains("in 1 recheck")
         .doesNotContain("weak evidence");
     assertThat(page()).doesNotContain(PARTIAL);
@@ -393,12 +395,12 @@ final class HuntRecheckTest {
   @Test
   void aHuntWithoutCausesPassesOnlyIfItJudgedARound() throws Exception {
     Path journal = Files.writeString(hunt.resolve("hunt.edn"), "{:event \"begin\"}\n");
-    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(page()).contains("has judged no round");
     Files.writeString(journal, "{:event \"round\" :valid? :unknown}\n");
-    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.UNKNOWN);
     Files.writeString(journal, "{:event \"round\" :valid? true}\n");
-    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.VALID);
     assertThat(page()).contains("has found no cause", PARTIAL);
   }
 
@@ -407,7 +409,7 @@ final class HuntRecheckTest {
     Path journal = hunt.resolve("hunt.edn");
     Files.writeString(
         journal, Files.readString(journal).replace(":valid? false", ":valid? :unknown"));
-    assertThat(recheck(1, "pass").verdict()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.VALID);
   }
 
   @Test
@@ -428,7 +430,7 @@ final class HuntRecheckTest {
             half,
             both)) {
       rounds = replayed;
-      assertThat(recheck(1, "pass").verdict())
+      assertThat(recheck(1, "pass").validity())
           .as(replayed)
           .isEqualTo(List.of(half, both).contains(replayed) ? Validity.VALID : Validity.UNKNOWN);
     }
@@ -445,7 +447,7 @@ final class HuntRecheckTest {
   @Test
   void storedOptionsStayText() throws Exception {
     edit("test.edn", ":options \"", "$0 --env A=\\$((1+1))");
-    assertThat(recheck(1, "pass").caveats().warnings())
+    assertThat(RunNotes.texts(recheck(1, "pass").notes(), NoteKind.WARNING))
         .singleElement()
         .asString()
         .contains("Only in the hunt: --env 'A=$((1+1))'");

@@ -94,7 +94,7 @@ final class OneOutcomeTest {
   @Test
   void aFailedStartReplacesAPass() throws Exception {
     start("test --nodes=1 --schedule=late --time-limit=1 --may-lag=1");
-    assertOutcome(0, "store/latest", LATE, "may-lag=1", "But --may-lag excused");
+    assertOutcome(0, "store/latest", LATE, "may-lag=1", "disk errors", "But --may-lag excused");
     start("test --nodes=1 --schedule=late --time-limit=1 --env=BUG=start");
     assertOutcome(254, "store/latest", LATE, "store.conf is missing");
   }

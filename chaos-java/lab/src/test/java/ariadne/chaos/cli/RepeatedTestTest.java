@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.VerdictPrinter;
+import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.nio.file.Files;
@@ -35,8 +37,7 @@ final class RepeatedTestTest {
     Path report = place.resolve("new/folder/report.xml");
     List<String> tests = new ArrayList<>();
     RepeatedTest repeated =
-        new RepeatedTest(
-            plan(),
+        repeated(
             (test, listener) -> {
               tests.add(test.command());
               if (tests.size() == 3) {
@@ -62,9 +63,7 @@ final class RepeatedTestTest {
     Path report = place.resolve("report.xml");
     String sentence = "n2 ended: \033[31mpanic\033[0m <&> \ud800 \uffff \ud83d\ude00";
     RepeatedTest repeated =
-        new RepeatedTest(
-            plan(),
-            (test, listener) -> new TestProcess.TestResult(Main.NOT_DONE, sentence, 5, place));
+        repeated((test, listener) -> new TestProcess.TestResult(Main.NOT_DONE, sentence, 5, place));
     new JunitReport(report, "test").run(it -> repeated.run(0, it));
     Element failure = (Element) suite(report).getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message"))
@@ -75,8 +74,7 @@ final class RepeatedTestTest {
   void aReportThatCannotBeWrittenIsToldBeforeTheFirstTest() throws Exception {
     Path file = Files.createFile(place.resolve("file"));
     RepeatedTest repeated =
-        new RepeatedTest(
-            plan(),
+        repeated(
             (test, listener) -> {
               throw new AssertionError("a test ran");
             });
@@ -92,8 +90,7 @@ final class RepeatedTestTest {
     Path report = place.resolve("report.xml");
     Path atKill = place.resolve("copy.xml");
     RepeatedTest repeated =
-        new RepeatedTest(
-            plan(),
+        repeated(
             (test, listener) -> {
               Files.writeString(atKill, Files.readString(report));
               return new TestProcess.TestResult(
@@ -108,9 +105,13 @@ final class RepeatedTestTest {
   void anUnknownSeedEndsTheRunWithItsExitCode() throws Exception {
     var codes = List.of(Main.DONE, Main.UNKNOWN, Main.NOT_DONE).iterator();
     RepeatedTest repeated =
-        new RepeatedTest(
-            plan(), (test, listener) -> new TestProcess.TestResult(codes.next(), "", 5, place));
+        repeated((test, listener) -> new TestProcess.TestResult(codes.next(), "", 5, place));
     assertThat(new JunitReport(place.resolve("report.xml"), "test").run(it -> repeated.run(10, it)))
         .isEqualTo(Main.UNKNOWN);
+  }
+
+  private static RepeatedTest repeated(RepeatedTest.ReportingStarter starter) {
+    return new RepeatedTest(
+        plan(), starter, new VerdictPrinter(TestOutput.plain(System.out), false));
   }
 }

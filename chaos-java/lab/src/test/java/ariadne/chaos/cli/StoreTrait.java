@@ -28,7 +28,8 @@ enum StoreTrait {
   CONTRACT("none served quorum-all may-lag"),
   WORKLOAD("register deletes+appends failover"),
   LOCAL_READ("no yes"),
-  APPEND_ORDER("no yes");
+  APPEND_ORDER("no yes"),
+  VERBOSE("no no no yes");
 
   private final String choices;
 

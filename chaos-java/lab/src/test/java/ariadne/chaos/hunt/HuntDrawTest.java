@@ -30,6 +30,7 @@ final class HuntDrawTest {
           Set.of("clock", "pause", "disk"),
           "1",
           0,
+          List.of(),
           List.of());
 
   /** How many of a thousand clusters meet some kinds. */

@@ -383,8 +383,8 @@ final class HuntTest {
     assertThat(resumed.numbers().clusters()).isEqualTo(recorded.numbers().clusters() + 2);
     assertThat(store.resolve(HuntJournal.NAME)).content().startsWith(Files.readString(recording));
     assertThat(
-            HuntSummary.write(resumed, store, output(new ByteArrayOutputStream()))
-                .verdict()
+            HuntSummary.write(resumed, store, "", output(new ByteArrayOutputStream()))
+                .validity()
                 .exitCode())
         .isEqualTo(1);
   }
@@ -406,7 +406,7 @@ final class HuntTest {
             });
     assertThat(record.causes()).isEmpty();
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    int exitCode = HuntSummary.write(record, store, output(text)).verdict().exitCode();
+    int exitCode = HuntSummary.write(record, store, "", output(text)).validity().exitCode();
     assertThat(exitCode).isEqualTo(0);
     assertThat(text.toString(StandardCharsets.UTF_8)).contains("Nothing found in mykv. ");
     assertThat(summary(record))
@@ -437,7 +437,8 @@ final class HuntTest {
               }
             });
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    assertThat(HuntSummary.write(record, store, output(text)).verdict().exitCode()).isEqualTo(2);
+    assertThat(HuntSummary.write(record, store, "", output(text)).validity().exitCode())
+        .isEqualTo(2);
     assertThat(text.toString(StandardCharsets.UTF_8))
         .containsPattern(
             "Nothing was judged in mykv\\. (\\d+) rounds \\(\\1 without a\\s+verdict\\)");
@@ -525,7 +526,7 @@ final class HuntTest {
   /** What the hunt prints, on one line, after its exit code. */
   private String summary(HuntRecord record) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    int exitCode = HuntSummary.write(record, store, output(text)).verdict().exitCode();
+    int exitCode = HuntSummary.write(record, store, "", output(text)).validity().exitCode();
     return exitCode + text.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
@@ -669,7 +670,7 @@ final class HuntTest {
     int exitCode =
         new HuntMerge(List.of(store, store))
             .write(page, output(new ByteArrayOutputStream()))
-            .verdict()
+            .validity()
             .exitCode();
     assertThat(exitCode).isEqualTo(1);
     assertThat(page.resolve("index.html")).content().contains("../clusters/");
@@ -772,7 +773,8 @@ final class HuntTest {
     assertThat(record.workloads()).containsExactly("set");
     assertThat(record.missingWorkloads()).isEmpty();
     assertThat(record.rounds("set")).as("regular rounds").isZero();
-    assertThat(summary(record)).contains("50 % at the failover pace; 25 % between rounds");
+    assertThat(summary(record))
+        .contains("50 % at the failover pace. Of all the time, 25 % was between rounds");
   }
 
   @Test

@@ -3,10 +3,10 @@ package ariadne.chaos.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.results.JsonResult;
-import ariadne.chaos.results.JsonResult.FindingStatus;
-import ariadne.chaos.results.JsonResult.JsonFinding;
+import ariadne.chaos.hunt.HuntLab.HuntedCluster;
+import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.testing.Scale;
@@ -192,13 +192,13 @@ final class RandomFindingsTest {
 
   private void checkResult(HuntRecord record, ScriptedHunt script, Set<String> known)
       throws IOException {
-    JsonResult result =
+    RunResult result =
         HuntSummary.write(
-            record, store, TestOutput.plain(new PrintStream(OutputStream.nullOutputStream())));
+            record, store, "", TestOutput.plain(new PrintStream(OutputStream.nullOutputStream())));
     assertThat(result.findings())
-        .extracting(JsonFinding::title)
+        .extracting(StoredFinding::title)
         .containsExactlyInAnyOrderElementsOf(tally.keySet());
-    for (JsonFinding finding : result.findings()) {
+    for (StoredFinding finding : result.findings()) {
       String name = finding.title();
       FindingStatus ifKnown =
           script.seen.contains(name) ? FindingStatus.SEEN_AGAIN : FindingStatus.NOT_SEEN;
@@ -208,6 +208,6 @@ final class RandomFindingsTest {
       assertThat(finding.affectsVerdict()).as(name).isEqualTo(script.pool.get(name).isCause());
     }
     boolean hasCause = tally.keySet().stream().anyMatch(it -> script.pool.get(it).isCause());
-    assertThat(result.verdict()).isEqualTo(hasCause ? Validity.INVALID : Validity.VALID);
+    assertThat(result.validity()).isEqualTo(hasCause ? Validity.INVALID : Validity.VALID);
   }
 }

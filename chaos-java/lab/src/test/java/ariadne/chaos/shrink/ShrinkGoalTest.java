@@ -2,7 +2,9 @@ package ariadne.chaos.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.verdict.Standing;
@@ -26,9 +28,26 @@ final class ShrinkGoalTest {
             .map(
                 it ->
                     new StoredFinding(
-                        Standing.PROVED, true, List.of(), "", "", it, "", 0, Optional.empty()))
+                        Standing.PROVED,
+                        true,
+                        List.of(),
+                        "",
+                        "",
+                        it,
+                        "",
+                        0,
+                        Optional.empty(),
+                        FindingStatus.NEW,
+                        "."))
             .toList();
-    return new RunResult(Path.of(""), Validity.INVALID, "", "", findings, null, null);
+    return new RunResult(
+        "test",
+        Path.of(""),
+        new ReportVerdict(VerdictKind.INVALID, "", ""),
+        "",
+        "",
+        findings,
+        null);
   }
 
   @Test

@@ -2,7 +2,6 @@ package ariadne.chaos.report;
 
 import static ariadne.chaos.report.ReportFormatter.html;
 
-import ariadne.chaos.report.RunReport.CoverageNote;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -34,7 +33,9 @@ public record CrashFigures(List<String> files, List<CallTimeline> timelines)
             timelines.stream()
                 .map(it -> "<div class=\"card\">" + drawing(it) + "</div>\n")
                 .collect(Collectors.joining()),
-            files.isEmpty() ? "" : new CoverageNote("files written", written).draw());
+            files.isEmpty()
+                ? ""
+                : RunNote.draw(List.of(NoteKind.STATISTIC.note("files written", written))));
   }
 
   static String drawing(CallTimeline timeline) {

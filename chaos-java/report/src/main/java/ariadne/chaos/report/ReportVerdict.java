@@ -1,6 +1,5 @@
 package ariadne.chaos.report;
 
-import ariadne.chaos.report.RunReport.CoverageNote;
 import java.util.List;
 import java.util.Objects;
 
@@ -22,10 +21,26 @@ public record ReportVerdict(
    * The essentials of a test's verdict. Each part may be empty.
    *
    * @param lead what went wrong and where, a line each; the sentence is their proof
-   * @param limits what limits the meaning of a pass
    * @param next the command to run next
    */
-  public record VerdictBrief(List<String> lead, List<CoverageNote> limits, String next) {}
+  public record VerdictBrief(List<String> lead, List<RunNote> notes, String next) {
+    public VerdictBrief {
+      lead = List.copyOf(lead);
+      notes = List.copyOf(notes);
+    }
+  }
+
+  public ReportVerdict withNotes(List<RunNote> notes) {
+    return withBrief(new VerdictBrief(brief.lead, notes, brief.next));
+  }
+
+  public ReportVerdict withNext(String command) {
+    return withBrief(new VerdictBrief(brief.lead, brief.notes, command));
+  }
+
+  private ReportVerdict withBrief(VerdictBrief other) {
+    return new ReportVerdict(kind, headline, sentence, parts, other);
+  }
 
   /** The verdict of several checkers. */
   public ReportVerdict(

@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The report of a hunt or a crash test, for its page and for the terminal.
@@ -20,26 +19,24 @@ public record RunReport(
     String subject,
     ReportVerdict verdict,
     Map<String, List<FindingCard>> sections,
-    List<CoverageNote> coverage,
+    List<RunNote> coverage,
     RunFigures figures) {
   public static final String PAGE = "index.html";
 
   public RunReport {
     sections = new LinkedHashMap<>(sections);
     sections.values().removeIf(List::isEmpty);
-    coverage = coverage.stream().filter(note -> !note.sentence.isEmpty()).toList();
+    coverage = coverage.stream().filter(note -> !note.text().isEmpty()).toList();
   }
 
-  /** Something that the run tried, assumed or left out. */
-  public record CoverageNote(String label, String sentence, Optional<FileLink> files) {
-    public CoverageNote(String label, String sentence) {
-      this(label, sentence, Optional.empty());
-    }
-
-    String draw() {
-      return "<dt>%s</dt><dd>%s%s</dd>\n"
-          .formatted(html(label), html(sentence), files.map(it -> " " + it.anchor()).orElse(""));
-    }
+  /** The same, preceded by the notes that arose during the run. */
+  public RunReport after(List<RunNote> earlier) {
+    return new RunReport(
+        subject,
+        verdict,
+        sections,
+        Stream.concat(earlier.stream(), coverage.stream()).distinct().toList(),
+        figures);
   }
 
   /** The end of the page, which the terminal omits. */
@@ -61,7 +58,7 @@ public record RunReport(
     parts.put("style", PageTemplate.resources(List.of("colours.css", "page.css", "run.css")));
     parts.put("verdict", VerdictHead.verdict(verdict, subject, ""));
     parts.put("findings", findings.toString());
-    parts.put("coverage", coverage.stream().map(CoverageNote::draw).collect(Collectors.joining()));
+    parts.put("coverage", RunNote.draw(coverage));
     parts.put("figures", figures.draw());
     PageTemplate.write(directory.resolve(PAGE), PageTemplate.fill("run.html", parts));
   }

@@ -5,9 +5,11 @@ import static ariadne.chaos.report.ReportFormatter.counted;
 import static ariadne.chaos.report.ReportFormatter.html;
 
 import ariadne.chaos.report.ReportVerdict.VerdictBrief;
+import ariadne.chaos.report.RunNote.NotePriority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A verdict and its counterexample as HTML, for the page of a test and for that of a file. */
@@ -51,12 +53,25 @@ final class VerdictHead {
         .collect(Collectors.joining());
   }
 
+  /** The page draws the evidence further down, so its notes are collapsed. */
   private static String notes(VerdictBrief brief) {
-    StringBuilder items = new StringBuilder();
-    brief.limits().forEach(note -> items.append(note.draw()));
-    if (!brief.next().isEmpty()) {
-      items.append("<dt>next</dt><dd>" + PageTables.command(brief.next()) + "</dd>");
-    }
+    Map<Boolean, List<RunNote>> isCollapsed =
+        brief.notes().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    it -> it.kind() == NoteKind.EVIDENCE || it.priority() == NotePriority.VERBOSE));
+    String next =
+        brief.next().isEmpty()
+            ? ""
+            : "<dt>next</dt><dd>" + PageTables.command(brief.next()) + "</dd>";
+    String details = list(RunNote.draw(isCollapsed.get(true)));
+    return list(RunNote.draw(isCollapsed.get(false)) + next)
+        + (details.isEmpty()
+            ? ""
+            : "<details><summary>More details</summary>" + details + "</details>");
+  }
+
+  private static String list(String items) {
     return items.isEmpty() ? "" : "<dl class=\"verdict-notes\">" + items + "</dl>";
   }
 

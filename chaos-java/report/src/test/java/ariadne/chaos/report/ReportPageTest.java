@@ -252,6 +252,6 @@ final class ReportPageTest {
         HOSTILE,
         List.of(),
         new ReportVerdict.VerdictBrief(
-            List.of(HOSTILE), List.of(new RunReport.CoverageNote(HOSTILE, HOSTILE)), HOSTILE));
+            List.of(HOSTILE), List.of(NoteKind.WARNING.note(HOSTILE, HOSTILE)), HOSTILE));
   }
 }

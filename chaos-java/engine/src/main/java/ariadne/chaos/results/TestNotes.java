@@ -1,0 +1,270 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.analysis.ClientFailures;
+import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.ReplicaChecks;
+import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.report.RunNote.NotePriority;
+import ariadne.chaos.report.Silence;
+import ariadne.chaos.verdict.FindingType.FindingKind;
+import ariadne.checker.CheckerRemark;
+import ariadne.checker.OperationCounts;
+import ariadne.checker.history.OpType;
+import ariadne.faults.FaultKind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The statistics of a test, and the notes that qualify its verdict. */
+record TestNotes(JudgedTest result, TestSummary summary) {
+  private static final int MAX_UNSYNCED = 6;
+
+  /**
+   * @param earlier the notes that arose during the test
+   */
+  List<RunNote> ofTest(List<RunNote> earlier) {
+    List<RunNote> notes = new ArrayList<>(statistics());
+    notes.addAll(earlier);
+    result.recorded().missedEvents().forEach(it -> notes.add(NoteKind.WARNING.note("event", it)));
+    notes.addAll(qualifiers(summary.gaps().untested(result)));
+    return notes.stream().distinct().map(this::ranked).toList();
+  }
+
+  /** Leaves out the faults and triggers that this round lacked, since others have them. */
+  List<RunNote> ofRound() {
+    return qualifiers(summary.gaps().unchecked(result)).stream()
+        .filter(RunNotes::qualifies)
+        .toList();
+  }
+
+  /** After a failure, the evidence matters more than what a pass would have meant. */
+  private RunNote ranked(RunNote note) {
+    if (result.decisive().isEmpty()) {
+      return note;
+    }
+    return switch (note.kind()) {
+      case STATISTIC -> note.with(NotePriority.VERBOSE);
+      case ASSUMPTION, NOT_TESTED -> note.with(NotePriority.LOW);
+      default -> note;
+    };
+  }
+
+  private boolean passed() {
+    return result.validity() == Validity.VALID;
+  }
+
+  private List<RunNote> statistics() {
+    List<RunNote> notes = new ArrayList<>();
+    FaultSummary faults = new FaultSummary(result);
+    Exercise exercise = result.test().exercise();
+    notes.add(
+        statistic("operations", operations(), passed() ? NotePriority.VERBOSE : NotePriority.HIGH));
+    notes.add(statistic("faults", faults.faults(), NotePriority.LOW));
+    notes.add(statistic("failover", faults.failovers().orElse(""), NotePriority.HIGH));
+    notes.add(statistic("freezes", faults.freezes().orElse(""), NotePriority.VERBOSE));
+    notes.add(statistic("exercised", exercise.events(), NotePriority.VERBOSE));
+    String longest = ReportFormatter.time(result.test().unavailable().lengthNanos(), 1);
+    NoteKind ofAvailability =
+        result.decisive().filter(it -> it.type().kind() == FindingKind.AVAILABILITY).isPresent()
+            ? NoteKind.EVIDENCE
+            : NoteKind.STATISTIC;
+    notes.add(ofAvailability.note("available", exercise.served() + "; longest outage " + longest));
+    notes.add(
+        ofAvailability
+            .note(
+                "outages",
+                exercise.silences().stream().map(Silence::detail).collect(Collectors.joining("; ")))
+            .with(NotePriority.LOW));
+    notes.add(statistic("--served", judgedAvailability().orElse(""), NotePriority.HIGH));
+    // Errors are normal under faults, so they are listed only if they weaken the verdict.
+    if (!passed() || !summary.warning().isEmpty() || summary.faultCounts().isEmpty()) {
+      summary
+          .errors()
+          .lines()
+          .forEach(
+              it ->
+                  notes.add(
+                      ofAvailability
+                          .note("errors", it)
+                          .with(passed() ? NotePriority.LOW : NotePriority.HIGH)));
+    }
+    notes.add(
+        statistic(
+            "events",
+            new EventCoverage(result.recorded().events()).sentence().orElse(""),
+            NotePriority.LOW));
+    return notes.stream().filter(it -> !it.text().isEmpty()).toList();
+  }
+
+  private static RunNote statistic(String label, String text, NotePriority priority) {
+    return NoteKind.STATISTIC.note(label, text).with(priority);
+  }
+
+  private List<RunNote> qualifiers(List<String> gaps) {
+    List<RunNote> notes = new ArrayList<>();
+    if (result.test().workedNanos() < result.plan().timeLimitSeconds() * 1_000_000_000L) {
+      notes.add(
+          NoteKind.WARNING.note(
+              "ended early",
+              String.format(
+                  Locale.ROOT,
+                  "after %.1f of %d s",
+                  result.test().workedNanos() / 1e9,
+                  result.plan().timeLimitSeconds())));
+    }
+    warnings().forEach(it -> notes.add(NoteKind.WARNING.note(it)));
+    notes.addAll(unsynced());
+    assumptions().forEach(it -> notes.add(NoteKind.ASSUMPTION.note(it)));
+    for (CheckerRemark remark : result.analysis().report().typedRemarks()) {
+      NoteKind kind =
+          switch (remark.kind()) {
+            case ASSUMED -> NoteKind.ASSUMPTION;
+            case NOT_JUDGED -> NoteKind.NOT_TESTED;
+            case PROVED -> NoteKind.PROOF;
+          };
+      notes.add(kind.note("checker", remark.sentence()));
+    }
+    notes.addAll(new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).notes());
+    if (passed()) {
+      gaps.forEach(it -> notes.add(NoteKind.NOT_TESTED.note(it)));
+    }
+    new TestHints(result, summary).all().forEach(it -> notes.add(NoteKind.HINT.note(it)));
+    return notes;
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>(new FaultSummary(result).warnings());
+    missedDisks().ifPresent(warnings::add);
+    warnings.addAll(result.logWarnings());
+    result
+        .uncheckedOrder()
+        .map(it -> "appends are out of order, which --append-order would reject. " + it.sentence())
+        .ifPresent(warnings::add);
+    ClientFailures.of(result.recorded().ops(), result.recorded().faults())
+        .warning()
+        .ifPresent(warnings::add);
+    if (result.decisive().isPresent()) {
+      summary.unfinished().ifPresent(warnings::add);
+      return warnings;
+    }
+    warnings.addAll(new CoverageSummary(result).warnings());
+    if (result.plan().isOwnDatabase() && result.analysis().report().claimedOrderIsWrong()) {
+      warnings.add("the order in the chain does not explain every response");
+    }
+    return warnings;
+  }
+
+  /** Nodes usually leave the same files unsynced, so the first one matters most. */
+  private List<RunNote> unsynced() {
+    List<String> files = result.unsynced().remarks(passed());
+    boolean isRelevant =
+        passed() || result.incidents().allFollow(FaultKind.POWER, result.recorded().faults());
+    List<RunNote> notes = new ArrayList<>();
+    for (String file : files.subList(0, Math.min(files.size(), MAX_UNSYNCED))) {
+      NotePriority first = isRelevant ? NotePriority.HIGH : NotePriority.LOW;
+      NotePriority other = isRelevant ? NotePriority.LOW : NotePriority.VERBOSE;
+      notes.add(NoteKind.UNSYNCED.note(file).with(notes.isEmpty() ? first : other));
+    }
+    if (files.size() > MAX_UNSYNCED) {
+      notes.add(
+          NoteKind.UNSYNCED
+              .note(TestFiles.UNFORCED + " lists all " + files.size() + " files")
+              .with(NotePriority.LOW));
+    }
+    return notes;
+  }
+
+  private String operations() {
+    OperationCounts.Count all = summary.stats();
+    long mismatches =
+        result.observed().ops().stream()
+            .filter(op -> op.type() == OpType.FAIL && op.f().equals("cas") && op.error() == null)
+            .count();
+    return String.format(
+        Locale.ROOT,
+        "%,d ok, %s%,d failed, %,d indeterminate",
+        all.ok(),
+        mismatches == 0
+            ? ""
+            : ReportFormatter.count(mismatches)
+                + (mismatches == 1 ? " cas mismatch, " : " cas mismatches, "),
+        all.fail() - mismatches,
+        all.info());
+  }
+
+  private Optional<String> judgedAvailability() {
+    return result
+        .plan()
+        .contract()
+        .minAvailablePercent()
+        .flatMap(
+            required ->
+                result
+                    .evidence()
+                    .availability()
+                    .percentWithQuorum()
+                    .map(
+                        percent ->
+                            "available %s %% of the time with a quorum; %s %% required"
+                                .formatted(percent.toPlainString(), required.toPlainString())));
+  }
+
+  /** Why the power cuts had no effect, if none had one. */
+  private Optional<String> missedDisks() {
+    String power = FaultKind.POWER.label();
+    return result.test().faults().stream()
+        .filter(fault -> fault.kind().equals(power) && !summary.faultCounts().containsKey(power))
+        .map(fault -> fault.notReal())
+        .findFirst();
+  }
+
+  /** What the lab took for granted because nodes did it before any fault, a sentence each. */
+  private List<String> assumptions() {
+    Map<String, List<String>> nodesByOperation = new LinkedHashMap<>();
+    Map<String, String> examples = new HashMap<>();
+    for (NodeObservation node : result.evidence().recovery().baseline()) {
+      for (ProbeAnswer answer : node.answers()) {
+        if (answer.outcome() != ProbeOutcome.DONE && !answer.text().isEmpty()) {
+          nodesByOperation
+              .computeIfAbsent(answer.operation(), name -> new ArrayList<>())
+              .add(node.node());
+          examples.putIfAbsent(answer.operation(), ClientErrors.quoted(answer.text()));
+        }
+      }
+    }
+    Stream<String> lag =
+        Stream.of(result.plan().contract().mayLagSeconds())
+            .filter(seconds -> seconds > 0)
+            .map(seconds -> "only the final reads must be up to date (may-lag=" + seconds + ")");
+    Stream<String> roles =
+        nodesByOperation.entrySet().stream()
+            .map(
+                it ->
+                    String.format(
+                        "not every node must accept a %s: %s accepted none before the faults (%s)",
+                        it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())));
+    Stream<String> local =
+        result.recorded().replicas().copies().stream()
+            .filter(
+                copy -> copy.state() == ReplicaChecks.CopyState.EQUAL && result.plan().nodes() > 1)
+            .limit(1)
+            .map(
+                copy ->
+                    "each node answers --local-read from its own copy; the lab cannot see"
+                        + " whether it forwards that request");
+    return Stream.of(lag, roles, local).flatMap(it -> it).toList();
+  }
+}
