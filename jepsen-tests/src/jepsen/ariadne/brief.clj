@@ -61,16 +61,22 @@
     (or (and (<= requested to) (< from start))
         (and (< end to) (<= from healed)))))
 
+(defn failure-lead
+  "The FailureLead of the counterexample from Ariadne's checker, or nil."
+  [ops results]
+  (let [{found :counterexample, :keys [history model]} (meta (:ariadne results))
+        faults (coverage/windows ops)]
+    (some-> found
+            (FailureLead/ofCounterexample history model (mapv lab-fault faults) (cut-links faults))
+            (.orElse nil))))
+
 (defn failure
   "Lines that name the anomaly, the node that answered, and the faults on that node. Nil without a
   counterexample from Ariadne's checker."
   [ops results]
-  (let [{found :counterexample, :keys [history model]} (meta (:ariadne results))
+  (let [found (:counterexample (meta (:ariadne results)))
         faults (coverage/windows ops)]
-    (when-let [lead (some-> found
-                            (FailureLead/ofCounterexample history model (mapv lab-fault faults)
-                                                          (cut-links faults))
-                            (.orElse nil))]
+    (when-let [lead (failure-lead ops results)]
       (concat (.lines lead)
               (take 1 (for [fault faults
                             call (if-let [wrong (.culprit found)] [wrong] (.operations found))

@@ -2,7 +2,8 @@
   "Runs Ariadne's own checker on a history of Jepsen. It works on plain operation maps and needs
   no Jepsen."
   (:require [jepsen.ariadne.chains :as chains])
-  (:import (ariadne.checker CheckBudget CheckOptions Checker ResultsFormatter)
+  (:import (ariadne.chaos.incident HistoryIncidents)
+           (ariadne.checker CheckBudget CheckOptions Checker ResultsFormatter)
            (ariadne.checker.edn Keyword Symbol)
            (ariadne.checker.history History HistoryReader)
            (ariadne.checker.model SequentialModel)
@@ -62,7 +63,7 @@
 (defn report
   "Checks operations against `model`, one of `models`. `chains` is a map of nodes to blocks.
   Returns a map as in results.edn: :valid?, :rungs, :failures and so on. Its metadata has the
-  checker's own :history, :model, :report and :counterexample, for the report page."
+  checker's own :history, :model, :incidents and :counterexample, for the report page."
   [ops model chains]
   (let [positions (chains/positions chains)
         ops (map #(with-position positions %) (filter client-op? ops))
@@ -74,8 +75,12 @@
                                   (.withChains (.withCrossCheck (CheckOptions/standard))
                                                (mapv (fn [[node blocks]]
                                                        (chains/for-checker node blocks))
-                                                     chains)))]
+                                                     chains)))
+            incidents (HistoryIncidents. checked (models model) report)
+            example (.orElse (.example incidents) nil)]
         (with-meta (cond-> (dissoc (clojure-of (ResultsFormatter/map report)) :stats)
+                     example (assoc :counterexample
+                                    (clojure-of (ResultsFormatter/counterexample example)))
                      (seq found) (assoc :valid? false, :oddities found))
-                   {:history checked, :model (models model), :report report
-                    :counterexample (.orElse (.counterexample report) nil)})))))
+                   {:history checked, :model (models model), :incidents incidents
+                    :counterexample example})))))

@@ -125,5 +125,6 @@
                    (links directory)
                    facts
                    (phases test ops))
-      (timeline/build directory record facts samples results))
+      (timeline/build directory record facts samples results
+                      (some-> (brief/failure-lead history results) .namedFaults)))
     file))

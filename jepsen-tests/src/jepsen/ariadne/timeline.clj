@@ -4,7 +4,7 @@
    [clojure.java.io :as io]
    [clojure.string :as str])
   (:import
-   (ariadne.chaos.incident HistoryIncidents Incident NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
+   (ariadne.chaos.incident Incident NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
    (ariadne.chaos.report NodeFacts$MeasuredOffset)
    (java.time OffsetDateTime)))
 
@@ -33,13 +33,15 @@
     (.logged builder node (str line))))
 
 (defn build
-  "The timeline of a test with this TestRecord and these NodeFacts."
-  [directory record facts samples-by-node results]
+  "The timeline of a test with this TestRecord and these NodeFacts. `named` are the faults that the
+  verdict names."
+  [directory record facts samples-by-node results named]
   (let [builder (TimelineBuilder. (.toPath (io/file directory)) record facts
                                   (clock-offsets facts samples-by-node))
-        {:keys [history model report]} (meta (:ariadne results))
-        failures (.plus (if report (HistoryIncidents/of history model report) TestIncidents/NONE)
+        {:keys [incidents]} (meta (:ariadne results))
+        failures (.plus (if incidents (.showing incidents (.example incidents)) TestIncidents/NONE)
                         (vec (logged-incidents builder results)))
         untimed (when (and (false? (:valid? results)) (empty? (.all failures)))
                   [(Incident/untimed "A checker rejected the test." (.workedNanos record))])]
-    (.build builder (.plus failures (into (vec untimed) (NodeIncidents/outagesOfJepsen record))))))
+    (.build builder (.plus failures (into (vec untimed) (NodeIncidents/outagesOfJepsen record)))
+            (vec named))))

@@ -28,7 +28,8 @@
    {:effect (update-vals {"n1" 500, "n3" n3-shift} #(hash-map :shift % :error 1 :expected 500))}])
 
 (deftest a-failure-names-the-anomaly-and-the-node
-  (is (= ["Stale read: n3 returned 1, 1 ms after n2 had acknowledged 2." "The test had no faults."]
+  (is (= ["Stale read: n3 returned 1 at 0.0 s, 1 ms after n2 had acknowledged 2."
+          "The test had no faults."]
          (failure (after))))
   (is (nil? (failure (drop-last 2 (after)))))
   (is (nil? (failure (map #(dissoc % :node) (after))))))

@@ -63,6 +63,14 @@
     (doseq [unknown ["clock-skew.png" "<li>seed" "of the time available" "node restart"]]
       (is (missing html unknown)))))
 
+(deftest the-headline-the-drawing-and-the-timeline-show-the-first-incident
+  (let [ops (apply history (concat writes [[:ok :read [7 1] {:node "n2"}]
+                                           [:ok :write [7 3]]
+                                           [:ok :read [7 1] {:node "n3"}]]))
+        html (page-of ops false rejected)]
+    (is (nil? (missing html "Stale read: n2 returned 1 at 5.0 s" "had replaced it with 2"
+                       "reads on n2 missed 1 write" "reads on n3 missed 1 write")))))
+
 (deftest the-timeline-counts-log-times-from-the-end-of-the-setup
   (is (nil? (missing (page-of (apply history (conj writes [:ok :read [7 1] {:node "n3"}]))
                               false rejected)

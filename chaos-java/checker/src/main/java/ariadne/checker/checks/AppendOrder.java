@@ -48,9 +48,12 @@ public final class AppendOrder {
 
   /** Finds two elements in the wrong order, which neither a stale read nor a loss can explain. */
   public Optional<Counterexample> reordering() {
-    return reads.stream()
-        .flatMap(read -> againstTime(read).or(() -> againstLongest(read)).stream())
-        .findFirst();
+    // Only the order of the adds tells which of two different reads is the wrong one.
+    List<Call> byTime = reads.stream().sorted(Comparator.comparingInt(Call::end)).toList();
+    return byTime.stream()
+        .flatMap(read -> againstTime(read).stream())
+        .findFirst()
+        .or(() -> byTime.stream().flatMap(read -> againstLongest(read).stream()).findFirst());
   }
 
   /** Finds an element that appeared ahead of an older one. Assumes that no element was lost. */

@@ -77,10 +77,12 @@ public final class SetOrder {
         Comparator.comparingInt((Call read) -> elements(read).size())
             .thenComparingInt(Call::start));
     SetExplanation explanation = new SetExplanation(history, firstAdds, reads);
-    for (Call read : reads) {
-      if (elements(read).contains(Action.REPEATED)) {
-        return new Verdict.Invalid(explanation.repeated(read));
-      }
+    Optional<Call> repeating =
+        reads.stream()
+            .filter(read -> elements(read).contains(Action.REPEATED))
+            .min(Comparator.comparingInt(Call::end));
+    if (repeating.isPresent()) {
+      return new Verdict.Invalid(explanation.repeated(repeating.get()));
     }
     for (int i = 0; i < reads.size(); i++) {
       Call read = reads.get(i);

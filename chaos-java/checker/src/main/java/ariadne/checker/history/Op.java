@@ -51,6 +51,7 @@ public record Op(
   private static final Keyword ORDERED = Keyword.of("ordered?");
   private static final Keyword FINAL = Keyword.of("final?");
   private static final Keyword LAST_READ = Keyword.of("last-read?");
+  private static final Keyword LOCAL_READ = Keyword.of("local-read?");
   private static final Keyword LACKS_NIL_READS = Keyword.of("lacks-nil-reads");
   private static final Keyword IS_EXECUTED = Keyword.of("executed");
   private static final Map<Keyword, Object> EXECUTED = Map.of(IS_EXECUTED, true);
@@ -231,6 +232,15 @@ public record Op(
   /** Whether it completes one of the reads after the last fault. */
   public boolean isLastRead() {
     return Boolean.TRUE.equals(extra.get(LAST_READ));
+  }
+
+  /** A copy of a final read's completion that came from the node's own copy of the data. */
+  public Op asLocalRead() {
+    return withExtra(LOCAL_READ, true);
+  }
+
+  public boolean isLocalRead() {
+    return Boolean.TRUE.equals(extra.get(LOCAL_READ));
   }
 
   /** A copy of a completion that keeps the answer as the database sent it. */

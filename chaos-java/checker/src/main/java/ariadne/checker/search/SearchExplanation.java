@@ -132,10 +132,12 @@ public final class SearchExplanation {
         AnomalyKind.STALE_READ,
         culprit,
         CallFormatter.observation(culprit)
-            + "; but process "
-            + newer.invocation().process()
-            + (wrote ? " had replaced it with " : " had read ")
-            + CallFormatter.value(newer.valueAfter())
+            + "; but "
+            + CallFormatter.client(newer)
+            + " "
+            + (wrote
+                ? CallFormatter.replacement(newer)
+                : "had read " + CallFormatter.value(newer.valueAfter()))
             + (wrote ? ", acknowledged " : " ")
             + CallFormatter.span(newer, culprit)
             + "before that began, and nobody wrote "

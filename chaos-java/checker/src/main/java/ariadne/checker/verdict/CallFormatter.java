@@ -49,12 +49,14 @@ public final class CallFormatter {
   /** The same for a completion. */
   public static String client(Op op) {
     String node = op.responder() == null ? "" : " on " + op.responder();
-    return op.isLastRead() ? "the final reader" + node : "process " + op.process();
+    return op.isLastRead() ? "the " + phase(op) + " reader" + node : "process " + op.process();
   }
 
   /** An operation with its sender: {@code "read by process 9"}, or {@code "final read"}. */
   public static String attributed(String operation, Call call) {
-    return call.isLastRead() ? "final " + operation : operation + " by " + client(call);
+    return call.isLastRead()
+        ? phase(call.completion()) + " " + operation
+        : operation + " by " + client(call);
   }
 
   /** An operation and its process, such as {@code "write of 8 by process 9"}. */
@@ -62,7 +64,8 @@ public final class CallFormatter {
     String what =
         switch (call.action()) {
           case Action.Read read -> "read of " + value(read.value());
-          case Action.Write write -> "write of " + value(write.value());
+          case Action.Write write ->
+              write.value() == null ? "delete" : "write of " + value(write.value());
           case Action.CompareAndSet cas ->
               "cas " + value(cas.expected()) + " to " + value(cas.value());
           case Action.FailedCas cas ->
@@ -75,6 +78,24 @@ public final class CallFormatter {
           case Action.Described other -> other.text();
         };
     return attributed(what, call);
+  }
+
+  private static String phase(Op finalRead) {
+    return finalRead.isLocalRead() ? "local" : "final";
+  }
+
+  /** A request with its sender, such as {@code "write 8 by process 9"}. */
+  public static String request(Call call) {
+    Op op = call.invocation();
+    String name = op.f().equals("write") && op.value() == null ? "delete" : op.f();
+    return attributed(op.value() == null ? name : name + " " + value(op.value()), call);
+  }
+
+  /** The effect of an update on the previous value, such as {@code "had replaced it with 8"}. */
+  public static String replacement(Call update) {
+    return update.valueAfter() == null
+        ? "had deleted it"
+        : "had replaced it with " + value(update.valueAfter());
   }
 
   /** The steps of a transaction, such as {@code r 3 [1 2], append 5 7}. */

@@ -2,6 +2,7 @@ package ariadne.checker.verdict;
 
 import ariadne.checker.model.Call;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Why a history is invalid: a few operations that no order explains.
@@ -52,6 +53,14 @@ public record Counterexample(
         Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".",
         culprit,
         operations);
+  }
+
+  /** An assumption about one of the replies, without which the operations prove nothing. */
+  public Optional<String> doubt() {
+    return operations.stream()
+        .filter(call -> call.completion() != null)
+        .flatMap(call -> call.completion().doubt().stream())
+        .findFirst();
   }
 
   /** Kinds of anomalies. */

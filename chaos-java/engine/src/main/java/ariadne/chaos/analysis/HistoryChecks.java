@@ -15,12 +15,12 @@ import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.checker.CheckBudget;
 import ariadne.checker.CheckOptions;
 import ariadne.checker.Checker;
+import ariadne.checker.CheckerReport;
 import ariadne.checker.KeyFailure;
 import ariadne.checker.checks.FeedCheck;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
-import ariadne.checker.model.Action;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.checker.verdict.Counterexample;
@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -41,21 +40,35 @@ import java.util.TreeMap;
  * @param others further anomalies, which are independent of the first
  */
 record HistoryChecks(
-    TestAnalyzer.Analysis whole,
-    Optional<TestAnalyzer.Analysis> withoutLosable,
-    List<Counterexample> others) {
+    CheckedHistory all, Optional<CheckedHistory> withoutLosable, List<Counterexample> others) {
 
   private static final long LOSS_PROOF_SECONDS = 5;
+
+  /** One run of the checker, with the anomalies that it led to. */
+  record CheckedHistory(TestAnalyzer.Analysis analysis, HistoryIncidents incidents) {
+    CheckedHistory(TestAnalyzer.Analysis analysis, SequentialModel model) {
+      this(analysis, new HistoryIncidents(analysis.history(), model, analysis.report()));
+    }
+
+    Optional<Counterexample> anomaly() {
+      return incidents.example().filter(found -> !isOfChains(found));
+    }
+  }
+
+  TestAnalyzer.Analysis whole() {
+    return all.analysis();
+  }
 
   static HistoryChecks of(
       TestAnalyzer.Analysis whole,
       List<LossWindow> windows,
       SequentialModel model,
       IsolationLevel level) {
-    if (windows.isEmpty() || anomaly(whole).isEmpty()) {
-      boolean hasMore = model == SequentialModel.FEED && anomaly(whole).isPresent();
+    CheckedHistory all = new CheckedHistory(whole, model);
+    if (windows.isEmpty() || all.anomaly().isEmpty()) {
+      boolean hasMore = model == SequentialModel.FEED && all.anomaly().isPresent();
       return new HistoryChecks(
-          whole,
+          all,
           Optional.empty(),
           hasMore
               ? new FeedCheck().anomalies(whole.history().ops()).stream().skip(1).toList()
@@ -63,8 +76,10 @@ record HistoryChecks(
     }
     List<Op> relaxed = asIndeterminate(whole.history().ops(), windows);
     return new HistoryChecks(
-        whole,
-        Optional.of(TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level)),
+        all,
+        Optional.of(
+            new CheckedHistory(
+                TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level), model)),
         List.of());
   }
 
@@ -96,15 +111,15 @@ record HistoryChecks(
 
   HistoryEvidence evidence(FinalReadPhase finalReads) {
     List<String> invariants = new ArrayList<>();
-    whole
+    whole()
         .report()
         .counterexample()
         .filter(HistoryChecks::isOfChains)
         .ifPresent(found -> invariants.add(found.sentence()));
-    invariants.addAll(whole.anomalies());
-    List<Op> ops = anomaly(whole).isPresent() ? whole.history().ops() : List.of();
+    invariants.addAll(whole().anomalies());
+    List<Op> ops = all.anomaly().isPresent() ? whole().history().ops() : List.of();
     return new HistoryEvidence(
-        check(whole),
+        check(all),
         withoutLosable.map(HistoryChecks::check),
         LostWrites.of(ops, finalReads.startNanos()).evidence(),
         finalReads.reappeared(),
@@ -119,11 +134,11 @@ record HistoryChecks(
       return others.stream()
           .filter(it -> invalid(it).equals(basis.check()))
           .findFirst()
-          .or(() -> anomaly(analysisOf(basis)));
+          .or(() -> historyOf(basis).anomaly());
     }
     return finding.type() == FindingType.BROKEN_INVARIANT
             && finding.basis() instanceof QuoteBasis quote
-        ? whole
+        ? whole()
             .report()
             .counterexample()
             .filter(HistoryChecks::isOfChains)
@@ -132,22 +147,19 @@ record HistoryChecks(
   }
 
   /** The incidents of the history. Allowed losses are omitted if the test found anything worse. */
-  TestIncidents incidents(List<TestFinding> findings, SequentialModel model) {
-    TestAnalyzer.Analysis decisive =
-        withoutLosable.filter(it -> anomaly(it).isPresent()).orElse(whole);
+  TestIncidents incidents(List<TestFinding> findings, Optional<Counterexample> reported) {
+    CheckedHistory decisive = withoutLosable.filter(it -> it.anomaly().isPresent()).orElse(all);
     boolean matters =
         findings.stream()
             .anyMatch(
                 it ->
                     it.type().isOfHistory()
                         && (it.standing() != Standing.ALLOWED || it.equals(findings.getFirst())));
-    return !matters
-        ? TestIncidents.NONE
-        : HistoryIncidents.of(decisive.history(), model, decisive.report());
+    return !matters ? TestIncidents.NONE : decisive.incidents().showing(reported);
   }
 
-  private TestAnalyzer.Analysis analysisOf(HistoryBasis basis) {
-    return basis.check().equals(check(whole)) ? whole : withoutLosable.orElseThrow();
+  private CheckedHistory historyOf(HistoryBasis basis) {
+    return basis.check().equals(check(all)) ? all : withoutLosable.orElseThrow();
   }
 
   /**
@@ -159,7 +171,7 @@ record HistoryChecks(
     if (finding.type() != FindingType.LOST_WRITES || !finding.failsTest()) {
       return Optional.empty();
     }
-    TestAnalyzer.Analysis analysis = analysisOf((HistoryBasis) finding.basis());
+    TestAnalyzer.Analysis analysis = historyOf((HistoryBasis) finding.basis()).analysis();
     List<KeyFailure> failures = new ArrayList<>();
     if (StaleReads.areExcusedIn(model)) {
       History reduced =
@@ -171,7 +183,7 @@ record HistoryChecks(
     TreeMap<Long, Counterexample> byTime = new TreeMap<>();
     for (KeyFailure failure : failures) {
       if (failure.verdict() instanceof Verdict.Invalid invalid
-          && doubt(invalid.counterexample()).isEmpty()) {
+          && invalid.counterexample().doubt().isEmpty()) {
         LostWrites.shownBy(invalid.counterexample(), lost)
             .ifPresent(
                 write -> byTime.putIfAbsent(write.returnedNanos(), invalid.counterexample()));
@@ -180,56 +192,23 @@ record HistoryChecks(
     return byTime.values().stream().findFirst();
   }
 
-  private static HistoryCheck check(TestAnalyzer.Analysis analysis) {
-    if (analysis.report().verdict() instanceof Verdict.Unknown unknown) {
+  private static HistoryCheck check(CheckedHistory history) {
+    CheckerReport report = history.analysis().report();
+    if (report.verdict() instanceof Verdict.Unknown unknown) {
       return new HistoryCheck(Validity.UNKNOWN, "", unknown.reason(), 0);
     }
-    return anomaly(analysis)
-        .map(HistoryChecks::invalid)
+    return history
+        .anomaly()
+        .map(
+            found ->
+                invalid(
+                    found,
+                    history
+                        .incidents()
+                        .proofsLike(found)
+                        .mapToLong(HistoryChecks::failedNanos)
+                        .reduce(failedNanos(found), Math::min)))
         .orElse(new HistoryCheck(Validity.VALID, "", "", 0));
-  }
-
-  /** Prefers an anomaly that rests on no doubtful reply. */
-  private static Optional<Counterexample> anomaly(TestAnalyzer.Analysis analysis) {
-    Optional<Counterexample> first =
-        analysis.report().counterexample().filter(found -> !isOfChains(found));
-    if (first.flatMap(HistoryChecks::doubt).isEmpty()) {
-      return first.flatMap(it -> insteadOfRejectedDelete(it, analysis)).or(() -> first);
-    }
-    for (KeyFailure failure : analysis.report().failures()) {
-      if (failure.verdict() instanceof Verdict.Invalid invalid
-          && doubt(invalid.counterexample()).isEmpty()) {
-        return Optional.of(invalid.counterexample());
-      }
-    }
-    return first;
-  }
-
-  /** A rejected delete that took effect looks like a loss. A rejected value proves the cause. */
-  private static Optional<Counterexample> insteadOfRejectedDelete(
-      Counterexample found, TestAnalyzer.Analysis analysis) {
-    boolean mayBeDeleted =
-        found.culprit() != null
-            && found.culprit().action().equals(new Action.Read(null))
-            && analysis.history().ops().stream()
-                .filter(op -> op.type() == OpType.FAIL && Objects.equals(op.key(), found.key()))
-                .anyMatch(op -> op.f().equals("write") && op.value() == null);
-    for (KeyFailure failure : analysis.report().failures()) {
-      if (mayBeDeleted
-          && failure.verdict() instanceof Verdict.Invalid other
-          && doubt(other.counterexample()).isEmpty()
-          && HistoryIncidents.rejectedWrite(other.counterexample()).isPresent()) {
-        return Optional.of(other.counterexample());
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<String> doubt(Counterexample found) {
-    return found.operations().stream()
-        .filter(call -> call.completion() != null)
-        .flatMap(call -> call.completion().doubt().stream())
-        .findFirst();
   }
 
   private static boolean isOfChains(Counterexample found) {
@@ -245,7 +224,12 @@ record HistoryChecks(
   }
 
   private static HistoryCheck invalid(Counterexample found) {
+    return invalid(found, failedNanos(found));
+  }
+
+  /** A contract is applied to the earliest proof, so that a later fault cannot excuse it. */
+  private static HistoryCheck invalid(Counterexample found, long earliestNanos) {
     return new HistoryCheck(
-        Validity.INVALID, found.kind().label(), found.sentence(), failedNanos(found), doubt(found));
+        Validity.INVALID, found.kind().label(), found.sentence(), earliestNanos, found.doubt());
   }
 }

@@ -112,7 +112,7 @@ public record JudgedTest(
         findings,
         counterexample,
         incidents(
-            checks.incidents(findings, workload.model()),
+            checks.incidents(findings, counterexample),
             findings,
             new FindingText(evidence, plan.contract()),
             recorded),
@@ -155,7 +155,8 @@ public record JudgedTest(
     findings.stream()
         .filter(TestFinding::affectsVerdict)
         .forEach(finding -> NodeIncidents.of(finding, text, writes).ifPresent(others::add));
-    return ofHistory.plus(others).withLosses(text.evidence().history().lost().acknowledgedNanos());
+    TestIncidents all = ofHistory.plus(others);
+    return findings.isEmpty() ? all : all.ledBy(findings.getFirst());
   }
 
   private static List<LoggedCrash> loggedCrashes(
@@ -249,12 +250,9 @@ public record JudgedTest(
         .findFirst();
   }
 
-  /** The first incident of a finding. That of a loss has a write that stayed lost. */
+  /** The first incident of a finding. */
   public Optional<Incident> incidentOf(TestFinding finding) {
-    return incidents
-        .firstWith(evidence.history().lost().acknowledgedNanos())
-        .filter(it -> finding.type() == FindingType.LOST_WRITES)
-        .or(() -> incidents.first(finding));
+    return incidents.first(finding);
   }
 
   /** The finding that the verdict is about; empty if none made it invalid or unknown. */

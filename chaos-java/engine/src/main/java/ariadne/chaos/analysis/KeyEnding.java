@@ -37,9 +37,18 @@ public final class KeyEnding {
           reads.clear();
         }
         String from = Objects.equals(op.node(), op.responder()) ? "" : " from " + op.responder();
-        reads.put(op.node(), CallFormatter.value(op.value()) + from + time);
+        reads.put(
+            op.node(),
+            CallFormatter.value(op.value())
+                + (op.isLocalRead() ? " in its own copy" : from)
+                + time);
       } else if (WRITES.contains(op.f())) {
-        write = CallFormatter.value(LostWrites.written(op)) + " through " + op.responder() + time;
+        Object value = LostWrites.written(op);
+        write =
+            (value == null ? "a delete" : CallFormatter.value(value))
+                + " through "
+                + op.responder()
+                + time;
       }
     }
     return reads.isEmpty()

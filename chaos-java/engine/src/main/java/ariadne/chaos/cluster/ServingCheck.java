@@ -6,6 +6,7 @@ import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.DeleteTrial;
 import ariadne.chaos.workload.TrialOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,9 +107,17 @@ final class ServingCheck implements AutoCloseable {
                 "no node is available for " + operation.function() + ": " + problem));
         return true;
       }
-      await(name, since, deadline, problem);
+      await(name, since, deadline, problem + remedy(name, operation));
       node = (node + 1) % lab.nodes().size();
     }
+  }
+
+  /** The user may not know that the lab sends deletes by default. */
+  private String remedy(String name, TrialOperation operation) {
+    return operation.equals(DeleteTrial.OPERATION) && !lab.isRunning(name)
+        ? "; to test without deletes, pass --delete none for HTTP, or let a client program answer"
+            + " {\"unsupported\":true}"
+        : "";
   }
 
   /** Whether a node did it, and not only another operation. */

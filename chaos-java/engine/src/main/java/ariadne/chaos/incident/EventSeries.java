@@ -29,9 +29,11 @@ final class EventSeries {
   /** For each series, the shape of its lines; 0 if it is not from a log. */
   private final List<Long> shapes = new ArrayList<>();
 
-  void add(EventRole role, List<String> nodes, long nanos, long lastNanos, String text) {
+  /** Returns the series of the new row. */
+  int add(EventRole role, List<String> nodes, long nanos, long lastNanos, String text) {
     events.add(
         new TimelineEvent(role, nodes, nanos, lastNanos, LogDigest.plain(text), 1, newSeries(0)));
+    return events.getLast().series();
   }
 
   private int newSeries(long shape) {

@@ -4,6 +4,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.Call;
 import ariadne.checker.verdict.Counterexample;
+import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 record HistoryAnomaly(
     String name,
-    Object key,
+    Counterexample found,
     Call origin,
     Call witness,
     List<Call> proof,
@@ -35,22 +36,55 @@ record HistoryAnomaly(
             .toList();
     Call witness = found.culprit() == null ? calls.getLast() : found.culprit();
     Optional<Call> rejected = HistoryIncidents.rejectedWrite(found);
-    // A final read only reveals what happened earlier.
+    // A final read only reveals an earlier loss. But a list may be garbled long after its appends.
+    boolean isAftermath =
+        witness.isLastRead()
+            && found.kind() != AnomalyKind.DUPLICATE_ELEMENT
+            && found.kind() != AnomalyKind.INCOMPATIBLE_ORDER;
     Call origin =
         rejected
             .or(
                 () ->
                     calls.reversed().stream()
-                        .filter(it -> witness.isLastRead() && !it.isLastRead())
+                        .filter(it -> isAftermath && !it.isLastRead())
                         .findFirst())
             .orElse(witness);
     return new HistoryAnomaly(
         rejected.isPresent() ? HistoryIncidents.REJECTED_WRITE : FindingText.name(found.kind()),
-        found.key(),
+        found,
         origin,
         witness,
         calls,
         List.of());
+  }
+
+  /** The same anomaly with another proof, which has one of the missed writes. */
+  HistoryAnomaly provedBy(Counterexample other) {
+    if (other.equals(found)) {
+      return this;
+    }
+    Call read = of(other).witness();
+    Call write = other.operations().stream().filter(this::misses).findFirst().orElseThrow();
+    return new HistoryAnomaly(name, other, write, read, List.of(write, read), missed);
+  }
+
+  Object key() {
+    return found.key();
+  }
+
+  /** The wrong response, or all operations if any of them may be the wrong one. */
+  List<Call> wrong() {
+    return found.culprit() == null
+        ? proof
+        : List.of(HistoryIncidents.rejectedWrite(found).orElse(witness));
+  }
+
+  boolean misses(Call write) {
+    return missed.stream().anyMatch(it -> it.write().start() == write.start());
+  }
+
+  long revealedNanos() {
+    return end(witness);
   }
 
   long nanos() {

@@ -2,8 +2,6 @@ package ariadne.chaos.incident;
 
 import ariadne.chaos.incident.HistoryAnomaly.MissedWrite;
 import ariadne.chaos.incident.Incident.IncidentKind;
-import ariadne.chaos.incident.Incident.IncidentStep;
-import ariadne.chaos.incident.Incident.Nearness;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
@@ -11,12 +9,13 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.CheckerReport;
 import ariadne.checker.KeyFailure;
 import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.Calls;
+import ariadne.checker.model.KeyHistory;
 import ariadne.checker.model.SequentialModel;
-import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.checker.verdict.Verdict;
@@ -24,14 +23,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Groups the anomalies of all keys by the time at which they began. */
+/** Groups the anomalies of all keys by the time at which they began, and chooses the example. */
 public final class HistoryIncidents {
   public static final String REJECTED_WRITE = "a rejected write took effect";
   public static final String DELETED_KEY = "a deleted key returned";
@@ -39,10 +40,8 @@ public final class HistoryIncidents {
   /** Anomalies belong to one incident unless there is a longer pause between them. */
   private static final long GAP_NANOS = 1_000_000_000L;
 
-  /** Operations within this time count as simultaneous, which saves rows. */
-  private static final long SLOW_NANOS = 20_000_000;
-
-  private static final int MAX_PROOF_CALLS = 8;
+  /** Limits the search for a good example, which reads a key's history for each candidate. */
+  private static final int MAX_CANDIDATES = 50;
 
   /** The kinds that {@link MissedWrites} describes more completely. */
   private static final Set<AnomalyKind> MISSES =
@@ -53,45 +52,178 @@ public final class HistoryIncidents {
           AnomalyKind.LOST_WRITE,
           AnomalyKind.ORDER);
 
-  private HistoryIncidents() {}
+  private final History history;
+  private final SequentialModel model;
+  private final Map<Object, MissedWrites> keys = new HashMap<>();
+  private final List<Counterexample> proofs = new ArrayList<>();
+  private final List<HistoryAnomaly> anomalies = new ArrayList<>();
+  private final Optional<Counterexample> example;
 
-  /** The incidents of the keys that the checker rejected. */
-  public static TestIncidents of(History history, SequentialModel model, CheckerReport report) {
-    List<HistoryAnomaly> anomalies = anomalies(history, model, report);
-    anomalies.sort(Comparator.comparingLong(HistoryAnomaly::nanos));
-    List<List<HistoryAnomaly>> groups = new ArrayList<>();
-    for (HistoryAnomaly anomaly : anomalies) {
-      if (groups.isEmpty() || anomaly.nanos() - groups.getLast().getLast().nanos() > GAP_NANOS) {
-        groups.add(new ArrayList<>());
-      }
-      groups.getLast().add(anomaly);
-    }
-    return new TestIncidents(
-        groups.stream().map(HistoryIncidents::incident).toList(),
-        groups.size() < 2 ? "" : "In all, " + facts(anomalies));
-  }
-
-  private static List<HistoryAnomaly> anomalies(
-      History history, SequentialModel model, CheckerReport report) {
-    List<Counterexample> proofs = new ArrayList<>(report.lostWrites());
+  /** Finds the anomalies of the keys that the checker rejected. */
+  public HistoryIncidents(History history, SequentialModel model, CheckerReport report) {
+    this.history = history;
+    this.model = model;
     for (KeyFailure failure : report.failures()) {
       if (failure.verdict() instanceof Verdict.Invalid invalid) {
         proofs.add(invalid.counterexample());
       }
     }
-    List<HistoryAnomaly> anomalies = new ArrayList<>();
+    proofs.addAll(report.lostWrites());
+    findAnomalies();
+    example =
+        report
+            .counterexample()
+            .map(
+                first ->
+                    first.doubt().isEmpty()
+                        ? first
+                        : proofs.stream()
+                            .filter(it -> it.doubt().isEmpty())
+                            .findFirst()
+                            .orElse(first))
+            .map(this::earliestLike);
+  }
+
+  /**
+   * The counterexample to report; empty unless the checker has one. It is from the first incident
+   * that proves the checker's verdict, and rests on a doubtful reply only if the checker's all do.
+   */
+  public Optional<Counterexample> example() {
+    return example;
+  }
+
+  /** All known counterexamples that prove as much as this one. */
+  public Stream<Counterexample> proofsLike(Counterexample found) {
+    return Stream.concat(proofs.stream(), anomalies.stream().map(HistoryAnomaly::found))
+        .filter(it -> provesAsMuch(it, found));
+  }
+
+  private Counterexample earliestLike(Counterexample checked) {
+    Predicate<HistoryAnomaly> isMisleading = rejectedDeletes();
+    for (List<HistoryAnomaly> group : groups(anomalies)) {
+      List<Counterexample> candidates =
+          group.stream()
+              .filter(isMisleading.negate())
+              .sorted(
+                  Comparator.comparing((HistoryAnomaly it) -> it.found().kind() != checked.kind())
+                      .thenComparingLong(HistoryAnomaly::revealedNanos))
+              .map(HistoryAnomaly::found)
+              .filter(it -> provesAsMuch(it, checked))
+              .limit(MAX_CANDIDATES)
+              .toList();
+      if (!candidates.isEmpty()) {
+        return candidates.stream()
+            .filter(this::isConclusive)
+            .findFirst()
+            .orElse(candidates.getFirst());
+      }
+    }
+    return checked;
+  }
+
+  /**
+   * The anomalies of registers and sets all refute linearizability. Other kinds differ in weight.
+   */
+  private boolean provesAsMuch(Counterexample found, Counterexample checked) {
+    return found.doubt().isPresent() == checked.doubt().isPresent()
+        && (found.kind() == checked.kind()
+            || model.hasRegistersOrSets() && found.kind() != AnomalyKind.LOST_WRITE);
+  }
+
+  private boolean isConclusive(Counterexample found) {
+    return Optional.ofNullable(keys.get(found.key()))
+        .flatMap(key -> key.sequel(found))
+        .map(StaleSequel::isConclusive)
+        .orElse(true);
+  }
+
+  /** A rejected delete that took effect looks like a loss. A rejected value proves the cause. */
+  private Predicate<HistoryAnomaly> rejectedDeletes() {
+    if (anomalies.stream()
+        .map(HistoryAnomaly::found)
+        .noneMatch(it -> it.doubt().isEmpty() && rejectedWrite(it).isPresent())) {
+      return anomaly -> false;
+    }
+    Set<Object> deleted =
+        history.ops().stream()
+            .filter(op -> op.type() == OpType.FAIL && op.f().equals("write") && op.value() == null)
+            .map(Op::key)
+            .collect(Collectors.toSet());
+    return it -> deleted.contains(it.key()) && it.witness().valueBefore() == null;
+  }
+
+  /** All incidents. That of the reported counterexample comes first, and has all its operations. */
+  public TestIncidents showing(Optional<Counterexample> reported) {
+    List<HistoryAnomaly> all = new ArrayList<>(anomalies);
+    Optional<Counterexample> shown = reported.filter(HistoryIncidents::hasOperations);
+    Optional<HistoryAnomaly> member = shown.map(this::anomalyOf);
+    member.filter(it -> !all.contains(it)).ifPresent(all::add);
+    List<Incident> incidents = new ArrayList<>();
+    Optional<Incident> lead = Optional.empty();
+    for (List<HistoryAnomaly> group : groups(all)) {
+      if (member.filter(group::contains).isPresent()) {
+        incidents.add(incident(group, rows(shown.orElseThrow(), member.orElseThrow())));
+        lead = Optional.of(incidents.getLast());
+      } else {
+        incidents.add(incident(group, new ProofRows()));
+      }
+    }
+    return new TestIncidents(incidents, incidents.size() < 2 ? "" : "In all, " + facts(all), lead);
+  }
+
+  /** The proof of a loss has a final read, but an earlier read may have missed the same write. */
+  private HistoryAnomaly anomalyOf(Counterexample found) {
+    return anomalies.stream()
+        .filter(it -> it.found().equals(found))
+        .findFirst()
+        .or(
+            () ->
+                found.operations().reversed().stream()
+                    .flatMap(call -> anomalies.stream().filter(it -> it.misses(call)))
+                    .findFirst())
+        .orElseGet(() -> HistoryAnomaly.of(found));
+  }
+
+  private ProofRows rows(Counterexample shown, HistoryAnomaly member) {
+    HistoryAnomaly anomaly = member.provedBy(shown);
+    ProofRows rows = new ProofRows();
+    rows.addProof(anomaly);
+    rows.add(anomaly, new CounterexampleOperations(shown, history, model).calls().reversed());
+    StaleSequel.of(shown, history, model).ifPresent(it -> rows.add(anomaly, List.of(it.read())));
+    return rows;
+  }
+
+  private static boolean hasOperations(Counterexample found) {
+    return !found.operations().isEmpty() || found.culprit() != null;
+  }
+
+  private static List<List<HistoryAnomaly>> groups(List<HistoryAnomaly> anomalies) {
+    List<List<HistoryAnomaly>> groups = new ArrayList<>();
+    for (HistoryAnomaly anomaly :
+        anomalies.stream().sorted(Comparator.comparingLong(HistoryAnomaly::nanos)).toList()) {
+      if (groups.isEmpty() || anomaly.nanos() - groups.getLast().getLast().nanos() > GAP_NANOS) {
+        groups.add(new ArrayList<>());
+      }
+      groups.getLast().add(anomaly);
+    }
+    return groups;
+  }
+
+  private void findAnomalies() {
     if (!proofs.isEmpty() && model.hasRegistersOrSets()) {
-      Set<Object> keys = proofs.stream().map(Counterexample::key).collect(Collectors.toSet());
-      Calls.byKey(history, model).stream()
-          .filter(key -> keys.contains(key.key()))
-          .forEach(key -> anomalies.addAll(new MissedWrites(key).find()));
+      Set<Object> rejected = proofs.stream().map(Counterexample::key).collect(Collectors.toSet());
+      for (KeyHistory key : Calls.byKey(history, model)) {
+        if (rejected.contains(key.key())) {
+          keys.put(key.key(), new MissedWrites(key));
+          anomalies.addAll(keys.get(key.key()).find());
+        }
+      }
     }
     Set<Object> covered = anomalies.stream().map(HistoryAnomaly::key).collect(Collectors.toSet());
     proofs.stream()
-        .filter(it -> !it.operations().isEmpty() || it.culprit() != null)
+        .filter(HistoryIncidents::hasOperations)
         .filter(it -> !covered.contains(it.key()) || !MISSES.contains(it.kind()))
         .forEach(it -> anomalies.add(HistoryAnomaly.of(it)));
-    return anomalies;
   }
 
   /** The failed write whose value a read returned, if that is the anomaly. */
@@ -115,17 +247,14 @@ public final class HistoryIncidents {
     return call.action() instanceof Action.Write write && write.value() == null;
   }
 
-  private static Incident incident(List<HistoryAnomaly> group) {
+  private static Incident incident(List<HistoryAnomaly> group, ProofRows rows) {
     HistoryAnomaly first = group.getFirst();
     HistoryAnomaly revealing =
-        Collections.min(group, Comparator.comparingLong(it -> HistoryAnomaly.end(it.witness())));
-    Set<IncidentStep> proof = new LinkedHashSet<>();
-    revealing.proof().stream()
-        .skip(Math.max(0, revealing.proof().size() - MAX_PROOF_CALLS))
-        .forEach(call -> proof.addAll(steps(revealing, call)));
-    long revealed = HistoryAnomaly.end(revealing.witness());
-    if (first.nanos() < revealing.nanos() - SLOW_NANOS) {
-      proof.addAll(steps(first, first.origin()));
+        Collections.min(group, Comparator.comparingLong(HistoryAnomaly::revealedNanos));
+    rows.addProof(revealing);
+    long revealed = revealing.revealedNanos();
+    if (first.nanos() < revealing.nanos() - ProofRows.SLOW_NANOS) {
+      rows.add(first, List.of(first.origin()));
     }
     long last =
         group.stream()
@@ -144,50 +273,10 @@ public final class HistoryIncidents {
     return new Incident(
         IncidentKind.ANOMALIES,
         FindingText.capitalized(names) + " " + when + ": " + facts(group),
-        nodes(group.stream().map(HistoryAnomaly::origin)),
+        nodes(group.stream().flatMap(it -> it.wrong().stream())),
         new TimeSpan(first.nanos(), last),
         revealed,
-        List.copyOf(proof));
-  }
-
-  private static List<IncidentStep> steps(HistoryAnomaly anomaly, Call call) {
-    String key = anomaly.key() == null ? "" : "key " + CallFormatter.value(anomaly.key()) + ": ";
-    String text =
-        key
-            + (isDelete(call)
-                ? "delete"
-                : CounterexampleOperations.text(call, anomaly.proof()).strip());
-    List<String> nodes = HistoryAnomaly.nodes(call);
-    Nearness nearness =
-        call.equals(anomaly.origin())
-            ? Nearness.AT_CAUSE
-            : call.isLastRead() ? Nearness.AFTERMATH : Nearness.POSSIBLE;
-    List<IncidentStep> steps = new ArrayList<>();
-    if (!call.action().isReadOnly()
-        || HistoryAnomaly.end(call) - call.invokedNanos() > SLOW_NANOS) {
-      String request = call.action().isReadOnly() ? key + call.invocation().f() : text;
-      steps.add(new IncidentStep(nodes, call.invokedNanos(), request + " is requested", nearness));
-    }
-    String remark =
-        anomaly.missed().isEmpty()
-            ? ""
-            : call.equals(anomaly.witness())
-                ? " and misses a write"
-                : call.equals(anomaly.proof().getFirst()) ? "; a read will miss it" : "";
-    steps.add(
-        new IncidentStep(nodes, HistoryAnomaly.end(call), text + outcome(call) + remark, nearness));
-    return steps;
-  }
-
-  private static String outcome(Call call) {
-    if (call.completion() == null || call.completion().type() == OpType.INFO) {
-      return " gets no definite answer";
-    }
-    return call.failed()
-        ? " is rejected" + call.completion().rawAnswer().map(it -> ": " + it).orElse("")
-        : call.action() instanceof Action.Described
-            ? " succeeds"
-            : call.action().isReadOnly() ? " returns" : " is acknowledged";
+        rows.steps());
   }
 
   /** What these anomalies share. */
@@ -196,7 +285,7 @@ public final class HistoryIncidents {
     if (missed.isEmpty()) {
       return "at least "
           + ReportFormatter.counted(anomalies.size(), "wrong response")
-          + phrase(" on ", anomalies.stream().map(HistoryAnomaly::origin))
+          + phrase(" on ", anomalies.stream().flatMap(it -> it.wrong().stream()))
           + ".";
     }
     List<HistoryAnomaly> misses = anomalies.stream().filter(it -> !it.missed().isEmpty()).toList();

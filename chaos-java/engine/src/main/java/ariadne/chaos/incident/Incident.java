@@ -9,10 +9,10 @@ import java.util.stream.Stream;
  * Failures that began at about the same time.
  *
  * @param sentence what was observed
- * @param nodes on which it began
+ * @param nodes that failed or answered wrongly
  * @param onset from the beginning of its first failure to that of its last
  * @param revealedNanos when a client or the lab first saw that something was wrong
- * @param proof the observations that show it; never empty
+ * @param proof the observations that show it, the most important first; never empty
  */
 public record Incident(
     IncidentKind kind,
@@ -35,7 +35,9 @@ public record Incident(
   public enum Nearness {
     AT_CAUSE,
     POSSIBLE,
-    AFTERMATH
+    AFTERMATH,
+    /** It only helps to read the proof, as the write of a stale value does. */
+    BACKGROUND
   }
 
   /** One observation. */
@@ -65,12 +67,33 @@ public record Incident(
 
   /** The whole proof, with what led up to it. */
   public TimeSpan window() {
-    return around(proof.stream());
+    return around(proof.stream().filter(it -> it.nearness() != Nearness.BACKGROUND));
+  }
+
+  /** The window, extended to the background of the proof. */
+  TimeSpan shownSpan() {
+    LongSummaryStatistics times = proof.stream().mapToLong(IncidentStep::nanos).summaryStatistics();
+    return new TimeSpan(
+        Math.min(times.getMin(), window().startNanos()),
+        Math.max(times.getMax(), window().endNanos()));
+  }
+
+  Incident plus(List<IncidentStep> steps) {
+    return new Incident(
+        kind,
+        sentence,
+        nodes,
+        onset,
+        revealedNanos,
+        Stream.concat(proof.stream(), steps.stream()).toList());
   }
 
   /** The part of the window in which the cause most likely lies. */
   public TimeSpan causeWindow() {
-    return around(proof.stream().filter(it -> it.nearness() != Nearness.AFTERMATH));
+    return around(
+        proof.stream()
+            .filter(
+                it -> it.nearness() == Nearness.AT_CAUSE || it.nearness() == Nearness.POSSIBLE));
   }
 
   private TimeSpan around(Stream<IncidentStep> steps) {

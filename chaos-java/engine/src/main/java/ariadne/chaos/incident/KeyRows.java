@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the rows of an incident that fit on one screen. It knows no protocol: a row matters if it
  * is near the proof, or if lines like it are rare in the rest of the test.
  */
 final class KeyRows {
-  private static final int MAX_ROWS = 50;
 
   /** A cause precedes its effect, so rows before an observation count as nearer. */
   private static final double BEFORE = 0.4;
@@ -41,7 +41,11 @@ final class KeyRows {
 
   /** The distance of a time span from the nearest observation that may be close to the cause. */
   static double secondsFrom(Incident incident, long from, long to) {
-    double nearest = distance(incident.onset().startNanos(), from, to);
+    long onset = incident.onset().startNanos();
+    boolean isAftermath =
+        incident.proof().stream()
+            .anyMatch(it -> it.nanos() == onset && it.nearness() == Incident.Nearness.AFTERMATH);
+    double nearest = distance(onset, from, to) + (isAftermath ? 1 : 0);
     for (IncidentStep step : incident.proof()) {
       double seconds = distance(step.nanos(), from, to);
       nearest =
@@ -50,7 +54,7 @@ final class KeyRows {
               switch (step.nearness()) {
                 case AT_CAUSE -> seconds;
                 case POSSIBLE -> 0.3 + 4 * seconds;
-                case AFTERMATH -> nearest;
+                case AFTERMATH, BACKGROUND -> nearest;
               });
     }
     return nearest;
@@ -60,9 +64,9 @@ final class KeyRows {
     return Math.max(0, Math.max((double) (from - nanos), BEFORE * (nanos - to))) / 1e9;
   }
 
-  /** The series to show first. */
-  Set<Integer> of(Incident incident) {
-    TimeSpan window = incident.window();
+  /** The series to show first: the required ones, and then the most relevant others. */
+  Set<Integer> of(Incident incident, List<Integer> required, int maxRows) {
+    TimeSpan window = incident.shownSpan();
     TimeSpan cause = incident.kind() == IncidentKind.ANOMALIES ? incident.causeWindow() : window;
     List<TimelineEvent> rows =
         new ArrayList<>(
@@ -87,8 +91,7 @@ final class KeyRows {
       double share = (double) here.getOrDefault(shape, 0L) / totals.get(shape);
       double weight =
           switch (row.role()) {
-            case PROOF ->
-                incident.proof().stream().anyMatch(it -> it.nanos() == row.nanos()) ? 0 : 4;
+            case PROOF -> 4; // Those of this incident are required.
             case TRACE -> rank == 1 && share > 0.5 ? 0.001 : 0.5 * rank;
             case STOP -> 0.25;
             case FAULT, PROCESS -> 0.7;
@@ -103,10 +106,11 @@ final class KeyRows {
           row.role() == EventRole.LOG ? ranks.merge(List.of(row.nodes()), 1, Integer::sum) : 0;
       costs.put(row.series(), costs.get(row.series()) * weight * Math.max(1, ofNode / 15.0));
     }
-    return rows.stream()
-        .map(TimelineEvent::series)
-        .sorted(Comparator.comparing(costs::get))
-        .limit(MAX_ROWS)
+    Stream<Integer> others =
+        rows.stream().map(TimelineEvent::series).sorted(Comparator.comparing(costs::get));
+    return Stream.concat(required.stream(), others)
+        .distinct()
+        .limit(maxRows)
         .collect(Collectors.toSet());
   }
 }

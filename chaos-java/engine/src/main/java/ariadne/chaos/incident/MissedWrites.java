@@ -4,13 +4,18 @@ import ariadne.chaos.incident.HistoryAnomaly.MissedWrite;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.KeyHistory;
+import ariadne.checker.verdict.Counterexample;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds all acknowledged or observed writes that a later read of one register or set did not
@@ -72,8 +77,7 @@ final class MissedWrites {
 
   /** The place in the history by which the value of a read had certainly been written. */
   private int writtenBy(Call read) {
-    return writers.getOrDefault(read.valueBefore(), List.of()).stream()
-        .filter(write -> write.start() < read.end())
+    return writersSeenBy(read)
         .mapToInt(this::doneBy)
         .max()
         .orElse(read.valueBefore() == null ? -1 : Call.NEVER);
@@ -112,9 +116,12 @@ final class MissedWrites {
 
   private HistoryAnomaly anomaly(Call read, List<Call> writes) {
     List<MissedWrite> missed = new ArrayList<>();
+    // Any write refutes a read of the initial nil. The last one is the nearest to the cause.
+    boolean isWiped = read.valueBefore() == null && writersSeenBy(read).findAny().isEmpty();
     List<Call> proof = List.of(writes.getFirst(), read);
     boolean survived = false;
     for (Call write : writes) {
+      proof = isWiped ? List.of(write, read) : proof;
       List<Call> sightings = sightings(write);
       Map<List<String>, Call> byNode = new HashMap<>();
       sightings.forEach(it -> byNode.putIfAbsent(HistoryAnomaly.nodes(it), it));
@@ -132,6 +139,65 @@ final class MissedWrites {
     String name =
         HistoryIncidents.isDelete(writes.getLast()) ? HistoryIncidents.DELETED_KEY : "missed write";
     return new HistoryAnomaly(
-        name, history.key(), isStale ? read : proof.getFirst(), read, proof, missed);
+        name,
+        counterexample(proof.getFirst(), read),
+        isStale ? read : proof.getFirst(),
+        read,
+        proof,
+        missed);
+  }
+
+  private Counterexample counterexample(Call write, Call read) {
+    if (write.action() instanceof Action.Add) {
+      return MissedWriteProof.ofSet(history, write, read);
+    }
+    Optional<Call> older =
+        writersSeenBy(read)
+            .max(Comparator.comparingInt(this::doneBy))
+            .map(it -> evidence(it, write));
+    return MissedWriteProof.ofRegister(history, older, write, evidence(write, read), read);
+  }
+
+  /** The response that proves that a write had taken effect before a later operation began. */
+  private Call evidence(Call write, Call later) {
+    return write.end() < later.start() ? write : readers.get(write.valueAfter()).getFirst();
+  }
+
+  /** Empty unless the counterexample's wrong response missed one of its writes. */
+  Optional<StaleSequel> sequel(Counterexample found) {
+    Call stale = found.culprit();
+    if (stale == null || !observes(stale)) {
+      return Optional.empty();
+    }
+    Set<Integer> starts = found.operations().stream().map(Call::start).collect(Collectors.toSet());
+    return history.calls().stream()
+        .filter(it -> starts.contains(it.start()) && !it.action().isReadOnly())
+        .filter(
+            it -> doneBy(it) < stale.start() && age(stale, it, stale) == StaleSequel.ReadAge.OLDER)
+        .findFirst()
+        .map(
+            write ->
+                StaleSequel.of(
+                    stale,
+                    reads.stream().filter(it -> it.start() > doneBy(write)).toList(),
+                    it -> age(it, write, stale),
+                    history.calls().stream().map(HistoryAnomaly::nodes).distinct().count() == 1));
+  }
+
+  private StaleSequel.ReadAge age(Call read, Call write, Call stale) {
+    if (write.action() instanceof Action.Add) {
+      return contains(read, write) ? StaleSequel.ReadAge.CURRENT : StaleSequel.ReadAge.OLDER;
+    } else if (writtenBy(read) < write.start()) {
+      return StaleSequel.ReadAge.OLDER;
+    }
+    return writersSeenBy(read)
+            .anyMatch(it -> it.start() >= write.start() && doneBy(it) < stale.start())
+        ? StaleSequel.ReadAge.CURRENT
+        : StaleSequel.ReadAge.NEWER;
+  }
+
+  private Stream<Call> writersSeenBy(Call read) {
+    return writers.getOrDefault(read.valueBefore(), List.of()).stream()
+        .filter(write -> write.start() < read.end());
   }
 }

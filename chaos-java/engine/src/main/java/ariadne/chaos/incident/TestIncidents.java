@@ -14,43 +14,30 @@ import java.util.stream.Stream;
 /**
  * The incidents of a test.
  *
- * @param all failures in the order of time, and then outages
+ * @param all the lead, the other failures in the order of time, and then outages
  * @param shared what the anomalies of several incidents have in common; may be empty
+ * @param lead the incident that the verdict describes
  */
-public record TestIncidents(List<Incident> all, String shared) {
-  public static final TestIncidents NONE = new TestIncidents(List.of(), "");
+public record TestIncidents(List<Incident> all, String shared, Optional<Incident> lead) {
+  public static final TestIncidents NONE = new TestIncidents(List.of(), "", Optional.empty());
+
+  public TestIncidents {
+    all =
+        all.stream()
+            .sorted(
+                Comparator.comparing((Incident it) -> !lead.equals(Optional.of(it)))
+                    .thenComparing(it -> it.kind() == IncidentKind.OUTAGE)
+                    .thenComparingLong(it -> it.onset().startNanos()))
+            .toList();
+  }
 
   public TestIncidents plus(List<Incident> more) {
-    return new TestIncidents(
-        Stream.concat(all.stream(), more.stream())
-            .sorted(
-                Comparator.comparing((Incident it) -> it.kind() == IncidentKind.OUTAGE)
-                    .thenComparingLong(it -> it.onset().startNanos()))
-            .toList(),
-        shared);
+    return new TestIncidents(Stream.concat(all.stream(), more.stream()).toList(), shared, lead);
   }
 
-  /** The first incident in which one of the writes with these times was acknowledged. */
-  public Optional<Incident> firstWith(List<Long> acknowledgedNanos) {
-    return all.stream()
-        .filter(
-            it ->
-                it.kind() == IncidentKind.ANOMALIES
-                    && acknowledgedNanos.stream().anyMatch(it::includes))
-        .findFirst();
-  }
-
-  /** Adds where the writes that no final read shows begin, since other anomalies may come first. */
-  public TestIncidents withLosses(List<Long> lostNanos) {
-    int index = firstWith(lostNanos).map(all::indexOf).orElse(0);
-    return index == 0
-        ? this
-        : new TestIncidents(
-            all,
-            shared
-                + " The first write that the final reads lack is in incident "
-                + (index + 1)
-                + ".");
+  /** Puts the first incident of this finding before all others. */
+  public TestIncidents ledBy(TestFinding finding) {
+    return new TestIncidents(all, shared, first(finding));
   }
 
   /** The first incident that shows a finding. */
@@ -86,6 +73,7 @@ public record TestIncidents(List<Incident> all, String shared) {
           && incident.causeWindow().overlapNanos(fault.startNanos(), fault.endNanos()) > 0;
     }
     return incident.proof().stream()
+        .filter(step -> step.nearness() != Incident.Nearness.BACKGROUND)
         .anyMatch(
             step ->
                 fault.startNanos() <= step.nanos()
@@ -99,12 +87,19 @@ public record TestIncidents(List<Incident> all, String shared) {
         outages == 0 || outages == all.size()
             ? ""
             : ", including " + ReportFormatter.counted(outages, "outage");
+    boolean hasEarlier =
+        all.size() > 1
+            && all.get(1).kind() != IncidentKind.OUTAGE
+            && all.get(1).onset().startNanos() < all.getFirst().onset().startNanos();
     return all.isEmpty()
         ? "The test had no incident."
         : ("The test had "
                 + ReportFormatter.counted(all.size(), "incident")
                 + including
                 + ". "
+                + (hasEarlier
+                    ? "The verdict is about incident 1, but incident 2 began earlier. "
+                    : "")
                 + shared)
             .strip();
   }

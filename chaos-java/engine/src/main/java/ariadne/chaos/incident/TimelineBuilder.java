@@ -1,6 +1,8 @@
 package ariadne.chaos.incident;
 
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.incident.Incident.IncidentKind;
+import ariadne.chaos.incident.Incident.IncidentStep;
 import ariadne.chaos.incident.LogDigest.TraceTally;
 import ariadne.chaos.incident.TimedLog.LogTimeSource;
 import ariadne.chaos.logs.LogCopier;
@@ -17,6 +19,7 @@ import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.report.TimelineEvent;
 import ariadne.chaos.report.TimelineEvent.EventRole;
+import ariadne.chaos.report.TimelineText;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +33,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the timeline of one test from its directory. The lab and the Jepsen suite share it. */
 public final class TimelineBuilder {
@@ -48,6 +52,8 @@ public final class TimelineBuilder {
   /** How many of each thing were left out. */
   private final Map<String, Long> omitted = new LinkedHashMap<>();
 
+  private final Map<FaultRecord, Integer> faultRows = new HashMap<>();
+  private final Map<IncidentStep, Integer> proofRows = new HashMap<>();
   private long longLines;
 
   /**
@@ -95,47 +101,67 @@ public final class TimelineBuilder {
             : "the workload ends; the time of that report is unknown");
   }
 
-  /** Reads the logs. Call it only once. */
+  /** Builds the timeline of a verdict that names no fault. */
   public IncidentTimeline build(TestIncidents all) {
-    List<Incident> incidents = all.all().stream().limit(MAX_INCIDENTS).toList();
+    return build(all, List.of());
+  }
+
+  /**
+   * Reads the logs. Call it only once.
+   *
+   * @param named the faults that the verdict names; the first view of incident 1 has them all
+   */
+  public IncidentTimeline build(TestIncidents all, List<InjectedFault> named) {
+    List<IncidentFocus> shown = new ArrayList<>();
+    for (Incident incident : all.all().stream().limit(MAX_INCIDENTS).toList()) {
+      shown.add(IncidentFocus.of(incident, shown.isEmpty() ? named : List.of(), test.faults()));
+    }
+    List<Incident> incidents = shown.stream().map(IncidentFocus::withFaults).toList();
     omitted.put("later incident", (long) all.all().size() - incidents.size());
     test.faults().forEach(this::addFault);
     facts.processes().forEach(this::addProcess);
     logs.forEach(log -> addLog(log, incidents));
-    incidents.stream()
-        .flatMap(it -> it.proof().stream())
-        .forEach(
-            step ->
-                series.add(
-                    EventRole.PROOF,
-                    step.nodes().stream().filter(test.nodes()::contains).toList(),
-                    step.nanos(),
-                    step.nanos(),
-                    step.text()));
+    shown.stream().flatMap(it -> it.incident().proof().stream()).distinct().forEach(this::addStep);
     List<TimelineEvent> events = series.inOrder();
     KeyRows keyRows = new KeyRows(series, events);
-    List<IncidentView> views =
-        incidents.stream()
-            .map(
-                it ->
-                    new IncidentView(
-                        it.sentence(), it.onset().startNanos(), it.window(), keyRows.of(it)))
-            .toList();
+    List<IncidentView> views = shown.stream().map(it -> view(it, all.summary(), keyRows)).toList();
     List<LoggedTrace> listed = listTraces(incidents);
     addNotes();
     return new IncidentTimeline(test.nodes(), all.summary(), views, events, listed, notes);
+  }
+
+  private IncidentView view(IncidentFocus focus, String summary, KeyRows keyRows) {
+    Incident incident = focus.withFaults();
+    List<Integer> required =
+        Stream.concat(
+                focus.faults().stream().map(faultRows::get),
+                focus.incident().proof().stream().map(proofRows::get))
+            .toList();
+    return new IncidentView(
+        incident.sentence(),
+        incident.onset().startNanos(),
+        incident.shownSpan(),
+        keyRows.of(incident, required, TimelineText.firstViewRows(summary, incident.sentence())));
+  }
+
+  private void addStep(IncidentStep step) {
+    List<String> nodes = step.nodes().stream().filter(test.nodes()::contains).toList();
+    proofRows.put(
+        step, series.add(EventRole.PROOF, nodes, step.nanos(), step.nanos(), step.text()));
   }
 
   private void addFault(FaultRecord fault) {
     long end = Math.max(fault.startNanos(), fault.endNanos());
     String name = fault.kind() + " " + fault.target();
     if (fault.notReal().isEmpty()) {
-      series.add(
-          fault.nodes().isEmpty() ? EventRole.FAULT : EventRole.STOP,
-          fault.lanes(),
-          fault.startNanos(),
-          end,
-          name + ", until " + ReportFormatter.time(end, 3));
+      int row =
+          series.add(
+              fault.nodes().isEmpty() ? EventRole.FAULT : EventRole.STOP,
+              fault.lanes(),
+              fault.startNanos(),
+              end,
+              name + ", until " + ReportFormatter.time(end, 3));
+      faultRows.put(fault, row);
       series.add(EventRole.DETAIL, fault.lanes(), end, end, "end of " + fault.kind());
     } else {
       series.add(EventRole.DETAIL, fault.lanes(), fault.startNanos(), end, "no effect: " + name);

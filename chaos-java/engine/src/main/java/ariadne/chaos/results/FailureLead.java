@@ -6,6 +6,8 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.HistoryIncidents;
+import ariadne.chaos.incident.StaleOutcome;
+import ariadne.chaos.incident.StaleSequel;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
@@ -24,6 +26,7 @@ import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.faults.Grudge;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +40,22 @@ import java.util.stream.Stream;
  * @param anomaly see {@link FindingText#name(TestFinding)}
  * @param nodes that gave the wrong response, acknowledged the lost write, or failed
  * @param observation a sentence that begins with those nodes
- * @param faultLines sentences about the faults on those nodes
+ * @param mentions sentences about the faults on those nodes
+ * @param sequel present if the wrong response was a stale read of a register or a set
  */
 public record FailureLead(
-    String anomaly, List<String> nodes, String observation, List<String> faultLines) {
+    String anomaly,
+    List<String> nodes,
+    String observation,
+    List<FaultMention> mentions,
+    Optional<StaleSequel> sequel) {
   /** A fault can explain a loss if it interrupts a replication or an fsync that was still due. */
   private static final long IMMEDIATE_NANOS = 1_000_000_000L;
+
+  private FailureLead(
+      String anomaly, List<String> nodes, String observation, List<FaultMention> mentions) {
+    this(anomaly, nodes, observation, mentions, Optional.empty());
+  }
 
   /** Empty unless the test failed, and its evidence has a node and a time. */
   public static Optional<FailureLead> of(JudgedTest test) {
@@ -62,14 +75,52 @@ public record FailureLead(
 
   /** The lines that follow the headline. */
   public List<String> lines() {
-    return Stream.concat(
-            Stream.of(FindingText.capitalized(anomaly) + ": " + observation), faultLines.stream())
-        .toList();
+    List<String> lines = new ArrayList<>(faultLines());
+    lines.addFirst(FindingText.capitalized(anomaly) + ": " + observation);
+    sequel.flatMap(this::sequelSentence).ifPresent(lines::add);
+    return List.copyOf(lines);
+  }
+
+  /** Empty unless the failure is a stale read, and later reads show what became of the write. */
+  public Optional<StaleOutcome> staleOutcome() {
+    return sequel.flatMap(StaleSequel::outcome);
+  }
+
+  public List<String> faultLines() {
+    return mentions.stream().map(FaultMention::sentence).distinct().toList();
+  }
+
+  public List<InjectedFault> namedFaults() {
+    return mentions.stream().flatMap(it -> it.faults().stream()).distinct().toList();
+  }
+
+  private Optional<String> sequelSentence(StaleSequel after) {
+    return after.outcome().isEmpty() && after.isOverwritten()
+        ? Optional.of(
+            "The key was overwritten before a read could show whether the write survived.")
+        : after.outcome().map(outcome -> outcomeSentence(outcome, after));
+  }
+
+  private String outcomeSentence(StaleOutcome outcome, StaleSequel after) {
+    String node = FindingText.plain(nodes.getFirst());
+    return switch (outcome) {
+      case CAUGHT_UP ->
+          "%s caught up: its read%s showed %s."
+              .formatted(
+                  node, at(after.read()), after.isOverwritten() ? "a later write" : "the write");
+      case STAYED_WRONG ->
+          "%s stayed wrong: its last read,%s, missed the write.".formatted(node, at(after.read()));
+      case WRITE_GONE -> "The write is gone everywhere: no node returned it afterwards.";
+    };
+  }
+
+  private static String at(Call call) {
+    return " at " + ReportFormatter.time(call.returnedNanos(), 1);
   }
 
   /** The faults as one paragraph. */
   public String faults() {
-    return String.join(" ", faultLines);
+    return String.join(" ", faultLines());
   }
 
   private static FailureLead ofExit(JudgedTest test, TestFinding finding, NodeRun run) {
@@ -122,7 +173,7 @@ public record FailureLead(
     // A fault that began after the loss was visible, or long after the writes, is a coincidence.
     long until =
         test.incidents()
-            .firstWith(List.of(acknowledged))
+            .first(finding)
             .map(it -> Math.min(it.revealedNanos(), it.onset().endNanos() + IMMEDIATE_NANOS))
             .orElse(acknowledged + IMMEDIATE_NANOS);
     TimeSpan window = new TimeSpan(lost.get().invokedNanos(), Math.max(acknowledged, until));
@@ -172,12 +223,20 @@ public record FailureLead(
         contradicted
             .flatMap(earlier -> contradiction(found, earlier))
             .orElseGet(() -> responses(found.kind(), subjects));
+    Optional<StaleSequel> sequel = StaleSequel.of(found, history, model);
+    // A fault that ended before the missed write began is a coincidence.
+    long since =
+        contradicted
+            .filter(it -> sequel.isPresent() && !it.action().isReadOnly())
+            .map(Call::invokedNanos)
+            .orElse(span(subjects, found).startNanos());
     return ofCalls(
-        wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind()),
-        subjects,
-        predicate,
-        text,
-        new TimeSpan(span(subjects, found).startNanos(), span(subjects).endNanos()));
+            wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind()),
+            subjects,
+            predicate,
+            text,
+            new TimeSpan(since, span(subjects).endNanos()))
+        .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel));
   }
 
   /** If the update got no answer, the faults at that time have probably caused a retry. */
@@ -188,12 +247,13 @@ public record FailureLead(
     List<Call> read = List.of(found.culprit());
     if (update.certain() || node(update).isEmpty()) {
       String twice =
-          "returned %s twice, which a client had sent once, at %s".formatted(written(update), time);
+          "returned %s twice%s; a client had sent it once, at %s"
+              .formatted(written(update), at(found.culprit()), time);
       return ofCalls(name, read, twice, faults, span(read, found));
     }
     String once =
-        "was sent %s once, at %s, without a definite answer; %s returned it twice"
-            .formatted(written(update), time, nodes(read).getFirst());
+        "was sent %s once, at %s, without a definite answer; %s returned it twice%s"
+            .formatted(written(update), time, nodes(read).getFirst(), at(found.culprit()));
     return ofCalls(name, List.of(update), once, faults, span(List.of(update)));
   }
 
@@ -216,11 +276,12 @@ public record FailureLead(
   }
 
   private static String rejection(Call write, Call read) {
-    return "rejected %s at %s, but %s returned it"
+    return "rejected %s at %s, but %s returned it%s"
         .formatted(
             written(write),
             ReportFormatter.time(write.returnedNanos(), 1),
-            node(read).orElse("a read"));
+            node(read).orElse("a read"),
+            at(read));
   }
 
   private static String loss(Call write) {
@@ -232,12 +293,17 @@ public record FailureLead(
   private static Optional<String> contradiction(Counterexample found, Call earlier) {
     Call wrong = found.culprit();
     String after =
-        ", %safter %s had "
+        "%s, %safter %s had "
             .formatted(
+                at(wrong),
                 CallFormatter.span(earlier, wrong),
                 node(earlier).equals(node(wrong)) ? "it" : node(earlier).orElse("a node"));
     Object value = wrong.completion().value();
-    if (found.kind() == AnomalyKind.STALE_READ && !(wrong.action() instanceof Action.Described)) {
+    boolean isStale =
+        found.kind() == AnomalyKind.STALE_READ && !(wrong.action() instanceof Action.Described)
+            || found.kind() == AnomalyKind.LOST_UPDATE
+                && wrong.action() instanceof Action.CompareAndSet;
+    if (isStale) {
       return Optional.of(
           (wrong.action().isReadOnly() ? "returned " : "matched ")
               + CallFormatter.value(wrong.valueBefore())

@@ -34,22 +34,25 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
    * @param at the operation; all kinds of faults that overlap it are named
    * @param window the whole counterexample; of its other faults, restarts and near ones come first
    */
-  List<String> around(List<String> nodes, TimeSpan at, TimeSpan window) {
+  List<FaultMention> around(List<String> nodes, TimeSpan at, TimeSpan window) {
     if (faults.isEmpty()) {
-      return List.of("The test had no faults.");
+      return List.of(new FaultMention("The test had no faults."));
     }
-    List<String> sentences =
+    List<FaultMention> sentences =
         nodes.stream()
             .flatMap(
                 node -> sentences(node, at, window).limit(nodes.size() == 1 ? MAX_SENTENCES : 1))
+            .limit(MAX_SENTENCES + 1)
             .toList();
     return sentences.isEmpty()
-        ? List.of("No fault was active on " + ReportFormatter.listed(nodes) + " at that time.")
+        ? List.of(
+            new FaultMention(
+                "No fault was active on " + ReportFormatter.listed(nodes) + " at that time."))
         : sentences;
   }
 
   /** The first faults on a node after its last write, and the one that it did not recover from. */
-  List<String> sinceSuccess(
+  List<FaultMention> sinceSuccess(
       String node, Optional<Long> workedNanos, Optional<InjectedFault> preceding) {
     Stream<Optional<InjectedFault>> first =
         faults.stream()
@@ -66,7 +69,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
   }
 
   /** A sentence about the fault that a node did not recover from, or else its last one. */
-  String last(String node, Optional<InjectedFault> preceding) {
+  FaultMention last(String node, Optional<InjectedFault> preceding) {
     return preceding
         .filter(fault -> hits(fault, node))
         .or(
@@ -76,15 +79,17 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
                     .max(Comparator.comparingLong(InjectedFault::startNanos)))
         .map(
             fault ->
-                "%s %s at %s."
-                    .formatted(
-                        node,
-                        predicate(node, List.of(fault)),
-                        ReportFormatter.time(fault.startNanos(), 1)))
-        .orElse("No fault hit " + node + ".");
+                new FaultMention(
+                    "%s %s at %s."
+                        .formatted(
+                            node,
+                            predicate(node, List.of(fault)),
+                            ReportFormatter.time(fault.startNanos(), 1)),
+                    fault))
+        .orElse(new FaultMention("No fault hit " + node + "."));
   }
 
-  private Stream<String> sentences(String node, TimeSpan at, TimeSpan window) {
+  private Stream<FaultMention> sentences(String node, TimeSpan at, TimeSpan window) {
     Map<FaultKind, List<InjectedFault>> byKind = new LinkedHashMap<>();
     faults.stream()
         .filter(fault -> hits(fault, node) && distance(fault, window) == 0)
@@ -93,7 +98,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         .forEach(
             fault -> byKind.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault));
     List<String> active = new ArrayList<>();
-    boolean endedEarly = false;
+    List<InjectedFault> during = new ArrayList<>();
     List<InjectedFault> nearby = new ArrayList<>();
     for (List<InjectedFault> ofKind : byKind.values()) {
       List<InjectedFault> overlapping = mainState(ofKind, at);
@@ -101,18 +106,23 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         nearby.add(ofKind.getFirst());
       } else {
         active.add(predicate(node, overlapping));
-        endedEarly |= overlapping.stream().anyMatch(fault -> fault.endNanos() < at.endNanos());
+        during.addAll(overlapping);
       }
     }
-    List<String> clauses = new ArrayList<>();
+    List<FaultMention> sentences = new ArrayList<>();
     if (!active.isEmpty()) {
-      clauses.add(
-          ReportFormatter.listed(active) + (endedEarly ? " during the request" : " at that time"));
+      boolean endedEarly = during.stream().anyMatch(fault -> fault.endNanos() < at.endNanos());
+      String when = endedEarly ? " during the request." : " at that time.";
+      sentences.add(new FaultMention(node + " " + ReportFormatter.listed(active) + when, during));
     }
     nearby.stream()
         .sorted(Comparator.comparing(fault -> !fault.kind().traits().restartsNodes()))
-        .forEach(fault -> clauses.add(predicate(node, List.of(fault)) + timing(fault, at)));
-    return clauses.stream().map(clause -> node + " " + clause + ".");
+        .map(
+            it ->
+                new FaultMention(
+                    node + " " + predicate(node, List.of(it)) + timing(it, at) + ".", it))
+        .forEach(sentences::add);
+    return sentences.stream();
   }
 
   private static boolean canUndoAWrite(FaultKind kind) {

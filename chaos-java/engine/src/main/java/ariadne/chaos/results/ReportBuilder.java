@@ -134,7 +134,9 @@ public final class ReportBuilder {
           .filter(it -> result.incidents().first(it).isEmpty())
           .ifPresent(it -> more.add(Incident.untimed(summary.sentence(it), test.workedNanos())));
     }
-    return builder.build(result.incidents().plus(more));
+    return builder.build(
+        result.incidents().plus(more),
+        FailureLead.of(result).map(FailureLead::namedFaults).orElse(List.of()));
   }
 
   /** The offsets that remote nodes reported, or else those that the lab set. */

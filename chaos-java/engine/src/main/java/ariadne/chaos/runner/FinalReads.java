@@ -175,10 +175,10 @@ record FinalReads(
       if (copy.state() == ReplicaChecks.CopyState.DIVERGED) {
         List<Object> keys = copy.reads().stream().map(Op::key).toList();
         Supplier<Database> local = () -> client(copy.node()).localView().orElseThrow();
-        reader(copy.node(), LOCAL_PASS, local).readAgain(keys);
+        reader(copy.node(), LOCAL_PASS, local).readingLocally().readAgain(keys);
         reference.readAgain(keys);
         // An indeterminate update could explain one change of the value, but not its return.
-        reader(copy.node(), SECOND_LOCAL_PASS, local).readAgain(keys);
+        reader(copy.node(), SECOND_LOCAL_PASS, local).readingLocally().readAgain(keys);
       }
     }
     return results.stream()

@@ -56,6 +56,8 @@ final class Worker implements Runnable, AutoCloseable {
   /** Whether its operations are marked as final reads. */
   private boolean readsLast;
 
+  private boolean readsLocally;
+
   /**
    * @param number of the worker, from 0; also the number of its first process
    * @param endNanos time of the test after which no operation starts
@@ -237,6 +239,7 @@ final class Worker implements Runnable, AutoCloseable {
         completion = invocation.info("interrupted", clock.getAsLong());
       }
       completion = readsLast ? completion.asLastRead() : completion;
+      completion = readsLocally ? completion.asLocalRead() : completion;
       recorder.complete(invocation, isFinal ? completion.asFinal() : completion);
       if (completion.type() == OpType.INFO) {
         close();
@@ -247,6 +250,12 @@ final class Worker implements Runnable, AutoCloseable {
       }
     }
     return completion;
+  }
+
+  /** Marks all further responses as reads of the node's own copy. */
+  Worker readingLocally() {
+    readsLocally = true;
+    return this;
   }
 
   @Override

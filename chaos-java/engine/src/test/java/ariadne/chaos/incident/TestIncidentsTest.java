@@ -11,19 +11,28 @@ import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.checker.CheckBudget;
+import ariadne.checker.CheckOptions;
+import ariadne.checker.Checker;
+import ariadne.checker.edn.Edn;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Calls;
 import ariadne.checker.model.KeyHistory;
 import ariadne.checker.model.SequentialModel;
+import ariadne.checker.verdict.Counterexample;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TestIncidentsTest {
   private static TestIncidents of(TestFixture run) {
@@ -91,8 +100,81 @@ final class TestIncidentsTest {
             .ok(21, "n1", "read", 1, "1")
             .result(Path.of("store"));
 
-    assertThat(test.incidentOf(test.findings().getFirst())).contains(test.incidents().all().get(1));
-    assertThat(test.incidents().summary()).endsWith("is in incident 2.");
+    assertThat(test.incidentOf(test.findings().getFirst()))
+        .contains(test.incidents().all().getFirst());
+    assertThat(test.incidents().all().getFirst().onset().startNanos() / SECOND).isEqualTo(15);
+    assertThat(test.incidents().summary()).contains("incident 2 began earlier");
+  }
+
+  @Test
+  void theExampleIsFromTheFirstIncidentWhicheverKeyFailsFirstInTheChecker() {
+    JudgedTest test =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "1")
+            .ok(2, "n1", "write", 2, "2")
+            .ok(3, "n2", "read", 2, "nil")
+            .ok(10, "n1", "write", 1, "3")
+            .ok(11, "n3", "read", 1, "1")
+            .ok(12, "n3", "read", 2, "nil")
+            .result(Path.of("store"));
+    Counterexample found = test.counterexample().orElseThrow();
+    assertThat(found.culprit().invokedNanos()).isEqualTo(3 * SECOND);
+    assertThat(test.text().sentence(test.findings().getFirst())).isEqualTo(found.sentence());
+    assertThat(test.findings().getFirst().nanos() / SECOND).isEqualTo(3);
+    assertThat(test.incidents().all().getFirst().nodes()).containsExactly("n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[5 6 5], Duplicate", "[6 5], Incompatible order"})
+  void aGarbledListBeginsAtTheNodeThatReturnedIt(String list, String name) {
+    Op read = Op.invoke(9, "read", 1L, null, 21 * SECOND);
+    TestFixture run =
+        TestFixture.of("set")
+            .ok(1, "n1", "add", 1, "5")
+            .ok(2, "n1", "add", 1, "6")
+            .with(
+                read,
+                read.ok(Edn.parse(list), 21 * SECOND + 1).withNode("n3").asLastRead().asOrdered());
+    assertThat(of(run).all())
+        .extracting(Incident::sentence)
+        .containsExactly(name + " at 21.000 s: at least 1 wrong response on n3.");
+  }
+
+  @Test
+  void theProofOfAMissedWriteNeedsNoOtherRead() {
+    int proofs = 0;
+    for (int seed = 0; seed < 100; seed++) {
+      Random random = new Random(seed);
+      List<Op> ops = new ArrayList<>(linearizable(random).ops());
+      ops.replaceAll(
+          op ->
+              op.type() == OpType.OK && op.f().equals("read") && random.nextInt(9) == 0
+                  ? op.withKey(1L, (long) random.nextInt(20))
+                  : op);
+      KeyHistory key = Calls.byKey(History.of(ops), SequentialModel.CAS_REGISTER).getFirst();
+      for (HistoryAnomaly anomaly : new MissedWrites(key).find()) {
+        Set<Object> readers =
+            anomaly.found().operations().stream()
+                .map(it -> it.invocation().process())
+                .collect(Collectors.toSet());
+        History part =
+            History.of(
+                ops.stream()
+                    .filter(op -> op.f().equals("write") || readers.contains(op.process()))
+                    .toList());
+        assertThat(
+                Checker.check(
+                        part,
+                        SequentialModel.CAS_REGISTER,
+                        CheckBudget.ofSeconds(10),
+                        CheckOptions.standard())
+                    .counterexample())
+            .as("seed " + seed)
+            .isPresent();
+        proofs++;
+      }
+    }
+    assertThat(proofs).isGreaterThan(20);
   }
 
   @Test

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.incident.StaleOutcome;
 import ariadne.checker.history.Op;
+import ariadne.checker.verdict.CallFormatter;
+import ariadne.checker.verdict.Counterexample;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class FailureLeadTest {
   private static JudgedTest judged(TestFixture run) {
@@ -33,8 +39,51 @@ final class FailureLeadTest {
   void aStaleReadNamesTheNodeThatAnswered() {
     assertThat(lines(stale().ok(21, "n3", "read", 1, "2")))
         .containsExactly(
-            "Stale read: n3 returned 1, 1000 ms after n1 had acknowledged 2.",
-            "n3 had clock skew at that time.");
+            "Stale read: n3 returned 1 at 3.0 s, 1000 ms after n1 had acknowledged 2.",
+            "n3 had clock skew at that time.",
+            "n3 caught up: its read at 21.0 s showed the write.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n3 read 1; n3 read 2, CAUGHT_UP, its read at 5.0 s showed the write",
+    "n1 read 2; n1 write 3; n3 read 3, CAUGHT_UP, showed a later write",
+    "n1 read 2; n3 read 1, STAYED_WRONG, n3 stayed wrong",
+    "n3 read 2; n3 read 1, STAYED_WRONG, n3 stayed wrong",
+    "n1 read 1; n2 read 1; n1 write 3; n3 read 3, WRITE_GONE, gone everywhere",
+    "n2 read 1; n1 write 3; n1 read 3; n3 read 3, , was overwritten",
+    "n1 write 3; n3 read 3, , was overwritten",
+    "n1 read 2, , n3 had clock skew"
+  })
+  void aStaleReadSaysWhatFollowed(String later, StaleOutcome outcome, String text) {
+    TestFixture run = stale();
+    long second = 4;
+    for (String call : later.split("; ", -1)) {
+      String[] words = call.split(" ", -1);
+      run.ok(second++, words[0], words[1], 1, words[2]);
+    }
+    FailureLead lead = FailureLead.of(judged(run)).orElseThrow();
+    assertThat(lead.staleOutcome()).isEqualTo(Optional.ofNullable(outcome));
+    assertThat(lead.lines().getLast()).contains(text);
+  }
+
+  @Test
+  void aLocalReadAndADeleteAreCalledThat() {
+    Op read = Op.invoke(135_000_002, "read", 1L, null, 22 * TestFixture.SECOND);
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "8")
+            .ok(2, "n1", "write", 1, "nil")
+            .ok(21, "n1", "read", 1, "nil")
+            .with(
+                read, read.ok(8L, read.timeNanos() + 1).withNode("n3").asLastRead().asLocalRead());
+    Counterexample found = judged(run).counterexample().orElseThrow();
+    assertThat(found.sentence())
+        .startsWith("Key 1: local read returned 8; but process 0 had deleted it");
+    assertThat(found.operations())
+        .extracting(CallFormatter::request)
+        .containsExactly("write 8 by process 0", "delete by process 0", "local read");
+    assertThat(lines(run)).endsWith("n3 stayed wrong: its last read, at 22.0 s, missed the write.");
   }
 
   @Test
@@ -70,7 +119,7 @@ final class FailureLeadTest {
     TestFixture run =
         TestFixture.of("set").ok(1, "n1", "add", 1, "5").ok(3, "n1", "read", 1, "#{}");
     assertThat(lines(run))
-        .startsWith("Missing element: n1 lacked 5, 2000 ms after it had acknowledged it.");
+        .startsWith("Missing element: n1 lacked 5 at 3.0 s, 2000 ms after it had acknowledged it.");
     assertThat(lines(run.ok(21, "n1", "read", 1, "#{}")).getFirst())
         .startsWith("Lost write: n1 acknowledged 5 ");
   }
@@ -84,7 +133,7 @@ final class FailureLeadTest {
             .ok(8, "n2", "dequeue", 1, "5");
     assertThat(lines(twice))
         .containsExactly(
-            "Duplicate: n2 returned 5, 6000 ms after n1 had returned the same.",
+            "Duplicate: n2 returned 5 at 8.0 s, 6000 ms after n1 had returned the same.",
             "n2 was killed 2 s earlier.");
     TestFixture lost =
         TestFixture.of("queue").ok(1, "n1", "enqueue", 1, "5").ok(21, "n2", "dequeue", 1, "nil");
@@ -153,7 +202,7 @@ final class FailureLeadTest {
 
     assertThat(lines(run))
         .containsExactly(
-            "A rejected write took effect: n3 rejected 8 at 3.0 s, but n2 returned it.",
+            "A rejected write took effect: n3 rejected 8 at 3.0 s, but n2 returned it at 6.0 s.",
             "n3 had clock skew at that time.");
     assertThat(lines(TestFixture.of("register").ok(6, "n2", "read", 1, "8")).getFirst())
         .startsWith("Value from nowhere: ");
@@ -166,7 +215,8 @@ final class FailureLeadTest {
             .ok(1, "n1", "write", 1, "8")
             .ok(2, "n1", "write", 1, "nil")
             .ok(3, "n3", "read", 1, "8");
-    assertThat(lines(run).getFirst()).startsWith("A deleted key returned: n3 returned 8, ");
+    assertThat(lines(run).getFirst())
+        .startsWith("A deleted key returned: n3 returned 8 at 3.0 s, ");
     assertThat(lines(run.ok(21, "n3", "read", 1, "8")).getFirst())
         .startsWith("A deleted key returned: n1 acknowledged the delete ");
   }

@@ -26,10 +26,13 @@ final class NodeFaultTextTest {
     return String.join(
         " ",
         new NodeFaultText(List.of(faults), links)
-            .around(
-                List.of("n2"),
-                new TimeSpan(10 * SECOND, 10 * SECOND),
-                new TimeSpan(5 * SECOND, 15 * SECOND)));
+                .around(
+                    List.of("n2"),
+                    new TimeSpan(10 * SECOND, 10 * SECOND),
+                    new TimeSpan(5 * SECOND, 15 * SECOND))
+                .stream()
+                .map(FaultMention::sentence)
+                .toList());
   }
 
   @ParameterizedTest
@@ -77,9 +80,9 @@ final class NodeFaultTextTest {
     InjectedFault power = fault(FaultKind.POWER, "n2", 5, 6);
     NodeFaultText text =
         new NodeFaultText(List.of(power, fault(FaultKind.PAUSE, "n2", 8, 9)), Map.of());
-    assertThat(text.last("n2", Optional.of(power))).isEqualTo("n2 lost power at 5.0 s.");
-    assertThat(text.last("n2", Optional.empty())).isEqualTo("n2 was paused at 8.0 s.");
-    assertThat(text.last("n1", Optional.of(power))).isEqualTo("No fault hit n1.");
+    assertThat(text.last("n2", Optional.of(power)).sentence()).isEqualTo("n2 lost power at 5.0 s.");
+    assertThat(text.last("n2", Optional.empty()).sentence()).isEqualTo("n2 was paused at 8.0 s.");
+    assertThat(text.last("n1", Optional.of(power)).sentence()).isEqualTo("No fault hit n1.");
   }
 
   @Test
@@ -92,6 +95,7 @@ final class NodeFaultTextTest {
     assertThat(
             new NodeFaultText(List.of(first, second), links)
                 .around(List.of("n2"), request, request))
+        .extracting(FaultMention::sentence)
         .containsExactly("n2 was cut off from n1 during the request.");
   }
 
@@ -107,7 +111,8 @@ final class NodeFaultTextTest {
     assertThat(
             new NodeFaultText(List.of(first, second), links)
                 .around(List.of("n2"), request, request)
-                .getFirst())
+                .getFirst()
+                .sentence())
         .matches("n2 was cut off from " + peers + " (during the request|at that time).");
   }
 }

@@ -134,7 +134,7 @@ final class StoredFilesTest {
   @Test
   void theDrawingHasTheWritesOfBothValues() throws Exception {
     JudgedTest result = TestFixture.staleByAnotherProcess().result(store);
-    Counterexample counterexample = result.counterexample().orElseThrow();
+    Counterexample counterexample = result.analysis().report().counterexample().orElseThrow();
     assertThat(counterexample.operations())
         .extracting(CallFormatter::call)
         .doesNotContain("write of 1 by process 0");
@@ -158,7 +158,7 @@ final class StoredFilesTest {
 
   private void assertArrow(TestFixture run, String words, String from) throws Exception {
     JudgedTest result = run.result(store);
-    Counterexample counterexample = result.counterexample().orElseThrow();
+    Counterexample counterexample = result.analysis().report().counterexample().orElseThrow();
     assertThat(counterexample.sentence()).contains(words);
     CounterexampleOperations drawn =
         new CounterexampleOperations(

@@ -208,7 +208,8 @@ final class TestSummaryTest {
             .ok(2, "n1", "add", 2, "7")
             .ok(21, "n2", "read", 2, "[7 7]");
     assertThat(printed(run))
-        .containsIgnoringWhitespaces("n2 returned 7 twice, which a client had sent once, at 2.0 s")
+        .containsIgnoringWhitespaces(
+            "n2 returned 7 twice at 21.0 s; a client had sent it once, at 2.0 s")
         .doesNotContain("gone");
     Counterexample found = run.result(DIRECTORY).counterexample().orElseThrow();
     assertThat(CounterexampleOperations.text(found.culprit(), found.operations()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.checker.edn.Edn;
+import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.history.Op;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ final class StoreOracle {
   private final List<Op> history;
   private final StoreJournal journal;
   private final long workedNanos;
+  private final List<String> firstView;
 
   StoreOracle(GeneratedStore store, Path test, int exitCode, String output) throws IOException {
     this.store = store;
@@ -39,6 +42,7 @@ final class StoreOracle {
     results = EdnMap.read(test.resolve("results.edn"));
     history = HistoryReader.read(test.resolve("history.edn")).ops();
     journal = StoreJournal.read(test, history);
+    firstView = Files.readAllLines(test.resolve("timeline.txt")).stream().limit(60).toList();
     String round = Files.readAllLines(test.resolve("rounds.edn")).getLast();
     workedNanos = new EdnMap((Map<?, ?>) Edn.parse(round)).number("worked-nanos");
   }
@@ -74,6 +78,7 @@ final class StoreOracle {
     } else if (exitCode == 1) {
       assertThat(mayFail()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
+      checkExample();
     } else if (mustFail() && store.bug() != StoreBug.CLIENT_DIES) {
       // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
       assertThat(results.maps("findings"))
@@ -114,6 +119,18 @@ final class StoreOracle {
       assertThat(finding.number("time-nanos"))
           .as("wrong time")
           .isBetween(nanos - SECOND / 10, nanos + SECOND);
+    }
+  }
+
+  /** Each response of the counterexample has a row at the top of the timeline. */
+  private void checkExample() {
+    for (Object pair :
+        (List<?>) results.nested("counterexample").map().get(Keyword.of("operations"))) {
+      EdnMap response = new EdnMap((Map<?, ?>) ((List<?>) pair).getLast());
+      String time = String.format(Locale.ROOT, "%8.3f ", response.number("time") / 1e9);
+      assertThat(firstView)
+          .as("two stories")
+          .anyMatch(row -> row.startsWith(time) && row.contains(">>"));
     }
   }
 

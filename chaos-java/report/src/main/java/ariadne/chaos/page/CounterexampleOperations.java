@@ -112,6 +112,11 @@ public final class CounterexampleOperations {
         .toList();
   }
 
+  /** The calls behind {@link #operations}. */
+  public List<Call> calls() {
+    return calls;
+  }
+
   /** In histories of other programs, processes may have names. */
   private long number(Object process) {
     return process instanceof Long number

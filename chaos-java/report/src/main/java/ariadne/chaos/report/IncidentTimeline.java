@@ -9,7 +9,7 @@ import java.util.Set;
  * What happened on the nodes around each incident of a test.
  *
  * @param summary how many incidents there were, and what they share
- * @param incidents failures in the order of time, and then other incidents
+ * @param incidents that of the verdict, other failures in the order of time, and then outages
  * @param events in the order of time
  * @param traces the new ones first, and otherwise in the order of time
  * @param notes which times are estimates, and what was left out

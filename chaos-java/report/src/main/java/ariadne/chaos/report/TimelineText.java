@@ -5,8 +5,14 @@ import java.util.List;
 import java.util.Locale;
 
 /** The incident timeline as plain text, for terminals and CI logs. */
-final class TimelineText {
+public final class TimelineText {
   private static final int MAX_FULL_ROWS = 2_000;
+  private static final int FIRST_LINES = 60;
+  private static final int MAX_KEY_ROWS = 50;
+
+  /** Only an incident that quotes a long message gets so few. */
+  private static final int MIN_KEY_ROWS = 20;
+
   private final IncidentTimeline timeline;
   private final StringBuilder out = new StringBuilder();
 
@@ -14,16 +20,34 @@ final class TimelineText {
     this.timeline = timeline;
   }
 
-  static String of(IncidentTimeline timeline) {
+  public static String of(IncidentTimeline timeline) {
     return new TimelineText(timeline).text();
+  }
+
+  /** The number of rows that fit into the first 60 lines, below these paragraphs. */
+  public static int firstViewRows(String summary, String sentence) {
+    String head =
+        wrapped(summary) + "\n" + wrapped(heading(0, sentence, MAX_KEY_ROWS, Integer.MAX_VALUE));
+    return Math.clamp(FIRST_LINES - head.lines().count(), MIN_KEY_ROWS, MAX_KEY_ROWS);
+  }
+
+  private static String heading(int index, String sentence, int shown, int rows) {
+    return "Incident "
+        + (index + 1)
+        + ". "
+        + sentence
+        + (shown < rows ? " These are " + shown + " of its " + rows + " rows." : "");
   }
 
   private String text() {
     paragraph(timeline.summary());
-    timeline.notes().forEach(this::paragraph);
     List<IncidentView> incidents = timeline.incidents();
     if (!incidents.isEmpty()) {
       keyRows(0);
+    }
+    if (!timeline.notes().isEmpty()) {
+      out.append('\n');
+      timeline.notes().forEach(this::paragraph);
     }
     if (!timeline.traces().isEmpty()) {
       out.append("\nStack traces and panics\n");
@@ -48,14 +72,7 @@ final class TimelineText {
     List<TimelineEvent> rows = rows(incident);
     int shown = incident.keySeries().size();
     out.append('\n');
-    paragraph(
-        "Incident "
-            + (index + 1)
-            + ". "
-            + incident.sentence()
-            + (shown < rows.size()
-                ? " These are " + shown + " of its " + rows.size() + " rows."
-                : ""));
+    paragraph(heading(index, incident.sentence(), shown, rows.size()));
     rows.stream().filter(it -> incident.keySeries().contains(it.series())).forEach(this::row);
   }
 
@@ -93,6 +110,10 @@ final class TimelineText {
   }
 
   private void paragraph(String text) {
-    out.append(text.replaceAll("(.{1,79}|\\S+)(?: |$)", "$1\n"));
+    out.append(wrapped(text));
+  }
+
+  private static String wrapped(String text) {
+    return text.replaceAll("(.{1,79}|\\S+)(?: |$)", "$1\n");
   }
 }
