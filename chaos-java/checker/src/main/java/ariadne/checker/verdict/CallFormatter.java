@@ -84,13 +84,6 @@ public final class CallFormatter {
     return finalRead.isLocalRead() ? "local" : "final";
   }
 
-  /** A request with its sender, such as {@code "write 8 by process 9"}. */
-  public static String request(Call call) {
-    Op op = call.invocation();
-    String name = op.f().equals("write") && op.value() == null ? "delete" : op.f();
-    return attributed(op.value() == null ? name : name + " " + value(op.value()), call);
-  }
-
   /** The effect of an update on the previous value, such as {@code "had replaced it with 8"}. */
   public static String replacement(Call update) {
     return update.valueAfter() == null

@@ -27,6 +27,8 @@ final class MissedWrites {
   private final Map<Object, List<Call>> writers = new HashMap<>();
   private final Map<Object, List<Call>> readers = new HashMap<>();
 
+  private final Map<List<String>, Call> lastReadByNode = new HashMap<>();
+
   /** The writes that no read has missed yet, by their start. */
   private final NavigableMap<Integer, Call> unmissed = new TreeMap<>();
 
@@ -39,6 +41,7 @@ final class MissedWrites {
             .toList();
     reads.forEach(
         it -> readers.computeIfAbsent(it.valueBefore(), value -> new ArrayList<>()).add(it));
+    reads.forEach(it -> lastReadByNode.put(HistoryAnomaly.nodes(it), it));
     for (Call call : history.calls()) {
       if (!call.action().isReadOnly()) {
         writers.computeIfAbsent(call.valueAfter(), value -> new ArrayList<>()).add(call);
@@ -128,14 +131,18 @@ final class MissedWrites {
       missed.add(new MissedWrite(write, List.copyOf(byNode.values())));
       for (Call sighting : sightings) {
         if (sighting.start() > read.end()) {
-          survived |= HistoryAnomaly.nodes(sighting).equals(HistoryAnomaly.nodes(read));
+          survived = true;
         } else {
           proof = List.of(write, sighting, read); // The database had everything up to this write.
         }
       }
     }
-    // If the same node shows the write later, only this read went wrong.
-    boolean isStale = survived && !read.isLastRead();
+    // If the write survived and the node caught up, only this read went wrong.
+    Call last = lastReadByNode.get(HistoryAnomaly.nodes(read));
+    boolean isStale =
+        survived
+            && !read.isLastRead()
+            && age(last, proof.getFirst(), read) != StaleSequel.ReadAge.OLDER;
     String name =
         HistoryIncidents.isDelete(writes.getLast()) ? HistoryIncidents.DELETED_KEY : "missed write";
     return new HistoryAnomaly(

@@ -224,19 +224,36 @@ public record FailureLead(
             .flatMap(earlier -> contradiction(found, earlier))
             .orElseGet(() -> responses(found.kind(), subjects));
     Optional<StaleSequel> sequel = StaleSequel.of(found, history, model);
-    // A fault that ended before the missed write began is a coincidence.
-    long since =
+    TimeSpan window =
         contradicted
             .filter(it -> sequel.isPresent() && !it.action().isReadOnly())
-            .map(Call::invokedNanos)
-            .orElse(span(subjects, found).startNanos());
+            .map(write -> missWindow(write, found.culprit(), sequel.orElseThrow(), faults))
+            .orElse(new TimeSpan(span(subjects, found).startNanos(), span(subjects).endNanos()));
     return ofCalls(
             wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind()),
             subjects,
             predicate,
             text,
-            new TimeSpan(since, span(subjects).endNanos()))
+            window)
         .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel));
+  }
+
+  /**
+   * From a missed write to its read, or only to a crash that may have destroyed the write at once.
+   */
+  private static TimeSpan missWindow(
+      Call write, Call read, StaleSequel sequel, List<InjectedFault> faults) {
+    TimeSpan immediate =
+        new TimeSpan(
+            write.invokedNanos(),
+            Math.min(read.returnedNanos(), write.returnedNanos() + IMMEDIATE_NANOS));
+    boolean hasCrashed =
+        faults.stream()
+            .filter(it -> it.kind().traits().restartsNodes() && it.hits(node(read).orElseThrow()))
+            .anyMatch(it -> immediate.overlapNanos(it.startNanos(), it.endNanos()) > 0);
+    return hasCrashed && !sequel.outcome().equals(Optional.of(StaleOutcome.CAUGHT_UP))
+        ? immediate
+        : span(List.of(write, read));
   }
 
   /** If the update got no answer, the faults at that time have probably caused a retry. */
@@ -336,6 +353,9 @@ public record FailureLead(
           + " incompatible "
           + (isTransaction ? "transactions" : "operations")
           + when;
+    }
+    if (kind == AnomalyKind.INCOMPATIBLE_ORDER && first.action() instanceof Action.ReadSet) {
+      return "returned two appends in the wrong order" + when;
     }
     if (kind == AnomalyKind.LOST_WRITE) {
       return "acknowledged " + written(first) + when + ", but it is in no chain";

@@ -67,6 +67,22 @@ final class FailureLeadTest {
     assertThat(lead.lines().getLast()).contains(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, n3 lost power 13 s earlier.", "2, n3 lost power 3 s earlier."})
+  void aCrashAtTheWriteIsNamedUnlessTheNodeCaughtUp(String laterValue, String fault) {
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "1")
+            .ok(2, "n1", "write", 1, "2")
+            .ok(15, "n3", "read", 1, "1")
+            .ok(16, "n3", "read", 1, laterValue)
+            .withInjected(
+                NodeFaultTextTest.fault(FaultKind.POWER, "n3", 2, 3),
+                NodeFaultTextTest.fault(FaultKind.POWER, "n3", 12, 13));
+    assertThat(FailureLead.of(run.result(Path.of("store"))).orElseThrow().faults())
+        .isEqualTo(fault);
+  }
+
   @Test
   void aLocalReadAndADeleteAreCalledThat() {
     Op read = Op.invoke(135_000_002, "read", 1L, null, 22 * TestFixture.SECOND);
@@ -81,8 +97,8 @@ final class FailureLeadTest {
     assertThat(found.sentence())
         .startsWith("Key 1: local read returned 8; but process 0 had deleted it");
     assertThat(found.operations())
-        .extracting(CallFormatter::request)
-        .containsExactly("write 8 by process 0", "delete by process 0", "local read");
+        .extracting(CallFormatter::call)
+        .containsExactly("write of 8 by process 0", "delete by process 0", "local read of 8");
     assertThat(lines(run)).endsWith("n3 stayed wrong: its last read, at 22.0 s, missed the write.");
   }
 
