@@ -5,6 +5,7 @@ import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
 import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestedProgram;
@@ -178,7 +179,7 @@ public final class AnyCluster implements ClusterUnderTest {
                 + quote("it", log)
                 + lab.nodes().stream()
                     .min(Comparator.comparing(lab::isRunning))
-                    .map(node -> quote(node, lab.logFile(node)))
+                    .map(node -> quote(node, lab.logExcerpt(node)))
                     .orElse("")
                 + "; see "
                 + log);
@@ -186,10 +187,17 @@ public final class AnyCluster implements ClusterUnderTest {
     }
   }
 
-  static String quote(String author, Path log) {
+  static String quote(String author, LogExcerpt log) {
+    return quote(author, log.reason().isEmpty() ? log.lastMessage() : log.reason());
+  }
+
+  private static String quote(String author, String reason) {
+    return reason.isEmpty() ? "" : "; " + author + " logged: " + FindingText.plain(reason);
+  }
+
+  private static String quote(String author, Path log) {
     try {
-      String reason = LogReason.of(new NodeLog(log).since(0), pid -> false);
-      return reason.isEmpty() ? "" : "; " + author + " logged: " + FindingText.plain(reason);
+      return quote(author, LogReason.of(new NodeLog(log).since(0), pid -> false));
     } catch (IOException e) {
       throw new LabException("can't read " + log, e);
     }

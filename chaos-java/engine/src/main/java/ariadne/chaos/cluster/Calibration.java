@@ -39,7 +39,7 @@ final class Calibration {
       for (NodeObservation node : nodes) {
         if (!node.running()) {
           throw new LabException(
-              node.node() + " exited before any fault; see " + lab.logFile(node.node()));
+              node.node() + " exited before any fault" + lab.logExcerpt(node.node()).quoted(": "));
         }
       }
       List<NodeObservation> pending = nodes.stream().filter(node -> !doesLastProbe(node)).toList();

@@ -108,6 +108,9 @@ public final class DatabaseTrial {
             labs.opener()
                 .open(LabSettings.nodeNames(nodes), "try", directory.resolve("of-" + nodes), 0);
         AnyCluster cluster = new AnyCluster(lab, program, 0, output.out()::println)) {
+      lab.nodes().stream()
+          .filter(it -> !program.io().logFiles().isEmpty())
+          .forEach(it -> lab.followLogs(it, program.io().logFiles()).skipExisting());
       start(lab, patience);
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
@@ -179,9 +182,9 @@ public final class DatabaseTrial {
             node ->
                 node
                     + " exited after it began to listen"
-                    + AnyCluster.quote("it", lab.logFile(node))
+                    + AnyCluster.quote("it", lab.logExcerpt(node))
                     + "; see "
-                    + lab.logFile(node)
+                    + lab.logExcerpt(node).file()
                     + stdinHint(lab));
   }
 

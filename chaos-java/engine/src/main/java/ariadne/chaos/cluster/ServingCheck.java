@@ -154,7 +154,10 @@ final class ServingCheck implements AutoCloseable {
     long now = clockNanos.getAsLong();
     if (!lab.isRunning(name)) {
       throw new LabException(
-          name + " exited before it became available; " + problem + "; see " + lab.logFile(name));
+          name
+              + " exited before it became available; "
+              + problem
+              + lab.logExcerpt(name).quoted("; it logged "));
     } else if (now - deadline > 0) {
       throw new LabException(
           problem

@@ -5,7 +5,6 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Baseline;
@@ -18,7 +17,6 @@ import ariadne.chaos.workload.Workloads;
 import ariadne.checker.history.Op;
 import ariadne.command.BadInput;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,9 +78,13 @@ public final class ServingCluster {
       if (plan.isOwnDatabase()) {
         throw e;
       }
-      Path log = lab.logFile(lab.nodes().getFirst());
+      String node =
+          lab.nodes().stream()
+              .filter(it -> !lab.isRunning(it) && !lab.logExcerpt(it).lines().isEmpty())
+              .findFirst()
+              .orElse(lab.nodes().getFirst());
       output.clear();
-      List<String> lines = new NodeLog(log).since(0);
+      List<String> lines = lab.logExcerpt(node).lines();
       lines
           .subList(Math.max(0, lines.size() - MAX_LOG_LINES), lines.size())
           .forEach(line -> output.out().println(FindingText.plain(line)));

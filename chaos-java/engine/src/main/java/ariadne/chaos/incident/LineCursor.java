@@ -12,7 +12,6 @@ import java.nio.file.Path;
  */
 final class LineCursor implements AutoCloseable {
   static final int MAX_BYTES = 1024;
-  private static final long PRIME = 0x100000001b3L;
 
   private final InputStream in;
   private final byte[] buffer = new byte[1 << 16];
@@ -72,73 +71,6 @@ final class LineCursor implements AutoCloseable {
 
   String text() {
     return new String(line, 0, length, StandardCharsets.UTF_8);
-  }
-
-  int indentation() {
-    int count = 0;
-    while (count < length && (line[count] == ' ' || line[count] == '\t')) {
-      count++;
-    }
-    return count;
-  }
-
-  boolean has(String ascii, int at) {
-    if (at < 0 || at + ascii.length() > length) {
-      return false;
-    }
-    for (int i = 0; i < ascii.length(); i++) {
-      if (line[at + i] != ascii.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Whether its first word ends in Error or Exception. */
-  boolean namesException() {
-    int i = 0;
-    while (i < length && line[i] != ' ' && line[i] != ':') {
-      i++;
-    }
-    return has("Error", i - "Error".length()) || has("Exception", i - "Exception".length());
-  }
-
-  /** Whether it has the form {@code name(arguments)}. */
-  boolean isCall() {
-    int i = 0;
-    while (i < length && line[i] != ' ' && line[i] != '(') {
-      i++;
-    }
-    return has("(", i) && has(")", length - 1);
-  }
-
-  /** Continues a hash with the bytes of the line. */
-  long hash(long start) {
-    long hash = start;
-    for (int i = 0; i < length; i++) {
-      hash = (hash ^ line[i]) * PRIME;
-    }
-    return hash;
-  }
-
-  /** A hash of the words that contain no digit. Lines of one print statement mostly share it. */
-  long shape() {
-    long hash = 1;
-    long word = 0;
-    boolean hasDigit = false;
-    for (int i = 0; i < length; i++) {
-      int c = line[i];
-      if (c < 0 || ((c | 32) >= 'a' && (c | 32) <= 'z')) {
-        word = word * 131 + c;
-      } else if (c >= '0' && c <= '9') {
-        hasDigit = true;
-      } else {
-        hash = hasDigit || word == 0 ? hash : (hash ^ word) * PRIME;
-        word = 0;
-        hasDigit = false;
-      }
-    }
-    return hasDigit || word == 0 ? hash : (hash ^ word) * PRIME;
   }
 
   @Override

@@ -1,8 +1,10 @@
 package ariadne.chaos.incident;
 
 import ariadne.chaos.incident.LogSampler.SampledLine;
-import ariadne.chaos.incident.TraceScanner.TraceSpan;
+import ariadne.chaos.logs.LogLine;
+import ariadne.chaos.logs.LogReader;
 import ariadne.chaos.logs.LogTimes.LogMark;
+import ariadne.chaos.logs.LogTrace;
 import ariadne.chaos.report.TimelineEvent;
 import ariadne.chaos.verdict.FindingText;
 import java.io.IOException;
@@ -17,31 +19,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads one log in a single pass, for its stack traces and the lines of the timeline. */
 final class LogDigest implements AutoCloseable {
   static final int MAX_CHARS = 400;
   private static final int TIMESTAMP_BYTES = 80;
-  private static final int MAX_TRACE_BYTES = 1 << 15;
   private static final int MAX_TRACE_CHARS = 2_000;
-  private static final int MAX_FINGERPRINTS = 500;
+  private static final int MAX_TRACES = 500;
+
+  /** A message may contain keys, and so differ each time. It must not crowd out other traces. */
+  private static final int MAX_MESSAGES_PER_SOURCE = 8;
 
   private final TimedLog log;
   private final FileChannel file;
   private final int pageBytes;
   private final LogSampler sampler;
-  private final Map<Long, TraceTally> byFingerprint = new HashMap<>();
-  private final Map<String, TraceTally> traces = new LinkedHashMap<>();
+  private final long incidentNanos;
+
+  /** A cache by frames, so that a flood of traces needs few regular expressions. */
+  private final Map<List<String>, String> sources = new HashMap<>();
+
+  private final Map<List<Object>, Integer> messageCounts = new HashMap<>();
+  private final Map<Long, TraceTally> traces = new LinkedHashMap<>();
+  private LogMark mark;
   private long unreadTraces;
   private long longLines;
 
   /** A kept line with its text, and its raw beginning, which may have a timestamp. */
   record ScannedLine(SampledLine sample, String text, String beginning) {}
 
-  /** All occurrences of one trace. */
+  /** The first occurrence of a trace, as printable text. */
+  record TraceSummary(String message, String source, boolean isOfConnection) {}
+
+  /** The traces from one source whose messages differ only in their numbers. */
   static final class TraceTally {
-    TraceText trace;
+    TraceSummary trace;
     String node;
     String text;
     long shape;
@@ -55,71 +67,73 @@ final class LogDigest implements AutoCloseable {
   LogDigest(TimedLog log, List<Incident> incidents, int pageBytes) throws IOException {
     this.log = log;
     this.pageBytes = pageBytes;
+    incidentNanos = incidents.isEmpty() ? 0 : incidents.getFirst().window().startNanos();
+    mark = log.times().at(0);
     sampler = new LogSampler(incidents, Math.max(1, pageBytes / TimelineEvent.pageBytes("")));
     file = FileChannel.open(log.file());
   }
 
   /** Reads the log, and returns the kept lines in their order. */
   List<ScannedLine> read() throws IOException {
-    TraceScanner scanner = new TraceScanner(this::count);
-    LogMark mark = log.times().at(0);
+    LogReader reader = new LogReader(this::addLine, this::addTrace);
     try (LineCursor line = new LineCursor(log.file())) {
       // What has no time was printed after the test, while the lab stopped the nodes.
       while (line.next() && line.offset() < log.times().size()) {
-        int indentation = line.indentation();
-        if (indentation < line.length() && !scanner.accept(line, indentation)) {
-          mark = line.offset() < mark.size() ? mark : log.times().at(line.offset());
-          sampler.add(line.offset(), line.shape(), mark.nanos(), null);
-        }
+        reader.accept(line.offset(), line.text());
       }
-      scanner.finish();
+      reader.finish();
       return load();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private void count(TraceSpan span) {
-    if (byFingerprint.size() == MAX_FINGERPRINTS
-        && !byFingerprint.containsKey(span.fingerprint())) {
-      unreadTraces++;
-      return;
-    }
-    TraceTally tally = byFingerprint.computeIfAbsent(span.fingerprint(), unused -> tally(span));
-    tally.count++;
-    sampler.add(span.start(), tally.shape, log.times().at(span.start()).nanos(), tally.trace);
+  private void addLine(LogLine line) {
+    mark = line.offset() < mark.size() ? mark : log.times().at(line.offset());
+    sampler.add(line.offset(), LogLine.shape(line.text()), mark.nanos(), null);
   }
 
-  private TraceTally tally(TraceSpan span) {
-    // Python's innermost frame and Java's root cause are at the end.
-    long tail =
-        span.style() == TraceScanner.TraceStyle.GO || span.style() == TraceScanner.TraceStyle.RUST
-            ? 0
-            : span.end() - MAX_TRACE_BYTES;
-    long from = Math.max(span.start(), tail);
-    List<String> lines =
-        Stream.of(
-                bytesAt(from, (int) Math.min(span.end() - from, MAX_TRACE_BYTES))
-                    .split("\r?\n", -1))
-            .map(it -> shortened(it, MAX_CHARS))
-            .toList();
-    TraceText raw = TraceText.of(span.style(), lineAt(span.messageOffset()), lines);
-    TraceText trace = new TraceText(plain(raw.message()), plain(raw.source()));
-    return traces.computeIfAbsent(
-        trace.identity(),
-        identity -> {
-          TraceTally tally = new TraceTally();
-          tally.trace = trace;
-          tally.node = log.node();
-          tally.shape = identity.hashCode();
-          tally.nanos = log.times().at(span.start()).nanos();
-          tally.text =
-              shortened(String.join("\n", lines), MAX_TRACE_CHARS)
-                  .lines()
-                  .map(it -> (it.startsWith(" ") || it.startsWith("\t") ? "  " : "") + plain(it))
-                  .collect(Collectors.joining("\n"));
-          return tally;
-        });
+  private void addTrace(LogTrace trace) {
+    if (sources.size() == MAX_TRACES) {
+      sources.clear();
+    }
+    String source = sources.computeIfAbsent(trace.frames(), frames -> trace.source());
+    long shape = 31 * LogLine.shape(trace.message()) + source.hashCode();
+    long nanos = log.times().at(trace.offset()).nanos();
+    sampler.add(
+        trace.offset(),
+        shape,
+        nanos,
+        shortened(trace.message(), MAX_CHARS) + (source.isEmpty() ? "" : " (" + source + ")"));
+    if (traces.containsKey(shape)) {
+      traces.get(shape).count++;
+    } else if (traces.size() < MAX_TRACES
+        && messageCounts.merge(List.of(source, nanos >= incidentNanos), 1, Integer::sum)
+            <= MAX_MESSAGES_PER_SOURCE) {
+      traces.put(shape, tally(trace, shape, nanos));
+    } else {
+      unreadTraces++;
+    }
+  }
+
+  private TraceTally tally(LogTrace trace, long shape, long nanos) {
+    TraceTally tally = new TraceTally();
+    tally.trace =
+        new TraceSummary(
+            OwnTimestamp.removedFrom(plain(trace.message())),
+            plain(trace.source()),
+            trace.isOfConnection());
+    tally.node = log.node();
+    tally.shape = shape;
+    tally.nanos = nanos;
+    tally.count = 1;
+    tally.text =
+        shortened(
+            trace.lines().stream()
+                .map(it -> (it.startsWith(" ") || it.startsWith("\t") ? "  " : "") + plain(it))
+                .collect(Collectors.joining("\n")),
+            MAX_TRACE_CHARS);
+    return tally;
   }
 
   private List<ScannedLine> load() {
@@ -130,19 +144,14 @@ final class LogDigest implements AutoCloseable {
       String text =
           line.trace == null
               ? lineAt(line.offset)
-              : line.trace.message()
-                  + (line.trace.source().isEmpty() ? "" : " (" + line.trace.source() + ")");
+              : OwnTimestamp.removedFrom(FindingText.plain(line.trace));
       bytes += TimelineEvent.pageBytes(text);
       if (bytes > pageBytes) {
         break;
       }
       kept++;
       longLines += text.endsWith("…") ? 1 : 0;
-      // The message of a trace is recognized only after it has been sampled as a line.
-      if (line.trace != null || !byOffset.containsKey(line.offset)) {
-        byOffset.put(
-            line.offset, new ScannedLine(line, text, bytesAt(line.offset, TIMESTAMP_BYTES)));
-      }
+      byOffset.put(line.offset, new ScannedLine(line, text, bytesAt(line.offset, TIMESTAMP_BYTES)));
     }
     sampler.keepFirst(kept);
     return List.copyOf(byOffset.values());

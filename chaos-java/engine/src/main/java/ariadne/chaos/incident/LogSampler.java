@@ -40,8 +40,8 @@ final class LogSampler {
     /** The similar line before it in its slice, which always costs less; may be null. */
     private SampledLine previous;
 
-    /** Null unless it begins a stack trace. */
-    TraceText trace;
+    /** The message and source of the trace that it begins; null for an ordinary line. */
+    String trace;
   }
 
   private static final class ShapeSlot {
@@ -58,7 +58,7 @@ final class LogSampler {
   }
 
   /** Offers a line. The trace is null for an ordinary one. */
-  void add(long offset, long shape, long nanos, TraceText trace) {
+  void add(long offset, long shape, long nanos, String trace) {
     total++;
     if (nanos >= sliceEnd) {
       sliceEnd = nanos + SLICE_NANOS;

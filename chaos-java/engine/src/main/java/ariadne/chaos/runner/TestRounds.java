@@ -64,7 +64,7 @@ final class TestRounds implements ClusterListener {
     List<LogCopier> copiers =
         local.stream()
             .filter(node -> !logFiles().isEmpty())
-            .map(node -> TestRunner.logCopier(plan, lab, node))
+            .map(node -> lab.followLogs(node, logFiles()))
             .toList();
     try (LogRecorder logs = new LogRecorder(local.stream().map(lab::logFile).toList(), copiers);
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {

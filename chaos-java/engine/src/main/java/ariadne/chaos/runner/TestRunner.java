@@ -408,13 +408,6 @@ final class TestRunner {
     awaitRecovery(nemesis.injected());
   }
 
-  static LogCopier logCopier(TestSpec plan, Lab lab, String node) {
-    return new LogCopier(
-        lab.logFile(node).getParent(),
-        plan.target().folder().list("log-file"),
-        lab.environment(node));
-  }
-
   /** The files that were unsynced at the power cuts of this round, except followed logs. */
   private List<UnsyncedFile> unsyncedFiles() {
     List<UnsyncedFile> all = new ArrayList<>();
@@ -428,7 +421,10 @@ final class TestRunner {
     }
     return all.stream()
         .filter(file -> file.cutNanos() >= 0)
-        .filter(it -> !logCopier(plan, lab, it.node()).follows(it.file().path()))
+        .filter(
+            it ->
+                copiers.isEmpty()
+                    || !copiers.get(lab.nodes().indexOf(it.node())).follows(it.file().path()))
         .sorted(Comparator.comparingLong(UnsyncedFile::cutNanos))
         .toList();
   }

@@ -177,7 +177,7 @@ public final class TargetOptions {
       names = "--log-file",
       paramLabel = "FILE",
       description =
-          "A log that each node writes itself, for the timeline of a test. The path is relative"
+          "A log that each node writes itself, which is read like its output. The path is relative"
               + " to $LAB_DATA, and may contain $LAB_NODE or *. Repeatable.")
   private List<String> logFiles;
 
@@ -359,7 +359,8 @@ public final class TargetOptions {
     return new NodeIo(
         list == null ? LocalhostPorts.NONE : LocalhostPorts.parse(list),
         stdin.equals("yes"),
-        hasOwnClient);
+        hasOwnClient,
+        folder.list("log-file"));
   }
 
   private List<String> startOrder() {

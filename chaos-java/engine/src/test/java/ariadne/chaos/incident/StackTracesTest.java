@@ -112,6 +112,21 @@ final class StackTracesTest {
   }
 
   @Test
+  void eachRowHasTheMessageThatWasLoggedAtItsTime() throws IOException {
+    logs.log(1, "n1", NODE.formatted(8)).log(5, "n1", NODE.formatted(180));
+    IncidentTimeline timeline =
+        logs.log(9, "n1", NODE.formatted(3).replace("undefined", "corrupt")).build();
+
+    assertThat(TimelineFixture.rows(timeline))
+        .extracting(it -> it.text())
+        .containsExactly(
+            "TypeError: entry 8 is undefined (raft.js:88)",
+            "TypeError: entry 180 is undefined (raft.js:88)",
+            "TypeError: entry 3 is corrupt (raft.js:88)");
+    assertThat(timeline.traceLines().getFirst()).endsWith("entry 3 is corrupt");
+  }
+
+  @Test
   void ordinaryIndentedLinesAreNoTrace() throws IOException {
     IncidentTimeline timeline =
         logs.log(9, "n1", "snapshot\n  at index 7 (term 3)\n  at 10.0.0.1:80").build();

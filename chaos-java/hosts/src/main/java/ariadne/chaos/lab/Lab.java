@@ -1,6 +1,9 @@
 package ariadne.chaos.lab;
 
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogExcerpt;
+import ariadne.chaos.logs.LogSection;
 import ariadne.command.BadInput;
 import ariadne.faults.ClockSetting;
 import ariadne.faults.CorruptionKind;
@@ -194,6 +197,20 @@ public interface Lab extends FaultInjector, AutoCloseable {
 
   /** What the node printed since the test began. For a remote node: the copy fetched last. */
   Path logFile(String node);
+
+  /**
+   * Creates the copier of the log files that a node writes itself. Call it before the first start.
+   *
+   * @throws ariadne.command.BadInput if a name is malformed
+   */
+  default LogCopier followLogs(String node, List<String> names) {
+    return new LogCopier(logFile(node).getParent(), names, environment(node));
+  }
+
+  /** Explains a failed start from the node's logs. May block briefly on the node's disk. */
+  default LogExcerpt logExcerpt(String node) {
+    return LogExcerpt.of(LogSection.whole(logFile(node)), !isRunning(node), pid -> false);
+  }
 
   /** Has an entry for every kind of fault. */
   Map<FaultKind, FaultCapability> capabilities();

@@ -14,6 +14,8 @@ import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.lab.TrafficSource;
+import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.network.BridgePorts;
 import ariadne.chaos.network.ClientLinks;
 import ariadne.chaos.network.LocalNetwork;
@@ -465,6 +467,18 @@ final class LocalLab
   @Override
   public Path logFile(String node) {
     return process(node).log();
+  }
+
+  @Override
+  public LogCopier followLogs(String node, List<String> names) {
+    LogCopier copier = Lab.super.followLogs(node, names);
+    process(node).followLogs(copier);
+    return copier;
+  }
+
+  @Override
+  public LogExcerpt logExcerpt(String node) {
+    return process(node).logExcerpt();
   }
 
   Path dataDir(String node) {

@@ -12,7 +12,8 @@ import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.ParallelTasks;
 import ariadne.chaos.lab.SystemTool;
-import ariadne.chaos.logs.LogReason;
+import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.LocalNetwork;
 import ariadne.chaos.process.BoundSocket;
@@ -38,7 +39,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -48,7 +48,6 @@ import org.apache.logging.log4j.Logger;
  */
 final class NodeProcess {
   private static final Logger LOG = LogManager.getLogger(NodeProcess.class);
-  private static final Pattern ERROR = Pattern.compile("(?i)error|exception|panic");
 
   private static final long PORT_POLL_MILLIS = 100;
 
@@ -197,7 +196,11 @@ final class NodeProcess {
           "formatting " + name + " takes longer than " + formatMillis + " ms, see " + log());
     } else if (exitCode != 0) {
       throw new LabException(
-          "formatting " + name + " failed with exit code " + exitCode + logExcerpt());
+          "formatting "
+              + name
+              + " failed with exit code "
+              + exitCode
+              + runs.excerpt().quoted(": "));
     }
     setFormatted(true);
   }
@@ -270,7 +273,7 @@ final class NodeProcess {
                 + exitCode()
                 + (exitCode().equals("0") ? " (it must stay in the foreground)" : "")
                 + program.commandHint()
-                + logExcerpt());
+                + runs.excerpt().quoted(": "));
       }
 
       long now = System.nanoTime();
@@ -298,7 +301,7 @@ final class NodeProcess {
     return new LabException(
         "%s does not listen on %s after %s".formatted(name, nodeNetwork.listen(), waited)
             + advice.addressHint(sockets(), address().getPort())
-            + logExcerpt().replaceFirst("^: ", "; it logged "));
+            + runs.excerpt().quoted("; it logged "));
   }
 
   /** Zero if it runs, or ended by itself. */
@@ -481,27 +484,11 @@ final class NodeProcess {
     return NodeEffort.of(family.pids(), log(), runs.logStart());
   }
 
-  /**
-   * The first line that tells of an error, and the last one that is no place in a program: either
-   * may have the reason. Only the ends of a long log are searched.
-   */
-  private String logExcerpt() {
-    String error = "";
-    String last = "";
-    try {
-      for (String line : new NodeLog(log()).since(0)) {
-        if (!line.isBlank() && (last.isEmpty() || !LogReason.FRAME.matcher(line).matches())) {
-          last = line.strip();
-          error = error.isEmpty() && ERROR.matcher(line).find() ? last : error;
-        }
-      }
-    } catch (IOException e) {
-      LOG.debug("{} can't be read", log(), e);
-    }
-    return (last.isEmpty() ? "" : ": ")
-        + (error.isEmpty() || error.equals(last) ? "" : "\"" + error + "\", and in the end ")
-        + (last.isEmpty() ? "" : "\"" + last + "\"")
-        + ", see "
-        + log();
+  LogExcerpt logExcerpt() {
+    return runs.excerpt();
+  }
+
+  void followLogs(LogCopier copier) {
+    runs.follow(copier);
   }
 }

@@ -125,7 +125,7 @@ public final class LogCopier {
   }
 
   /** Skips what the files contain before the test, such as the log of an earlier one. */
-  synchronized void skipExisting() {
+  public synchronized void skipExisting() {
     isSkipping = true;
     patterns.forEach(this::copyMatches);
     isSkipping = false;
@@ -184,7 +184,7 @@ public final class LogCopier {
     for (FollowedLog log : followed.values()) {
       if (LogPattern.matches(pattern, log.path)
           && (log.hasRotated || !present.contains(log.path))) {
-        copyRotations(log, log.current);
+        copyRotations(log, present.contains(log.path) ? null : log.current);
       }
     }
     // A log has a shorter name than its rotations, and must be known before them.
@@ -218,7 +218,10 @@ public final class LogCopier {
   /** Copies the rest of a log's earlier files. Returns whether the given one has been renamed. */
   private boolean copyRotations(FollowedLog log, LogGeneration last) {
     boolean isRenamed = false;
-    for (LogFileState file : list(log.path.getParent(), it -> !followed.containsKey(it))) {
+    for (LogFileState file :
+        list(
+            log.path.getParent(),
+            it -> !followed.containsKey(it) && (last != null || log.rotatesTo(it)))) {
       boolean isLast = last != null && file.key != null && file.key.equals(last.key);
       if (isLast || log.rotatesTo(file.path)) {
         copy(file);

@@ -2,273 +2,248 @@ package ariadne.chaos.logs;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds in a log why a program ended, or why it does not serve. It knows what runtimes print when
- * they give up, the words of levels, and the lines of neighbour programs that go on.
+ * Chooses the message that explains why a program exited, or why it is unavailable.
+ *
+ * <p>An exit is explained by the last error, because the program survived the earlier ones. A
+ * program that still runs is explained by the first of its most severe errors.
  */
 public final class LogReason {
   private static final int MAX_CHARS = 300;
+  private static final String CAUSED_BY = "Caused by: ";
 
-  /** How much a line tells, the least first. */
-  private enum Weight {
-    LAST_LINE,
-    COMPLAINT,
-    ERROR,
-    FATAL,
-    END
-  }
-
-  private record LoggedReason(Weight weight, String text) {}
-
-  /**
-   * Lines below an error that say where it happened, and not what. Most are indented; but an
-   * indented line that begins with a date is an entry of its own.
-   */
-  public static final Pattern FRAME =
-      Pattern.compile(
-          "\\s(?!\\s*\\d{4}[-/]\\d\\d).*|goroutine \\d+ .*|[\\w./*()-]+\\(.*\\)|created by .*"
-              + "|exit status \\d+|note: .*|stack backtrace:"
-              + "|Node\\.js v.*|\\[signal .*|Aborted.*|\\.\\.\\. \\d+ more");
+  /** A program that logs so many routine lines after an error has survived it. */
+  private static final int SURVIVAL_LINES = 5;
 
   /** The number of the process, as Redis, PostgreSQL and syslog put it before the text. */
   private static final Pattern SPEAKER =
       Pattern.compile("(\\d{1,7}):[XCSM] .*|.{0,60}?\\[(\\d{1,7})\\][: ].*");
 
-  private static final Pattern THREAD_END = Pattern.compile("Exception in thread \"[^\"]*\" (.+)");
-
-  private static final Pattern GO_END = Pattern.compile("(?:panic|fatal error|Fatal error): (.+)");
-  private static final Pattern RUST_END =
-      Pattern.compile("thread '.*' (?:\\(\\d+\\) )?panicked at (?:'(.*)', )?\\S+:\\d+:\\d+:?");
-  private static final Pattern NATIVE_END =
+  private static final Pattern PANIC_PREFIX =
       Pattern.compile(
-          "(.*(?:Assertion .* failed|Segmentation fault|SIGSEGV|core dumped|init terminating in"
-              + "|Kernel pid terminated|Out of memory|Killed).*)");
-  private static final Pattern WHAT = Pattern.compile("\\s*what\\(\\):\\s+(.+)");
+          "^(?:panic: |fatal error: |==\\d+== ?ERROR: |thread '.*' panicked at '(.*)', \\S+$)");
 
-  /** An exception with its name, as Java, Python and JavaScript print it. */
-  private static final Pattern EXCEPTION =
+  /** A shell's notice that a signal ended its child. */
+  private static final Pattern SIGNAL =
       Pattern.compile(
-          "(?:Uncaught )?((?:[\\w$]+\\.)*+[A-Z][\\w$]*(?:Exception|Error|Exit)(?::.*)?)");
+          "(?:.*: +\\d+ )?(Aborted|Killed|Segmentation fault|Bus error|Illegal instruction"
+              + "|Floating point exception)(?: *\\(core dumped\\).*| {2}.*)?");
 
-  private static final String CAUSE = "Caused by: ";
-  private static final String TRACEBACK = "Traceback (most recent call last):";
-
-  private static final Pattern FATAL =
-      Pattern.compile(
-          "(?:.*?(?:\\b(?:FATAL|PANIC|CRITICAL|SEVERE|EMERG|ALERT|CRIT)\\b|\\[(?:emerg|alert|crit"
-              + "|critical|fatal|panic)\\]|\\blevel=(?:fatal|panic|critical))|F\\d{4} )"
-              + "[]:\\s|-]*(.+)");
-  private static final Pattern JSON_FATAL =
-      Pattern.compile(
-          "\\{.*\"(?:level|severity|s)\":\\s*\"(?i:fatal|panic|dpanic|critical|F)\".*\\}");
-  private static final Pattern JSON_ERROR =
-      Pattern.compile("\\{.*\"(?:level|severity|s)\":\\s*\"(?i:error|E)\".*\\}");
-
-  /** Repeated groups must be possessive, or the matcher recurses for each repetition. */
-  private static final Pattern JSON_TEXT =
-      Pattern.compile("\"(?:msg|message|error|err)\":\\s*\"((?:[^\"\\\\]|\\\\.)*+)\"");
-
-  /** Of Redis, which has one mark for warnings and for its last words. */
-  private static final Pattern REDIS = Pattern.compile("\\d+:[CSM] .{10,40}? # (.+)");
-
-  private static final Pattern ERROR =
-      Pattern.compile(
-          "(?:.*?(?:\\bERROR\\b|\\[error\\]|\\blevel=error|\\berror:|\\bError:)|E\\d{4} )"
-              + "[]:\\s|-]*(.+)");
-
-  /** What sound programs log at such a level, or what others did to them. */
+  /** Correct programs log these at the level of an error. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "(?i).*(?:the database system is (?:starting|shutting|in recovery|not yet)|terminating"
-              + " connection|overcommit|transparent huge|bye bye|^[-+][a-z]|redis is"
-              + " starting|server initialized|configuration loaded|^warning: |redis"
-              + " version|connection refused|connection reset|broken"
-              + " ?pipe|connectexception|connection with (?:master|replica)|no route to"
-              + " host|sockettimeout|sync with master|socket for sync|aborted replication|sentinel"
-              + " id is|diskless).*");
+          "(?i)the database system is (?:starting|shutting|in recovery|not yet)"
+              + "|terminating connection|overcommit|transparent huge|bye bye|^[-+][a-z]"
+              + "|redis is starting|server initialized|configuration loaded|^warning: "
+              + "|redis version|connection with (?:master|replica)|sync with master"
+              + "|socket for sync|aborted replication|sentinel id is|diskless");
 
-  private final List<String> lines;
-  private final List<LoggedReason> reasons = new ArrayList<>();
+  /** A message that begins with one of some verbs, and gives no cause. */
+  private static final String ANNOUNCEMENT =
+      "(?i)(?:^|[:\\]-] *)(?:\\w+ ){0,2}(?:%s)\\b(?!.*(?:: |because|due to|, ))";
 
-  private LogReason(List<String> lines) {
-    this.lines = lines;
-  }
+  private static final Pattern SHUTDOWN =
+      Pattern.compile(
+          ANNOUNCEMENT.formatted("(?:good)?bye|exit(?:ing|ed)?|shut(?:ting)? ?down|aborting$")
+              + "|^usage\\b|--help");
+
+  /** Programs log these while they shut down, but also in normal operation. */
+  private static final Pattern CLEANUP =
+      Pattern.compile(ANNOUNCEMENT.formatted("stopp(?:ing|ed)|closing|cleaning up|terminating"));
+
+  /** Failures of Rust and MongoDB that only pass on an earlier one. */
+  private static final Pattern CONSEQUENCE =
+      Pattern.compile("PoisonError|Any \\{ \\.\\. }|JoinError|aborting after \\w+\\(\\)");
+
+  private static final Pattern FAILURE =
+      Pattern.compile(
+          "(?i)\\b(?:can(?:not|'t)|could(?: not|n't)|unable|fail(?:ed|ure)|error|invalid|corrupt"
+              + "|unexpected|mismatch|no such|denied|refused|already in use|no space)");
+
+  private final List<LogEntry> errors = new ArrayList<>();
+
+  /** The best explanation of an exit so far. */
+  private LogEntry cause = new LogEntry(LogSeverity.DECORATION, "");
+
+  private int linesSinceCause;
+  private boolean isShuttingDown;
+  private LogEntry lastLine = cause;
+
+  private String signal = "";
 
   /**
-   * The line that says it, without time and level; else the last one.
-   *
-   * @param log since the last start
-   * @param isNeighbour whether the process of this number is a program that goes on beside the one
-   *     that failed
-   * @return empty if nothing was logged
+   * @param log the lines since the program's start
+   * @param isNeighbour whether a pid belongs to another program, which shares the log and runs on
    */
+  LogReason(Collection<String> log, LongPredicate isNeighbour) {
+    List<String> own = log.stream().filter(line -> !speaks(line, isNeighbour)).toList();
+    LogReader reader = new LogReader(this::addLine, this::addTrace);
+    long number = 0;
+    for (String line : own.isEmpty() ? log : own) {
+      reader.accept(number++, line);
+    }
+    reader.finish();
+    // Under slog, Go's log.Fatal has the level INFO.
+    if (!isShuttingDown
+        && !cause.severity().isAtLeast(linesSinceCause > 1 ? LogSeverity.FATAL : LogSeverity.SEVERE)
+        && FAILURE.matcher(lastLine.message()).find()
+        && !HARMLESS.matcher(lastLine.message()).find()) {
+      blame(new LogEntry(LogSeverity.ERROR, lastLine.message()));
+    }
+  }
+
+  /** The reason of an exit, or else the last message. Empty if nothing was logged. */
   public static String of(Collection<String> log, LongPredicate isNeighbour) {
-    return find(log, isNeighbour).map(LoggedReason::text).orElse("");
+    return text(new LogReason(log, isNeighbour).exit());
   }
 
-  /** The same, but empty unless the program said that it failed. */
+  /** The worst error of a program that has not exited. Empty if it logged none. */
   public static String ofFailure(Collection<String> log, LongPredicate isNeighbour) {
-    return find(log, isNeighbour)
-        .filter(reason -> reason.weight != Weight.LAST_LINE)
-        .map(LoggedReason::text)
-        .orElse("");
+    return text(new LogReason(log, isNeighbour).failure());
   }
 
-  /** Whether the program said that it can't go on. */
+  /** Whether the program has reported that it, or one of its threads, cannot continue. */
   public static boolean tellsOfAnEnd(Collection<String> log) {
-    return find(log, pid -> false)
-        .filter(reason -> reason.weight.compareTo(Weight.FATAL) >= 0)
-        .isPresent();
+    return new LogReason(log, pid -> false).failure().severity().isAtLeast(LogSeverity.SEVERE);
   }
 
-  private static Optional<LoggedReason> find(Collection<String> log, LongPredicate isNeighbour) {
-    List<String> plain =
-        log.stream()
-            .map(line -> line.replaceAll("\\x1b\\[[\\d;]*m", "").stripTrailing())
-            .filter(line -> !line.isEmpty())
-            .toList();
-    List<String> own = plain.stream().filter(line -> !speaks(line, isNeighbour)).toList();
-    LogReason search = new LogReason(own.isEmpty() ? plain : own);
-    search.look();
-    Set<Weight> found = new HashSet<>();
-    search.reasons.forEach(reason -> found.add(reason.weight));
-    // The first one of its weight: what failed later often failed for that.
-    return found.stream()
-        .max(Weight::compareTo)
-        .flatMap(
-            most -> search.reasons.stream().filter(reason -> reason.weight == most).findFirst());
+  static String text(LogEntry entry) {
+    String text = entry.message().strip().replaceFirst("^\"([^\"]+)\"$", "$1");
+    return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "...";
+  }
+
+  /** The severity says how certain the reason is, for a comparison with the node's other logs. */
+  LogEntry exit() {
+    if (cause.severity().isAtLeast(LogSeverity.FATAL)) {
+      return cause;
+    }
+    boolean isCurrent = cause.severity().isAtLeast(LogSeverity.UNLABELLED) && linesSinceCause == 0;
+    // A program aborts itself, and usually says why. The other signals take it by surprise.
+    if (signal.equals("Aborted") ? !isCurrent : !signal.isEmpty()) {
+      return new LogEntry(
+          signal.equals("Aborted") ? LogSeverity.ROUTINE : LogSeverity.SEVERE, signal);
+    }
+    return cause.severity().isAtLeast(LogSeverity.ERROR)
+        ? new LogEntry(isCurrent ? LogSeverity.ERROR : LogSeverity.UNLABELLED, cause.message())
+        : cause;
+  }
+
+  LogEntry failure() {
+    return errors.stream()
+        .filter(it -> !LogEntry.isOfConnection(it.message()))
+        .reduce((first, later) -> first.severity().isAtLeast(later.severity()) ? first : later)
+        .orElse(new LogEntry(LogSeverity.DECORATION, ""));
+  }
+
+  /** The last message, unless a trace follows it. */
+  LogEntry lastLine() {
+    return lastLine;
   }
 
   private static boolean speaks(String line, LongPredicate isNeighbour) {
-    Matcher speaker = SPEAKER.matcher(line);
+    Matcher speaker = SPEAKER.matcher(LogLine.uncoloured(line));
     return speaker.matches()
         && isNeighbour.test(
             Long.parseLong(speaker.group(1) == null ? speaker.group(2) : speaker.group(1)));
   }
 
-  private void look() {
-    for (int i = 0; i < lines.size(); i++) {
-      lookAt(i);
+  private void addLine(LogLine line) {
+    Matcher notice = SIGNAL.matcher(line.text());
+    LogEntry entry = LogEntry.of(line.text());
+    if (notice.matches()) {
+      signal = notice.group(1);
+      errors.add(new LogEntry(LogSeverity.FATAL, signal));
+    } else if (line.begins(CAUSED_BY)) {
+      addDetail(LogSeverity.ERROR, line.text().substring(CAUSED_BY.length()));
+    } else if (entry.severity() != LogSeverity.DECORATION) {
+      lastLine = entry;
+      add(
+          entry.severity().isAtLeast(LogSeverity.ERROR) && HARMLESS.matcher(entry.message()).find()
+              ? new LogEntry(LogSeverity.ROUTINE, entry.message())
+              : entry);
+    } else if (cause.severity() == LogSeverity.DECORATION) {
+      cause = entry;
     }
-    lines.reversed().stream()
-        .filter(line -> !FRAME.matcher(line).matches())
-        .findFirst()
-        .or(() -> lines.isEmpty() ? Optional.empty() : Optional.of(lines.getLast()))
-        .ifPresent(line -> add(Weight.LAST_LINE, line));
   }
 
-  private void lookAt(int i) {
-    String line = lines.get(i);
-    Matcher thread = THREAD_END.matcher(line);
-    Matcher go = GO_END.matcher(line);
-    Matcher rust = RUST_END.matcher(line);
-    Matcher what = WHAT.matcher(line);
-    if (thread.matches()) {
-      add(Weight.END, rootCause(i, thread.group(1)));
-    } else if (go.matches()) {
-      add(Weight.END, go.group(1));
-    } else if (rust.matches()) {
-      add(Weight.END, rust.group(1) != null ? rust.group(1) : next(i));
-    } else if (what.matches()) {
-      add(Weight.END, what.group(1));
-    } else if (NATIVE_END.matcher(line).matches()) {
-      add(Weight.FATAL, line);
-    } else if (line.endsWith(TRACEBACK)) {
-      add(Weight.END, pythonException(i));
-    } else if (EXCEPTION.matcher(line).matches() && isFrame(next(i))) {
-      add(weightOfException(i), rootCause(i, line));
+  private void addTrace(LogTrace trace) {
+    LogSeverity severity = trace.format.severity(trace);
+    String message = PANIC_PREFIX.matcher(trace.message()).replaceFirst("$1");
+    if (trace.format == TraceFormat.NATIVE || message.startsWith("{")) {
+      message = LogEntry.of(message).message();
+    }
+    addDetail(severity, message);
+  }
+
+  /** A logger prints an exception below its own line, which has the level and less detail. */
+  private void addDetail(LogSeverity own, String message) {
+    LogSeverity severity = own;
+    if (!errors.isEmpty()
+        && errors.getLast().equals(lastLine)
+        && own.isAtLeast(LogSeverity.ERROR)) {
+      severity = severity == LogSeverity.FATAL ? LogSeverity.SEVERE : severity; // It was caught.
+      severity = severity.isAtLeast(lastLine.severity()) ? severity : lastLine.severity();
+      errors.removeLast();
+    }
+    lastLine = new LogEntry(LogSeverity.DECORATION, "");
+    add(new LogEntry(severity, message));
+  }
+
+  private void add(LogEntry entry) {
+    signal = "";
+    if (entry.severity().isAtLeast(LogSeverity.ERROR)) {
+      errors.add(entry);
+    }
+    if (cause.severity().isAtLeast(LogSeverity.SEVERE)
+        && CONSEQUENCE.matcher(entry.message()).find()) {
+      isShuttingDown = true;
+    } else if (announces(SHUTDOWN, entry)) {
+      isShuttingDown = cause.severity().isAtLeast(LogSeverity.ERROR);
+    } else if (!announces(CLEANUP, entry) && supersedes(entry)) {
+      blame(entry);
     } else {
-      lookAtLevel(i, line);
+      linesSinceCause++;
     }
   }
 
-  private void lookAtLevel(int i, String line) {
-    if (JSON_FATAL.matcher(line).matches()) {
-      add(Weight.FATAL, jsonText(line));
-      return;
-    } else if (JSON_ERROR.matcher(line).matches()) {
-      add(Weight.COMPLAINT, jsonText(line));
-      return;
+  private boolean announces(Pattern announcement, LogEntry entry) {
+    return cause.severity().isAtLeast(LogSeverity.UNLABELLED)
+        && cause.severity().isAtLeast(entry.severity())
+        && announcement.matcher(entry.message()).find();
+  }
+
+  private boolean supersedes(LogEntry entry) {
+    LogSeverity severity = entry.severity();
+    if (cause.severity() == LogSeverity.CRASH || severity == LogSeverity.CRASH) {
+      return severity == LogSeverity.CRASH;
+    } else if (severity == LogSeverity.FATAL) {
+      return true;
+    } else if (cause.severity() == LogSeverity.FATAL) {
+      return !isShuttingDown && linesSinceCause > 0 && isFailure(entry);
+    } else if (isShuttingDown) {
+      return isFailure(entry);
     }
-    Matcher fatal = FATAL.matcher(line);
-    Matcher redis = REDIS.matcher(line);
-    Matcher error = ERROR.matcher(line);
-    if (fatal.matches()) {
-      add(Weight.FATAL, rootCause(i, fatal.group(1)));
-    } else if (redis.matches()) {
-      add(Weight.ERROR, redis.group(1));
-    } else if (error.matches() && !FRAME.matcher(line).matches()) {
-      add(Weight.COMPLAINT, rootCause(i, error.group(1)));
-    }
+    return !cause.severity().isAtLeast(LogSeverity.ERROR)
+        || linesSinceCause >= SURVIVAL_LINES
+        || (severity.isAtLeast(LogSeverity.UNLABELLED)
+            && !LogEntry.isOfConnection(entry.message()));
   }
 
-  /** What others did to a program, or it says at each start, weighs no more than its last line. */
-  private void add(Weight weight, String text) {
-    String stripped = text.strip();
-    if (!stripped.isEmpty() && (weight == Weight.LAST_LINE || !HARMLESS.matcher(text).matches())) {
-      reasons.add(
-          new LoggedReason(
-              weight,
-              stripped.length() <= MAX_CHARS
-                  ? stripped
-                  : stripped.substring(0, MAX_CHARS) + "..."));
-    }
+  private static boolean isFailure(LogEntry entry) {
+    return (entry.severity().isAtLeast(LogSeverity.ERROR)
+            || (entry.severity() == LogSeverity.UNLABELLED
+                && FAILURE.matcher(entry.message()).find()))
+        && !LogEntry.isOfConnection(entry.message());
   }
 
-  /** One that a program logged and survived may be an everyday matter. */
-  private Weight weightOfException(int i) {
-    String before = i == 0 ? "" : lines.get(i - 1);
-    return FATAL.matcher(before).matches()
-        ? Weight.END
-        : ERROR.matcher(before).matches() ? Weight.ERROR : Weight.COMPLAINT;
-  }
-
-  private String next(int i) {
-    return i + 1 < lines.size() ? lines.get(i + 1) : "";
-  }
-
-  private static boolean isFrame(String line) {
-    return line.matches("\\s+at .*");
-  }
-
-  /** The last cause below an exception of Java has the reason of all others. */
-  private String rootCause(int from, String exception) {
-    String cause = exception;
-    for (int i = from + 1; i < lines.size(); i++) {
-      String line = lines.get(i);
-      if (line.startsWith(CAUSE)) {
-        cause = line.substring(CAUSE.length());
-      } else if (!FRAME.matcher(line).matches()) {
-        break;
-      }
-    }
-    return cause;
-  }
-
-  /** The exception stands below its frames. Empty if the program handled it, and then another. */
-  private String pythonException(int from) {
-    for (int i = from + 1; i < lines.size(); i++) {
-      if (!lines.get(i).startsWith(" ")) {
-        return next(i).startsWith("During handling of the above exception") ? "" : lines.get(i);
-      }
-    }
-    return "";
-  }
-
-  private static String jsonText(String line) {
-    List<String> texts = new ArrayList<>();
-    Matcher text = JSON_TEXT.matcher(line);
-    while (text.find()) {
-      texts.add(text.group(1).replace("\\\"", "\"").replaceAll("\\\\[nt]", " "));
-    }
-    return texts.isEmpty() ? line : String.join(": ", texts);
+  private void blame(LogEntry entry) {
+    cause = entry;
+    linesSinceCause = 0;
+    isShuttingDown = false;
   }
 }

@@ -2,9 +2,10 @@ package ariadne.chaos.process;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
+import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
-import ariadne.chaos.logs.NodeLog;
-import java.io.IOException;
+import ariadne.chaos.logs.LogSection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +29,8 @@ public final class RunLog {
   private Process current;
 
   private long startNanos;
-  private long logStart;
+  private LogSection section;
+  private Optional<LogCopier> copier = Optional.empty();
   private Optional<Long> listeningNanos = Optional.empty();
   private boolean killed;
 
@@ -40,6 +42,12 @@ public final class RunLog {
     this.isOwnProcess = isOwnProcess;
     this.node = node;
     this.log = log;
+    section = LogSection.whole(log);
+  }
+
+  /** Brings the copies of the node's log files up to date at each start and exit. */
+  public synchronized void follow(LogCopier files) {
+    copier = Optional.of(files);
   }
 
   /**
@@ -49,7 +57,8 @@ public final class RunLog {
    */
   public synchronized Process start(Supplier<Process> starter) {
     recordEnd();
-    logStart = log.toFile().length();
+    copier.ifPresent(LogCopier::flush);
+    section = LogSection.fromNow(log);
     startNanos = System.nanoTime();
     listeningNanos = Optional.empty();
     killed = false;
@@ -73,7 +82,13 @@ public final class RunLog {
 
   /** Where the output of the last process begins in the log. */
   public synchronized long logStart() {
-    return logStart;
+    return section.offset(log);
+  }
+
+  /** Explains why the last process, or the formatting before the first one, failed. */
+  public synchronized LogExcerpt excerpt() {
+    copier.ifPresent(LogCopier::flush);
+    return LogExcerpt.of(section, current == null || !current.isAlive(), pid -> false);
   }
 
   /** All processes so far. */
@@ -97,17 +112,18 @@ public final class RunLog {
   private NodeRun run(RunEnd end, Optional<Integer> exitCode) {
     NodeRun run = NodeRun.observed(node, startNanos, listeningNanos, end, exitCode);
     Map<Long, Boolean> own = new HashMap<>();
-    try {
-      return withLog(
-          run,
-          new NodeLog(log).since(logStart),
-          pid ->
-              end != RunEnd.STILL_RUNNING
-                  && ProcessHandle.of(pid).isPresent()
-                  && own.computeIfAbsent(pid, isOwnProcess::test));
-    } catch (IOException e) {
-      return run; // It has no log.
+    if (end == RunEnd.EXITED) {
+      copier.ifPresent(LogCopier::flush);
     }
+    LogExcerpt excerpt =
+        LogExcerpt.of(
+            section,
+            end == RunEnd.EXITED,
+            pid ->
+                end != RunEnd.STILL_RUNNING
+                    && ProcessHandle.of(pid).isPresent()
+                    && own.computeIfAbsent(pid, isOwnProcess::test));
+    return withReason(run, excerpt.reason(), excerpt.lines());
   }
 
   /**
@@ -121,6 +137,10 @@ public final class RunLog {
         run.end() == RunEnd.EXITED
             ? LogReason.of(lines, isNeighbour)
             : LogReason.ofFailure(lines, isNeighbour);
+    return withReason(run, reason, lines);
+  }
+
+  private static NodeRun withReason(NodeRun run, String reason, List<String> lines) {
     return run.withLog(
         reason,
         lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()

@@ -198,7 +198,7 @@ class LocalLabTest {
 
   @Test
   void anErrorQuotesWhereTheLogTellsOfOne() {
-    String start = "echo; echo a; echo No such file: ERROR 7; echo error 8; echo bye; exit 3";
+    String start = "echo; echo a; echo error 6; echo No such file: ERROR 7; echo bye; exit 3";
     assertThat(failure(start + " # $LAB_IP"))
         .isEqualTo(
             "n1 exited before it became available, with code 3: \"No such file: ERROR 7\", and in"

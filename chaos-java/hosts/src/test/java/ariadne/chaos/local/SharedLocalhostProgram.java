@@ -73,7 +73,7 @@ final class SharedLocalhostProgram {
               Map.of("SERVER", SERVER, "HOST", host),
               false,
               Optional.empty(),
-              new NodeIo(LocalhostPorts.parse("8001+50001,8002+50002"), true, false));
+              new NodeIo(LocalhostPorts.parse("8001+50001,8002+50002"), true, false, List.of()));
       try (Lab lab = choice.open(new LabSettings(List.of("n1", "n2"), "c", directory, program))) {
         if ((host.equals("::1") && lab.description().contains("but not ::1"))
             || lab.capabilities().get(FaultKind.LOSS) instanceof FaultCapability.Unavailable) {

@@ -75,7 +75,7 @@ final class SetupOptionsTest {
       TestSpec child = TestOptions.parse(TestOptions.parse(words).resolve().arguments()).resolve();
       assertThat(child.nodes()).isEqualTo(4);
       assertThat(child.program().io())
-          .isEqualTo(new NodeIo(LocalhostPorts.parse("1+5,2,3,4"), true, false));
+          .isEqualTo(new NodeIo(LocalhostPorts.parse("1+5,2,3,4"), true, false, List.of()));
     }
   }
 }

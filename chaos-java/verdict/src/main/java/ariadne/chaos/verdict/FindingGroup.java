@@ -29,6 +29,10 @@ public final class FindingGroup {
   private static final Pattern VARIABLE =
       Pattern.compile("\\b0x[\\da-f]+\\b|\\b[\\da-f-]{16,}\\b|\"[^\"]*\"|\\d+(?:[.,:]\\d+)*+");
 
+  /** In JSON and logfmt the message itself is quoted, and must not be taken for data. */
+  private static final Pattern MESSAGE =
+      Pattern.compile("\"?\\b(msg|message|error|err)(?:\": ?|=)\"((?:[^\"\\\\]|\\\\.)*+)\"");
+
   private FindingGroup() {}
 
   /** A proved failure of a node is grouped by what the node itself said, whatever the fault was. */
@@ -109,10 +113,12 @@ public final class FindingGroup {
     };
   }
 
-  private static String generalized(String text) {
+  static String generalized(String text) {
     String general =
         VARIABLE
-            .matcher(NODE.matcher(FindingText.plain(text)).replaceAll("a node"))
+            .matcher(
+                NODE.matcher(MESSAGE.matcher(FindingText.plain(text)).replaceAll("$1=$2"))
+                    .replaceAll("a node"))
             .replaceAll("#");
     return general.length() <= MAX_CHARS ? general : general.substring(0, MAX_CHARS) + "...";
   }
