@@ -7,6 +7,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
+import ariadne.chaos.workload.DeleteTrial;
 import ariadne.chaos.workload.Workloads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,11 +22,12 @@ final class ServingCheckTest {
 
   private final List<String> events = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
+  private final RecordingLab lab = new RecordingLab(3);
   private long nowNanos;
 
   private ServingCheck check(BiFunction<String, String, Database.Reply> nodes) {
     return new ServingCheck(
-        new RecordingLab(3),
+        lab,
         node -> new PlayedClient(node, nodes),
         events::add,
         () -> nowNanos,
@@ -118,6 +120,15 @@ final class ServingCheckTest {
         .isInstanceOf(LabException.class)
         .hasMessageContaining("to read is: ok; expected: the 1 that was written;");
     assertThat(nowNanos).isLessThan(TIMEOUT_NANOS / 4);
+  }
+
+  @Test
+  void anExitInTheTrialOfDeletesSaysHowToOmitThem() {
+    ServingCheck check = check((node, function) -> not(Database.ReplyStatus.FAILED, "refused"));
+    lab.kill("n1");
+    assertThatThrownBy(() -> check.has(DeleteTrial.OPERATION))
+        .hasMessageContaining("--delete none");
+    assertThatThrownBy(() -> workload("register", check)).hasMessageNotContaining("--delete");
   }
 
   /** Clients read on behind the last offset. */
