@@ -68,8 +68,8 @@
                                            [:ok :write [7 3]]
                                            [:ok :read [7 1] {:node "n3"}]]))
         html (page-of ops false rejected)]
-    (is (nil? (missing html "Stale read: n2 returned 1 at 5.0 s" "had replaced it with 2"
-                       "reads on n2 missed 1 write" "reads on n3 missed 1 write")))))
+    (is (nil? (missing html "Stale read: n2 returned 1 at 5.0 s" "had replaced it with 2")))
+    (is (nil? (missing html "reads on n2 missed 1 write" "reads on n3 missed 1 write")))))
 
 (deftest the-timeline-counts-log-times-from-the-end-of-the-setup
   (is (nil? (missing (page-of (apply history (conj writes [:ok :read [7 1] {:node "n3"}]))
