@@ -2,6 +2,7 @@ package ariadne.chaos.incident;
 
 import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
+import ariadne.chaos.logs.LineRelevance;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.report.TimelineEvent;
 import ariadne.chaos.report.TimelineEvent.EventRole;
@@ -23,6 +24,12 @@ final class KeyRows {
   /** A cause precedes its effect, so rows before an observation count as nearer. */
   private static final double BEFORE = 0.4;
 
+  /** Further DEBUG lines only fill the rows that are left over. */
+  private static final int MAX_VERBOSE_ROWS = 10;
+
+  private static final int NOTABLE_ROWS_PER_NODE = 2;
+
+  private final Map<String, LineRelevance> relevances = new HashMap<>();
   private final EventSeries series;
   private final List<TimelineEvent> events;
   private final Map<Long, Long> totals;
@@ -62,6 +69,33 @@ final class KeyRows {
 
   private static double distance(long nanos, long from, long to) {
     return Math.max(0, Math.max((double) (from - nanos), BEFORE * (nanos - to))) / 1e9;
+  }
+
+  private boolean is(LineRelevance relevance, TimelineEvent row) {
+    return row.role() == EventRole.LOG
+        && relevances.computeIfAbsent(row.text(), LineRelevance::of) == relevance;
+  }
+
+  /** A restore can do its damage long after the write, so distance does not exclude it. */
+  private void promoteNotable(List<TimelineEvent> nearestFirst, Map<Integer, Double> costs) {
+    Map<List<String>, Integer> counts = new HashMap<>();
+    for (TimelineEvent row : nearestFirst) {
+      if (is(LineRelevance.NOTABLE, row)
+          && counts.merge(row.nodes(), 1, Integer::sum) <= NOTABLE_ROWS_PER_NODE) {
+        costs.put(row.series(), 0.0);
+      }
+    }
+  }
+
+  private void capVerbose(List<TimelineEvent> rows, Map<Integer, Double> costs) {
+    double highest = costs.values().stream().reduce(0.0, Math::max);
+    rows.stream()
+        .filter(row -> is(LineRelevance.VERBOSE, row))
+        .map(TimelineEvent::series)
+        .sorted(Comparator.comparing(costs::get))
+        .skip(MAX_VERBOSE_ROWS)
+        .toList()
+        .forEach(it -> costs.merge(it, highest, Double::sum));
   }
 
   /** The series to show first: the required ones, and then the most relevant others. */
@@ -106,6 +140,8 @@ final class KeyRows {
           row.role() == EventRole.LOG ? ranks.merge(List.of(row.nodes()), 1, Integer::sum) : 0;
       costs.put(row.series(), costs.get(row.series()) * weight * Math.max(1, ofNode / 15.0));
     }
+    capVerbose(rows, costs);
+    promoteNotable(rows, costs);
     Stream<Integer> others =
         rows.stream().map(TimelineEvent::series).sorted(Comparator.comparing(costs::get));
     return Stream.concat(required.stream(), others)

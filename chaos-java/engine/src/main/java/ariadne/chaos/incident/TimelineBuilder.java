@@ -90,8 +90,12 @@ public final class TimelineBuilder {
 
   /** The incident of a log line that fails the test, such as a declared crash. */
   public Incident logged(String node, String line) throws IOException {
-    Optional<TimedLog> log = logs.stream().filter(it -> it.node().equals(node)).findFirst();
-    Optional<Long> nanos = log.isPresent() ? log.get().timeOf(line) : Optional.empty();
+    Optional<Long> nanos = Optional.empty();
+    for (TimedLog log : logs) {
+      if (nanos.isEmpty() && log.node().equals(node)) {
+        nanos = log.timeOf(line);
+      }
+    }
     return Incident.ofNode(
         node,
         nanos.orElse(test.workedNanos()),

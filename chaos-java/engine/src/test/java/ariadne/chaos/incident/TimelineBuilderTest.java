@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TimelineEvent;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TimelineBuilderTest {
@@ -94,6 +96,36 @@ final class TimelineBuilderTest {
         .filteredOn(it -> key.contains(it.series()) && it.nanos() < 8.6e9)
         .extracting(TimelineEvent::text)
         .containsExactly("forgets");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEBUG, INFO steps down, true",
+    "INFO, INFO Installed remote snapshot, true",
+    "INFO, INFO steps down, false"
+  })
+  void noiseDoesNotDisplaceAMoreRelevantLine(String noise, String line, boolean isShown)
+      throws IOException {
+    logs.log(7.5, "n1", line);
+    IntStream.range(1, 99).forEach(i -> logs.log(9.9, "n1", noise + " " + "x".repeat(i)));
+    IncidentTimeline timeline = logs.build();
+
+    assertThat(
+            timeline
+                .incidents()
+                .getFirst()
+                .keySeries()
+                .contains(rows(timeline).getFirst().series()))
+        .isEqualTo(isShown);
+  }
+
+  @Test
+  void aDeclaredCrashInALogFileHasTheTimeOfItsLine() throws IOException {
+    Path folder = logs.log(1, "n1", "starts").file("n1").resolveSibling(LogCopier.FOLDER);
+    String line = TestFixture.START.plusSeconds(4) + " FATAL";
+    Files.writeString(Files.createDirectory(folder).resolve("1-db.log"), line);
+
+    assertThat(logs.builder().logged("n1", line).revealedNanos()).isEqualTo(4 * SECOND);
   }
 
   /** The forms of etcd, Redis, NATS, Kafka, RabbitMQ, PostgreSQL, ZooKeeper and MariaDB. */
