@@ -5,6 +5,7 @@ import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.analysis.StaleReads;
 import ariadne.chaos.incident.HistoryIncidents;
+import ariadne.chaos.incident.StaleOutcome;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType;
@@ -85,6 +86,11 @@ record TestHints(JudgedTest result, TestSummary summary) {
         && finding.type() == FindingType.INVALID_HISTORY
         && FindingTags.of(finding).contains("stale-read")
         && !hasDivergedCopy()
+        && summary
+            .lead(finding)
+            .flatMap(FailureLead::staleOutcome)
+            .map(it -> it == StaleOutcome.CAUGHT_UP)
+            .orElse(result.recorded().finalReads().startNanos() < Long.MAX_VALUE)
         && result.passesWithLag();
   }
 
