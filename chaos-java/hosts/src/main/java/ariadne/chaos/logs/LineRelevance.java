@@ -13,7 +13,8 @@ public enum LineRelevance {
   /** Words within a path do not count. */
   private static final Pattern REPLACES_STATE =
       Pattern.compile(
-          "(?i)(?<!failed to )(?<![\\w/.-])(?:(?:restor|install|load|appl[iy])\\w* (?:\\S+ ){0,3}snapshot"
+          "(?i)(?<!failed to )(?<![\\w/.-])"
+              + "(?:(?:restor|install|load|appl[iy])\\w* (?:\\S+ ){0,3}snapshot"
               + "|snapshot (?:\\S+ )?(?:restor|install|load|appli)|truncat(?:es|ed|ing)\\b)");
 
   public static LineRelevance of(String line) {

@@ -26,7 +26,8 @@ record LogEntry(LogSeverity severity, String message) {
 
   private static final Pattern LEVEL_FIELD =
       Pattern.compile(
-          "(?:\"@?(?:level|levelname|severity|s)\":\\s*|\\b(?:level|lvl)=)\"?([A-Za-z]+|[1-6]0)\\b");
+          "(?:\"@?(?:level|levelname|severity|s)\":\\s*|\\b(?:level|lvl)=)"
+              + "\"?([A-Za-z]+|[1-6]0)\\b");
 
   /** Repeated groups must be possessive, or the matcher recurses for each repetition. */
   private static final Pattern TEXT_FIELD =
@@ -56,7 +57,7 @@ record LogEntry(LogSeverity severity, String message) {
 
   private static final Pattern CONNECTION =
       Pattern.compile(
-          "(?i)connection ?(?:refused|reset|aborted)|broken ?pipe|ECONN|EPIPE"
+          "(?i)connection ?(?:refused|reset|aborted)|broken ?pipe|(?-i:ECONN|EPIPE)"
               + "|connectexception|sockettimeout|no route to host|RemoteDisconnected");
 
   static LogEntry of(String line) {

@@ -33,7 +33,8 @@ public final class LogFileWarnings {
       for (Path file : copier.found(index)) {
         if (!files.add(file)) {
           problems.add(
-              "several nodes match the same file, so its lines are attributed to each of them; put $LAB_NODE into the name");
+              "several nodes match the same file, so its lines are attributed to each of them;"
+                  + " put $LAB_NODE into the name");
         }
         if (copier.isBeyondLimit(file)) {
           problems.add(

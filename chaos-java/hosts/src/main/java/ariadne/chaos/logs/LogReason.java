@@ -20,6 +20,9 @@ public final class LogReason {
   /** A program that logs so many routine lines after an error has survived it. */
   private static final int SURVIVAL_LINES = 5;
 
+  /** The same for a fatal error, after which a program may log a long shutdown. */
+  private static final int FATAL_SURVIVAL_LINES = 50;
+
   /** The number of the process, as Redis, PostgreSQL and syslog put it before the text. */
   private static final Pattern SPEAKER =
       Pattern.compile("(\\d{1,7}):[XCSM] .*|.{0,60}?\\[(\\d{1,7})\\][: ].*");
@@ -91,6 +94,9 @@ public final class LogReason {
     // Under slog, Go's log.Fatal has the level INFO.
     if (!isShuttingDown
         && !cause.severity().isAtLeast(linesSinceCause > 1 ? LogSeverity.FATAL : LogSeverity.SEVERE)
+        && lastLine.severity() != LogSeverity.DEBUG
+        && !(cause.severity().isAtLeast(LogSeverity.ERROR)
+            && LogEntry.isOfConnection(lastLine.message()))
         && FAILURE.matcher(lastLine.message()).find()
         && !HARMLESS.matcher(lastLine.message()).find()) {
       blame(new LogEntry(LogSeverity.ERROR, lastLine.message()));
@@ -211,10 +217,17 @@ public final class LogReason {
     }
   }
 
+  /** The words before an announcement may be its cause, as in "lost quorum: exiting". */
   private boolean announces(Pattern announcement, LogEntry entry) {
+    Matcher words = announcement.matcher(entry.message());
+    boolean hasCause =
+        cause.severity().isAtLeast(LogSeverity.ERROR) || FAILURE.matcher(cause.message()).find();
     return cause.severity().isAtLeast(LogSeverity.UNLABELLED)
         && cause.severity().isAtLeast(entry.severity())
-        && announcement.matcher(entry.message()).find();
+        && words.find()
+        && (words.start() == 0
+            || words.group().equals("--help")
+            || (hasCause && !FAILURE.matcher(entry.message()).region(0, words.start()).find()));
   }
 
   private boolean supersedes(LogEntry entry) {
@@ -224,7 +237,9 @@ public final class LogReason {
     } else if (severity == LogSeverity.FATAL) {
       return true;
     } else if (cause.severity() == LogSeverity.FATAL) {
-      return !isShuttingDown && linesSinceCause > 0 && isFailure(entry);
+      return !isShuttingDown
+          && linesSinceCause > 0
+          && (isFailure(entry) || linesSinceCause >= FATAL_SURVIVAL_LINES);
     } else if (isShuttingDown) {
       return isFailure(entry);
     }

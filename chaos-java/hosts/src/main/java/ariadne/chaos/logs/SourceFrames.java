@@ -11,7 +11,8 @@ final class SourceFrames {
   /** C++ programs may name the function between the file and the line. */
   private static final Pattern PLACE =
       Pattern.compile(
-          "(?<![^\\s(#])([^\\s(#]*?[A-Za-z\\]>])(?::~?\\w++\\(\\))?:(\\d+)(?::\\d+)?:?(?:[)\\]\\s]|$)");
+          "(?<![^\\s(#])([^\\s(#]*?[A-Za-z\\]>])(?::~?\\w++\\(\\))?:"
+              + "(\\d+)(?::\\d+)?:?(?:[)\\]\\s]|$)");
 
   private static final String GO_PACKAGES =
       "archive|bufio|bytes|compress|container|context|crypto|database|encoding|errors|flag|fmt"

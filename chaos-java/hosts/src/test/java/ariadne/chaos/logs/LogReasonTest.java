@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class LogReasonTest {
@@ -193,5 +194,26 @@ final class LogReasonTest {
   void aLongLineTakesNoLongTime() {
     String line = "ERROR ".repeat(20_000) + "[".repeat(200_000) + " at ".repeat(20_000);
     assertThat(LogReason.of(List.of(line, line), pid -> false)).hasSizeLessThan(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "listening on :7000, lost quorum: exiting, lost quorum: exiting",
+    "the state diverged, exiting, the state diverged",
+    "ERROR peer timeout, ERROR cannot write - shutting down, cannot write - shutting down",
+    "ERROR bad checksum, INFO server: shutting down, bad checksum",
+    "ERROR bad checksum, WARN dial n2: connection refused, bad checksum",
+    "ERROR bad checksum, DEBUG lookup failed, bad checksum",
+    "ERROR peer timeout, ERROR reconnect loop died, reconnect loop died"
+  })
+  void theLastLineIsTheReasonOnlyIfItHasOne(String first, String last, String reason) {
+    assertThat(LogReason.of(List.of(first, last), pid -> false)).isEqualTo(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, no such role", "100, Killed"})
+  void aProgramCanSurviveAFatalError(int lines, String reason) {
+    String log = "FATAL: no such role\n" + "LOG: checkpoint\n".repeat(lines) + "Killed";
+    assertThat(LogReason.of(log.lines().toList(), pid -> false)).isEqualTo(reason);
   }
 }
