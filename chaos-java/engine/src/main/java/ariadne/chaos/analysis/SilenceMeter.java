@@ -45,6 +45,8 @@ final class SilenceMeter {
   /** When each node last completed a request late, or without an answer. */
   private final Map<String, Long> lastFailureNanos = new HashMap<>();
 
+  private final Map<String, Long> lastAnswerNanos = new HashMap<>();
+
   /** The current outage of one kind of operation. */
   private final class KindOfOperation {
     final String name;
@@ -110,7 +112,9 @@ final class SilenceMeter {
     }
 
     private boolean isServerResponsive(long timeNanos) {
+      // After a long time, only an answer to some other request shows that it is still alive.
       return server != null
+          && timeNanos - lastAnswerNanos.getOrDefault(server, 0L) < LONG_NANOS
           && lastFailureNanos.getOrDefault(server, -1L) <= answeredNanos
           && open.values().stream()
               .noneMatch(it -> server.equals(it.node()) && isLate(it.timeNanos(), timeNanos));
@@ -172,6 +176,8 @@ final class SilenceMeter {
         boolean isAnswer = ExerciseMeter.isAnswer(op);
         if (!isAnswer || isLate(request.timeNanos(), op.timeNanos())) {
           lastFailureNanos.put(request.node(), op.timeNanos());
+        } else {
+          lastAnswerNanos.put(request.node(), op.timeNanos());
         }
         anyKind.complete(request.node(), op.timeNanos(), isAnswer);
         kinds.get(ExerciseMeter.kind(request)).complete(request.node(), op.timeNanos(), isAnswer);

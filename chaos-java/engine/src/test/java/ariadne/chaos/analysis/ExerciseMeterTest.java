@@ -234,6 +234,13 @@ final class ExerciseMeterTest {
     assertThat(measured("").possibleServedShare()).hasValue(0.9);
   }
 
+  @Test
+  void aLeaderThatIsNeverHeardOfAgainExcusesNothing() {
+    callsOn("n1", "cas", 0, 5_000, op -> op.ok(op.timeNanos() + MILLI));
+    callsOn("n2", "cas", 10, 20_000, op -> op.fail("no leader", op.timeNanos() + MILLI));
+    assertThat(measured("").possibleServedShare()).hasValue(0.25);
+  }
+
   private void leaderGetsNoCasForTwoSeconds() {
     callsOn("n1", "cas", 0, 5_000, op -> op.ok(op.timeNanos() + MILLI));
     callsOn("n1", "cas", 7_000, 20_000, op -> op.ok(op.timeNanos() + MILLI));
