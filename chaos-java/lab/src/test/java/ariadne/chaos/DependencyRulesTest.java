@@ -65,7 +65,7 @@ final class DependencyRulesTest {
           entry("logs", List.of(IO)),
           entry("incident", uses("evidence logs page report verdict", CHECKER, FAULTS)),
           entry("terminal", uses("evidence report")),
-          entry("shrink", uses("evidence report results verdict", FAULTS)),
+          entry("shrink", uses("evidence plan report results verdict", FAULTS)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
           entry("network", uses("lab process", FAULTS, LOG, IO)),
@@ -80,7 +80,7 @@ final class DependencyRulesTest {
               "http",
               uses("clients json workload", "picocli..", "javax.net..", "org.apache.hc.core5..")),
           entry("jdbc", uses("clients workload", CHECKER, "picocli..")),
-          entry("plan", uses("clients lab verdict workload", CHECKER, FAULTS)),
+          entry("plan", uses("clients evidence lab verdict workload", CHECKER, FAULTS)),
           entry(
               "targets",
               uses(
@@ -140,7 +140,7 @@ final class DependencyRulesTest {
           entry(
               "hunt",
               uses(
-                  "evidence lab process report results shrink terminal verdict workload",
+                  "evidence lab plan process report results shrink terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   "com.sun.management")),

@@ -5,8 +5,30 @@ package ariadne.chaos.analysis;
  *
  * @param startNanos reads that began earlier are not final
  * @param reappeared acknowledged writes that were missing at first, and appeared later
+ * @param extent how much of the phase took place
  */
-public record FinalReadPhase(long startNanos, long reappeared) {
+public record FinalReadPhase(long startNanos, long reappeared, ReadExtent extent) {
   /** The test ended without final reads. */
   public static final FinalReadPhase NONE = new FinalReadPhase(Long.MAX_VALUE, 0);
+
+  public static final FinalReadPhase SKIPPED =
+      new FinalReadPhase(Long.MAX_VALUE, 0, ReadExtent.SKIPPED);
+
+  /** A test leaves out reads only if it has already proved a failure. */
+  public enum ReadExtent {
+    WHOLE,
+    /** Missing writes were not read again, so they do not count as lost. */
+    ONCE,
+    /** The test stopped at its first failure. */
+    SKIPPED
+  }
+
+  public FinalReadPhase(long startNanos, long reappeared) {
+    this(startNanos, reappeared, ReadExtent.WHOLE);
+  }
+
+  /** A write is lost if no read since this time shows it. */
+  long lossNanos() {
+    return extent == ReadExtent.WHOLE ? startNanos : Long.MAX_VALUE;
+  }
 }

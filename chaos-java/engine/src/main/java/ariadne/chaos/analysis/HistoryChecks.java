@@ -84,7 +84,7 @@ record HistoryChecks(
   }
 
   /** Reads, too: they may have seen a write that was lost afterwards. */
-  private static List<Op> asIndeterminate(List<Op> ops, List<LossWindow> windows) {
+  static List<Op> asIndeterminate(List<Op> ops, List<LossWindow> windows) {
     Map<Object, Op> invocations = new HashMap<>();
     List<Op> relaxed = new ArrayList<>(ops.size());
     for (Op op : ops) {
@@ -121,7 +121,7 @@ record HistoryChecks(
     return new HistoryEvidence(
         check(all),
         withoutLosable.map(HistoryChecks::check),
-        LostWrites.of(ops, finalReads.startNanos()).evidence(),
+        LostWrites.of(ops, finalReads.lossNanos()).evidence(),
         finalReads.reappeared(),
         invariants,
         Optional.of(others.stream().map(HistoryChecks::invalid).toList())

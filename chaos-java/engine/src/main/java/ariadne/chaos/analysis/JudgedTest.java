@@ -117,17 +117,25 @@ public record JudgedTest(
             new FindingText(evidence, plan.contract()),
             recorded),
         directory,
-        obstacle(recorded, checks.whole().report()));
+        obstacle(recorded, checks.whole().report(), findings));
   }
 
   /** A wrong answer that may be missing from the history prevents a pass. */
-  private static Optional<String> obstacle(RecordedTest recorded, CheckerReport report) {
+  private static Optional<String> obstacle(
+      RecordedTest recorded, CheckerReport report, List<TestFinding> findings) {
+    if (recorded.stoppedEarly() && findings.stream().noneMatch(TestFinding::failsTest)) {
+      return Optional.of(
+          "the test stopped early, at a failure that the final check did not confirm");
+    }
     return ClientFailures.of(recorded.ops(), recorded.faults())
         .obstacle()
         .or(() -> recorded.replicas().obstacle().filter(it -> report.counterexample().isEmpty()));
   }
 
   private static Availability availability(RecordedTest recorded) {
+    if (recorded.stoppedEarly()) {
+      return Availability.UNMEASURED;
+    }
     Exercise exercise = recorded.test().exercise();
     return new Availability(
         exercise.tooLittle(),

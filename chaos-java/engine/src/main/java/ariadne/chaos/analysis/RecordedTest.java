@@ -71,4 +71,9 @@ public record RecordedTest(
         .map(it -> it.from(evidenceOf(it).map(InjectedFault::activeNanos).orElse(it.startNanos())))
         .toList();
   }
+
+  /** Whether the test ended at its first failure, without recovery and final reads. */
+  public boolean stoppedEarly() {
+    return finalReads.equals(FinalReadPhase.SKIPPED);
+  }
 }

@@ -10,6 +10,7 @@ import ariadne.checker.history.OpType;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.Calls;
 import ariadne.checker.model.SequentialModel;
+import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +60,23 @@ public final class StaleReads {
                     CheckOptions.standard())
                 .verdict()
             instanceof Verdict.Valid;
+  }
+
+  /** Whether a read has returned a value that no write can explain, however stale it may be. */
+  public static boolean haveValueFromNowhere(List<Op> ops, SequentialModel model) {
+    return model.hasRegistersOrSets()
+        && Checker.check(
+                History.of(excused(ops, model, Long.MAX_VALUE)),
+                model,
+                CheckBudget.ofSeconds(SEARCH_SECONDS),
+                CheckOptions.standard())
+            .failures()
+            .stream()
+            .anyMatch(
+                it ->
+                    it.verdict() instanceof Verdict.Invalid invalid
+                        && invalid.counterexample().kind() == AnomalyKind.VALUE_FROM_NOWHERE
+                        && invalid.counterexample().doubt().isEmpty());
   }
 
   /** The same history, in which those reads have failed. */

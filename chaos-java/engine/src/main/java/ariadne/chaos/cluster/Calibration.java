@@ -11,11 +11,19 @@ import ariadne.checker.history.OpType;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Finds out what each node does before any fault. Its recovery is later measured against that. */
 final class Calibration {
   /** A node that is idle and has not done a read for so long is taken to be a standby. */
   private static final long STANDBY_NANOS = 10_000_000_000L;
+
+  /**
+   * A node that says that it does not lead is not starting. It may yet learn who does, and forward.
+   */
+  private static final long FOLLOWER_NANOS = 1_000_000_000L;
+
+  private static final Pattern FOLLOWER = Pattern.compile("(?i)not[ _-]?(the |a )?leader");
 
   /** A write may fail once by chance. Many followers never accept one, so nobody waits for it. */
   private static final int MIN_TRIES = 2;
@@ -46,7 +54,7 @@ final class Calibration {
       long now = clock.getAsLong();
       boolean areStandbys =
           hasStandbys
-              && now - sinceNanos >= STANDBY_NANOS
+              && now - sinceNanos >= standbyNanos(nodes)
               && pending.stream().noneMatch(node -> node.activity().isBusy());
       if (pending.isEmpty()
           ? tries >= MIN_TRIES
@@ -61,6 +69,19 @@ final class Calibration {
       }
       clock.waitUntil(now + (pending.isEmpty() ? 0 : Math.min(tries, 5) * PAUSE_NANOS));
     }
+  }
+
+  /** The wait is short if exactly one node is available, and all others reject as followers. */
+  static long standbyNanos(List<NodeObservation> nodes) {
+    long followers =
+        nodes.stream()
+            .flatMap(node -> node.answers().reversed().stream().limit(1))
+            .filter(
+                it -> it.outcome() == ProbeOutcome.REJECTED && FOLLOWER.matcher(it.text()).find())
+            .count();
+    return followers == nodes.size() - 1 && nodes.stream().anyMatch(Calibration::doesLastProbe)
+        ? FOLLOWER_NANOS
+        : STANDBY_NANOS;
   }
 
   private static boolean doesLastProbe(NodeObservation node) {

@@ -63,7 +63,8 @@ public record TestSpec(
     IsolationLevel level,
     int startSeconds,
     int rounds,
-    FaultPace pace) {
+    FaultPace pace,
+    StopGoal stopGoal) {
   /** The default of {@code store}. */
   public static final Path DEFAULT_STORE = Path.of("store");
 
@@ -74,6 +75,7 @@ public record TestSpec(
   public static final int MAX_START_SECONDS = 3600;
 
   public static final int DEFAULT_NODES = 5;
+  public static final int DEFAULT_SECONDS = 60;
   public static final int DEFAULT_RATE = 300;
   public static final int DEFAULT_CONCURRENCY = 20;
 
@@ -190,8 +192,9 @@ public record TestSpec(
 
   /** The command that repeats one round, for people. */
   public String command() {
+    StopGoal goal = stopGoal.isSpecific() ? StopGoal.NONE : stopGoal;
     return Launcher.named("./ariadne test")
-        + ShellQuotes.words(with(it -> it.rounds = 1).arguments());
+        + ShellQuotes.words(with(it -> it.rounds = 1).with(it -> it.stopGoal = goal).arguments());
   }
 
   /** The arguments of {@code ./ariadne test} that resolve to this test. */
@@ -205,6 +208,7 @@ public record TestSpec(
     addIf(sparesMajority, words, "--spare-majority", true);
     words.addAll(option("--seed", seed));
     addIf(rounds != 1, words, "--rounds", rounds);
+    words.addAll(stopGoal.arguments());
     addIf(!store.equals(DEFAULT_STORE), words, "--store", store);
     return words;
   }
@@ -284,6 +288,7 @@ public record TestSpec(
     public int startSeconds = startSeconds();
     public int rounds = rounds();
     public FaultPace pace = pace();
+    public StopGoal stopGoal = stopGoal();
     private IsolationLevel level = level();
     private List<String> targetOptions = targetOptions();
   }
@@ -309,7 +314,8 @@ public record TestSpec(
         it.level,
         it.startSeconds,
         it.rounds,
-        it.pace);
+        it.pace,
+        it.stopGoal);
   }
 
   /**

@@ -100,6 +100,7 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
                             op.type() == OpType.OK
                                 && op.timeNanos() >= since
                                 && key.equals(op.key()))
+                    .filter(op -> op.f().equals("read"))
                     .map(Op::value)
                     .filter(value -> !(value instanceof Collection))
                     .distinct()
@@ -183,7 +184,7 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
     return notes;
   }
 
-  /** What the network took and the page draws, as far as a few lines can tell it. */
+  /** The first of the lost messages that the page draws. */
   private List<String> lostMessages() {
     return result.messages().messages().stream()
         .filter(message -> !message.lost().isEmpty())

@@ -65,12 +65,22 @@ public record FailureLead(
             finding ->
                 switch (finding.basis()) {
                   case HistoryBasis history ->
-                      test.counterexample().flatMap(found -> ofHistory(test, finding, found));
+                      test.counterexample()
+                          .flatMap(found -> ofHistory(test, finding, found))
+                          .map(it -> test.recorded().stoppedEarly() ? it.ofStoppedTest() : it);
                   case ExitBasis exit when exit.run().end() == NodeRun.RunEnd.EXITED ->
                       Optional.of(ofExit(test, finding, exit.run()));
                   case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
                   default -> Optional.empty();
                 });
+  }
+
+  /** A node may have been about to catch up when the test stopped. */
+  private FailureLead ofStoppedTest() {
+    boolean isKnown = staleOutcome().map(StaleOutcome.CAUGHT_UP::equals).orElse(true);
+    return isKnown
+        ? this
+        : new FailureLead(anomaly, nodes, observation, mentions, Optional.empty());
   }
 
   /** The lines that follow the headline. */

@@ -51,7 +51,9 @@ record FaultSummary(JudgedTest result) {
       counts.add(
           "none of "
               + String.join(", ", absent)
-              + (hasHung() ? "" : ": a longer --time-limit injects more"));
+              + (hasHung() || result.recorded().stoppedEarly()
+                  ? ""
+                  : ": a longer --time-limit injects more"));
     }
     return String.join(", ", counts);
   }

@@ -81,6 +81,11 @@ public record RunResult(
     return verdict.brief().next();
   }
 
+  public RunResult withNext(String next) {
+    return new RunResult(
+        command, directory, verdict.withNext(next), summary, reason, findings, coverage);
+  }
+
   public RunResult withNotes(List<RunNote> notes) {
     return new RunResult(
         command, directory, verdict.withNotes(notes), summary, reason, findings, coverage);

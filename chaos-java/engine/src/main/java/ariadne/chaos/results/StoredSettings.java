@@ -27,7 +27,8 @@ public record StoredSettings(
     long seed,
     String options,
     boolean asksForServed,
-    boolean hasImpliedLevel) {
+    boolean hasImpliedLevel,
+    boolean sparesMajority) {
   static final String FILE = "test.edn";
 
   /**
@@ -51,6 +52,7 @@ public record StoredSettings(
         test.number("seed"),
         test.text("options"),
         test.has("served"),
-        !test.has("level"));
+        !test.has("level"),
+        test.text("command").contains(" --spare-majority --seed "));
   }
 }

@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.ClientFailures;
+import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.evidence.NodeObservation;
@@ -57,7 +58,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     }
     return switch (note.kind()) {
       case STATISTIC -> note.with(NotePriority.VERBOSE);
-      case ASSUMPTION, NOT_TESTED -> note.with(NotePriority.LOW);
+      case ASSUMPTION -> note.with(NotePriority.LOW);
       default -> note;
     };
   }
@@ -115,16 +116,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
 
   private List<RunNote> qualifiers(List<String> gaps) {
     List<RunNote> notes = new ArrayList<>();
-    if (result.test().workedNanos() < result.plan().timeLimitSeconds() * 1_000_000_000L) {
-      notes.add(
-          NoteKind.WARNING.note(
-              "ended early",
-              String.format(
-                  Locale.ROOT,
-                  "after %.1f of %d s",
-                  result.test().workedNanos() / 1e9,
-                  result.plan().timeLimitSeconds())));
-    }
+    shortening().ifPresent(notes::add);
     warnings().forEach(it -> notes.add(NoteKind.WARNING.note(it)));
     notes.addAll(unsynced());
     assumptions().forEach(it -> notes.add(NoteKind.ASSUMPTION.note(it)));
@@ -135,7 +127,8 @@ record TestNotes(JudgedTest result, TestSummary summary) {
             case NOT_JUDGED -> NoteKind.NOT_TESTED;
             case PROVED -> NoteKind.PROOF;
           };
-      notes.add(kind.note("checker", remark.sentence()));
+      RunNote note = kind.note("checker", remark.sentence());
+      notes.add(passed() ? note : note.with(NotePriority.LOW));
     }
     notes.addAll(new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).notes());
     if (passed()) {
@@ -143,6 +136,22 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     }
     new TestHints(result, summary).all().forEach(it -> notes.add(NoteKind.HINT.note(it)));
     return notes;
+  }
+
+  private Optional<RunNote> shortening() {
+    long nanos = result.test().workedNanos();
+    int limit = result.plan().timeLimitSeconds();
+    String after = String.format(Locale.ROOT, "after %.1f of %d s", nanos / 1e9, limit);
+    if (result.recorded().stoppedEarly()) {
+      return Optional.of(
+          NoteKind.NOT_TESTED.note(
+              "ended early", after + ", without recovery checks and final reads"));
+    } else if (nanos < limit * 1_000_000_000L) {
+      return Optional.of(NoteKind.WARNING.note("ended early", after));
+    }
+    return Optional.of(
+            NoteKind.NOT_TESTED.note("whether the writes that the final reads lack stay lost"))
+        .filter(it -> result.recorded().finalReads().extent() == FinalReadPhase.ReadExtent.ONCE);
   }
 
   private List<String> warnings() {
@@ -231,7 +240,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
         .findFirst();
   }
 
-  /** What the lab took for granted because nodes did it before any fault, a sentence each. */
+  /** The assumptions that follow from the options and the probes, a sentence each. */
   private List<String> assumptions() {
     Map<String, List<String>> nodesByOperation = new LinkedHashMap<>();
     Map<String, String> examples = new HashMap<>();

@@ -6,6 +6,7 @@ import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
+import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.IncidentTimeline;
@@ -28,8 +29,6 @@ import ariadne.checker.ResultText;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
-import ariadne.command.Launcher;
-import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -326,15 +325,13 @@ public final class TestSummary {
     return new FaultSummary(result).counts();
   }
 
-  /** A stronger run after a pass. After a failure, a shrink if possible, else the same test. */
+  /** A stronger run after a pass. After a failure, the check of a fix. */
   private String nextCommand() {
     if (result.decisive().isEmpty()) {
       return result.validity() == Validity.VALID ? gaps().nextCommand() : "";
     }
-    return faultCounts().isEmpty()
-            || !plan.mutant().isEmpty()
-            || (plan.hosts().isRemote() && plan.isOwnDatabase())
-        ? plan.command()
-        : Launcher.named("./ariadne shrink ") + ShellQuotes.quote(result.directory().toString());
+    return new FixCheck(plan)
+        .afterWorkload(
+            Math.clamp(result.decisive().orElseThrow().nanos(), 0, result.test().workedNanos()));
   }
 }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * Compares each node's own copy with the answers of the cluster, after the last update.
+ * Compares a node's own copy with the answers of the cluster, after the last update.
  *
  * <p>Lag alone proves nothing. So a difference counts only on a node that shows a marker which was
  * written after all other updates, and only if it then lasts for the whole timeout.
@@ -28,8 +28,12 @@ final class CopyComparison {
   private static final String MARKER = "1";
   private static final long RETRY_NANOS = 200_000_000;
 
-  /** The result for one node, with the reads that are not known to agree. */
-  record CopyDifference(String node, CopyState state, List<Op> reads) {}
+  /**
+   * The result for one node, with the reads that are not known to agree.
+   *
+   * @param askedNode through which the cluster answered last
+   */
+  record CopyDifference(String node, CopyState state, List<Op> reads, String askedNode) {}
 
   private final Workload workload;
   private final List<Database> clients;
@@ -62,18 +66,10 @@ final class CopyComparison {
     this.isCancelled = isCancelled;
   }
 
-  List<CopyDifference> run() throws InterruptedException {
+  /** Compares the copy behind the client with this index. */
+  CopyDifference run(int index) throws InterruptedException {
     var unused = retry(this::writeMarker); // Without the marker, no node can diverge.
-    List<CopyDifference> results = new ArrayList<>();
-    for (Database client : clients) {
-      results.add(compare(client.localView().orElseThrow()));
-    }
-    return results;
-  }
-
-  /** The node through which the cluster answered last. */
-  String askedNode() {
-    return clients.get(asked).node();
+    return compare(clients.get(index).localView().orElseThrow());
   }
 
   private boolean writeMarker() throws InterruptedException {
@@ -100,7 +96,7 @@ final class CopyComparison {
     if (state == CopyState.EQUAL && reordered.contains(local.node())) {
       state = CopyState.REORDERED;
     }
-    return new CopyDifference(local.node(), state, open);
+    return new CopyDifference(local.node(), state, open, clients.get(asked).node());
   }
 
   private static boolean showsMarker(Database local) throws InterruptedException {

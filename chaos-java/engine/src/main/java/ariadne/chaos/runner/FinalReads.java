@@ -4,6 +4,7 @@ import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.StaleReads;
+import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.plan.TestSpec;
@@ -15,10 +16,16 @@ import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -27,6 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Reads the same keys through each node after the last fault, so that lasting damage shows. */
 record FinalReads(
@@ -50,6 +58,11 @@ record FinalReads(
   private static final int REFERENCE_PASS = EARLY_PASS + 3;
   private static final int UNREAD_PASS = EARLY_PASS + 4;
   private static final int SECOND_LOCAL_PASS = EARLY_PASS + 5;
+
+  private static final int PASSES = SECOND_LOCAL_PASS + 1;
+
+  /** The most final reads that a node gets at a time. */
+  private static final int MAX_LANES = 8;
 
   /** A replica may lag for this long, or for {@code may-lag} if that is longer. */
   private static final long LOCAL_LAG_SECONDS = 10;
@@ -79,7 +92,18 @@ record FinalReads(
     clock.waitUntil(recoveredNanos + TimeUnit.SECONDS.toNanos(plan.contract().mayLagSeconds()));
     long startNanos = clock.getAsLong();
     readAll(nodes, 0);
+    if (isPatient && needsNoRereads(startNanos)) {
+      return new FinalReadPhase(startNanos, 0, FinalReadPhase.ReadExtent.ONCE);
+    }
     return new FinalReadPhase(startNanos, isPatient ? readLossesAgain(nodes, startNanos) : 0);
+  }
+
+  /** Whether writes are missing, but the verdict does not depend on their return. */
+  private boolean needsNoRereads(long startNanos) {
+    return !plan.stopGoal().wantsLostWrites()
+        && plan.contract().mayLose().seconds() <= 0
+        && !LostWrites.keysToReread(recorder.ops(), startNanos).isEmpty()
+        && StaleReads.haveValueFromNowhere(recorder.ops(), workload.model());
   }
 
   /** A hunt waits for {@code may-lag} only if a node lags. The early reads are then excused. */
@@ -97,7 +121,7 @@ record FinalReads(
 
   private void readAll(List<String> nodes, int pass) throws InterruptedException {
     if (areRepeatable()) {
-      readInParallel(nodes, pass, read -> true);
+      inParallel(nodes, node -> readInLanes(node, pass));
       return;
     }
     for (String node : nodes) {
@@ -108,16 +132,40 @@ record FinalReads(
   /** Repeats a selection of the final reads, after {@code may-lag}. Call it at most once. */
   void repeat(List<String> nodes, Predicate<Op> isSelected) throws InterruptedException {
     clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.contract().mayLagSeconds()));
-    readInParallel(nodes, UNREAD_PASS, isSelected);
+    inParallel(nodes, node -> reader(node, UNREAD_PASS).finalReads(isSelected));
   }
 
-  private void readInParallel(List<String> nodes, int pass, Predicate<Op> isSelected)
+  /**
+   * Uses no more clients than the node had in the workload. After a failure, a single client does
+   * the rest, in case the load was the cause.
+   */
+  private void readInLanes(String node, int pass) throws InterruptedException {
+    int lanes = Math.min(MAX_LANES, plan.concurrency() / plan.nodes());
+    Set<Object> answered = Collections.synchronizedSet(new HashSet<>());
+    if (lanes > 1
+        && workload.model().hasRegistersOrSets()
+        && serving.cluster() instanceof AnyCluster
+        && !plan.program().hasCostlyClients()) {
+      Queue<Op> reads = new ConcurrentLinkedQueue<>(workload.finalReads(0, 0));
+      inParallel(
+          IntStream.rangeClosed(1, lanes).boxed().toList(),
+          lane ->
+              reader(node, pass + lane * PASSES).drain(reads, read -> answered.add(read.key())));
+    }
+    reader(node, pass).finalReads(read -> !answered.contains(read.key()));
+  }
+
+  private interface ReadTask<T> {
+    void run(T subject) throws InterruptedException;
+  }
+
+  private static <T> void inParallel(List<T> subjects, ReadTask<T> task)
       throws InterruptedException {
     List<Callable<Void>> readers = new ArrayList<>();
-    for (String node : nodes) {
+    for (T subject : subjects) {
       readers.add(
           () -> {
-            reader(node, pass).finalReads(isSelected);
+            task.run(subject);
             return null;
           });
     }
@@ -143,9 +191,9 @@ record FinalReads(
     for (int i = 0; i < REREAD_SECONDS.size() && !keys.isEmpty(); i++) {
       output.status("acknowledged writes are missing; reading them again");
       clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(REREAD_SECONDS.get(i)));
-      for (String node : nodes) {
-        reader(node, i + 1).readAgain(keys);
-      }
+      int pass = i + 1;
+      List<Object> missing = keys;
+      inParallel(nodes, node -> reader(node, pass).readAgain(missing));
       keys = LostWrites.keysToReread(recorder.ops(), startNanos);
     }
     Set<Long> lost = new HashSet<>(LostWrites.of(recorder.ops(), startNanos).lostNanos());
@@ -159,24 +207,32 @@ record FinalReads(
   List<ReplicaChecks.ComparedCopy> compareCopies(List<String> nodes, BooleanSupplier isCancelled)
       throws InterruptedException {
     output.status("comparing each node's own copy");
-    List<Database> clients = nodes.stream().map(this::client).toList();
-    long seconds = Math.max(LOCAL_LAG_SECONDS, plan.contract().mayLagSeconds());
-    CopyComparison comparison =
-        new CopyComparison(
-            workload, clients, clock, TimeUnit.SECONDS.toNanos(seconds), isCancelled);
-    List<CopyComparison.CopyDifference> results;
-    try {
-      results = comparison.run();
-    } finally {
-      clients.forEach(Database::close);
-    }
-    Worker reference = reader(comparison.askedNode(), REFERENCE_PASS);
+    long timeoutNanos =
+        TimeUnit.SECONDS.toNanos(Math.max(LOCAL_LAG_SECONDS, plan.contract().mayLagSeconds()));
+    Map<String, CopyComparison.CopyDifference> copies = new ConcurrentHashMap<>();
+    inParallel(
+        nodes,
+        node -> {
+          List<Database> clients = nodes.stream().map(this::client).toList();
+          try {
+            copies.put(
+                node,
+                new CopyComparison(workload, clients, clock, timeoutNanos, isCancelled)
+                    .run(nodes.indexOf(node)));
+          } finally {
+            clients.forEach(Database::close);
+          }
+        });
+    List<CopyComparison.CopyDifference> results = nodes.stream().map(copies::get).toList();
+    Map<String, Worker> references = new HashMap<>();
     for (CopyComparison.CopyDifference copy : results) {
       if (copy.state() == ReplicaChecks.CopyState.DIVERGED) {
         List<Object> keys = copy.reads().stream().map(Op::key).toList();
         Supplier<Database> local = () -> client(copy.node()).localView().orElseThrow();
         reader(copy.node(), LOCAL_PASS, local).readingLocally().readAgain(keys);
-        reference.readAgain(keys);
+        references
+            .computeIfAbsent(copy.askedNode(), node -> reader(node, REFERENCE_PASS))
+            .readAgain(keys);
         // An indeterminate update could explain one change of the value, but not its return.
         reader(copy.node(), SECOND_LOCAL_PASS, local).readingLocally().readAgain(keys);
       }

@@ -164,8 +164,15 @@ final class HistoryRecorder {
   }
 
   List<Op> ops() {
+    return since(0);
+  }
+
+  /** The entries from this index on. */
+  List<Op> since(long index) {
     List<Op> ops = new ArrayList<>();
-    for (HistoryTail next = tail.get(); next != null; next = next.earlier()) {
+    for (HistoryTail next = tail.get();
+        next != null && next.entry().index() >= index;
+        next = next.earlier()) {
       ops.add(next.entry());
     }
     Collections.reverse(ops);

@@ -309,6 +309,21 @@ final class NemesisRecorder implements NemesisListener {
     return List.copyOf(injected);
   }
 
+  /** The faults that have ended, and the active ones as if they ended now. */
+  List<InjectedFault> begun() {
+    List<InjectedFault> all;
+    Map<NemesisEvent, FaultMeter> meters;
+    synchronized (this) {
+      all = new ArrayList<>(injected);
+      meters = Map.copyOf(unfinished);
+    }
+    meters.forEach(
+        (event, meter) ->
+            all.add(
+                meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
+    return all;
+  }
+
   synchronized Map<InjectedFault, Grudge> cutLinks() {
     return Map.copyOf(cutLinks);
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /** Assigns the processes of the nodes to the rounds of a test, so that each exit is judged once. */
@@ -19,7 +20,7 @@ final class RoundRuns {
   private final Lab lab;
 
   /** For each node, how many of its processes had ended in earlier rounds. */
-  private final Map<String, Long> judged = new HashMap<>();
+  private final Map<String, Long> judged = new ConcurrentHashMap<>();
 
   RoundRuns(Lab lab) {
     this.lab = lab;
@@ -31,6 +32,15 @@ final class RoundRuns {
    * @param ops show when each last acknowledged a write
    */
   List<NodeRun> runs(LongSupplier clock, List<Op> ops) {
+    List<NodeRun> runs = peek(clock, ops);
+    runs.stream()
+        .filter(run -> run.end() != RunEnd.STILL_RUNNING)
+        .forEach(run -> judged.merge(run.node(), 1L, Long::sum));
+    return runs;
+  }
+
+  /** Returns the processes of the round without ending it. Any thread may call it. */
+  List<NodeRun> peek(LongSupplier clock, List<Op> ops) {
     long offsetNanos = clock.getAsLong() - System.nanoTime();
     Map<String, TreeSet<Long>> writes = new HashMap<>();
     for (Op op : ops) {
@@ -54,7 +64,6 @@ final class RoundRuns {
                       Optional.ofNullable(times.floor(run.endNanos()))
                           .filter(time -> time >= run.startNanos())))
           .forEach(runs::add);
-      judged.put(node, all.stream().filter(run -> run.end() != RunEnd.STILL_RUNNING).count());
     }
     return runs;
   }

@@ -54,7 +54,6 @@ import ariadne.faults.Grudge;
 import ariadne.faults.LabKind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,8 +70,6 @@ import java.util.function.Predicate;
  * chains.
  */
 final class TestRunner {
-  /** Longer than any operation takes, besides the wait for a client that is a program. */
-  private static final long LAST_OPERATION_NANOS = 2_500_000_000L;
 
   private final TestSpec plan;
   private final Lab lab;
@@ -97,6 +94,7 @@ final class TestRunner {
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
   private int probedKeys;
+  private boolean stoppedEarly;
   private volatile boolean interrupted;
 
   /** When the faults were ended, by the clock of the test. */
@@ -171,6 +169,8 @@ final class TestRunner {
     NemesisRecorder nemesis =
         new NemesisRecorder(
             plan, faults(), lab, cluster, operator, recorder, clock, stalls, this::event);
+    RunningCheck check =
+        new RunningCheck(plan, lab, workload, recorder, clock, labState(nemesis), output);
     if (round > 0) {
       cluster.prepareRound();
     }
@@ -181,7 +181,10 @@ final class TestRunner {
     } else {
       cluster.beginRound();
     }
-    long workedNanos = workUnderFaults(nemesis);
+    long workedNanos = workUnderFaults(nemesis, check);
+    if (stoppedEarly) {
+      return recordStopped(nemesis, workedNanos);
+    }
     attempt(supervisor::startAll);
     attempt(cluster::finishReplacements);
     attempt(() -> awaitRecovery(nemesis.injected()));
@@ -203,6 +206,20 @@ final class TestRunner {
     serving.prober().close();
     copiers.forEach(LogCopier::flush);
     return record(nemesis, workedNanos, finalStates, chains);
+  }
+
+  /** Only the user's machines must be left in working order. */
+  private RecordedTest recordStopped(NemesisRecorder nemesis, long workedNanos)
+      throws InterruptedException {
+    finalReads = FinalReadPhase.SKIPPED;
+    if (plan.hosts().isRemote()) {
+      attempt(supervisor::startAll);
+      attempt(cluster::finishReplacements);
+      attempt(supervisor::awaitListening);
+    }
+    serving.prober().close();
+    copiers.forEach(LogCopier::flush);
+    return record(nemesis, workedNanos, List.of(), List.of());
   }
 
   private RecordedTest record(
@@ -242,7 +259,7 @@ final class TestRunner {
         test,
         ops,
         nemesis.schedule(),
-        nemesis.missedEvents(),
+        stoppedEarly ? List.of() : nemesis.missedEvents(),
         nemesis.skipped(),
         nemesis.failovers(),
         nemesis.freezes(),
@@ -293,7 +310,7 @@ final class TestRunner {
 
   private HostState hostState(boolean isSound, NemesisRecorder nemesis) {
     return host.state(
-        failure == null ? "" : failure.getMessage(), !isSound, unseenSyncs(nemesis.injected()));
+        failure == null ? "" : failure.getMessage(), !isSound, unseenSyncs(nemesis.begun()));
   }
 
   /** Ariadne's own node calls only fsync, which the disks always see. */
@@ -481,25 +498,39 @@ final class TestRunner {
   }
 
   /** Runs clients and nemesis until the time limit; returns how long the clients worked. */
-  private long workUnderFaults(NemesisRecorder nemesis) throws InterruptedException {
+  private long workUnderFaults(NemesisRecorder nemesis, RunningCheck check)
+      throws InterruptedException {
     long limitNanos = TimeUnit.SECONDS.toNanos(plan.timeLimitSeconds());
     LongSupplier endNanos = () -> limitNanos + nemesis.stalledNanos();
     stalls.start();
-    List<Thread> workers = startWorkers(cluster, endNanos);
+    WorkerThreads workers = new WorkerThreads();
+    for (int i = 0; i < plan.concurrency(); i++) {
+      workers.start(new Worker(i, plan, workload, this::open, recorder, clock, endNanos));
+    }
     TestProgress progress =
         new TestProgress(output, plan.timeLimitSeconds(), recorder::okCount, nemesis::activeFaults);
     long workedNanos;
-    try (stalls) {
+    try (stalls;
+        check) {
       nemesis.start(clock.originNanos());
+      check.start();
       while ((clock.getAsLong() < endNanos.getAsLong() || nemesis.isInProcedure())
           && recorder.isOpen()) {
         cluster.newLeader().ifPresent(node -> leads(node, nemesis));
         attempt(
             () ->
                 nemesis.forEachFreeNode(
-                    node -> supervisor.restartIfExited(node, nemesis.endedCount())));
+                    node -> {
+                      check.watch(node);
+                      supervisor.restartIfExited(node, nemesis.endedCount());
+                    }));
         TimeUnit.MILLISECONDS.sleep(200);
         progress.second((int) ((clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000_000L));
+        if (check.hasMetGoal()) {
+          stoppedEarly = true;
+          recorder.stop();
+          workers.endWaiting();
+        }
       }
       workedNanos = Math.min(clock.getAsLong(), endNanos.getAsLong());
     } finally {
@@ -509,7 +540,7 @@ final class TestRunner {
       }
       attempt(nemesis::heal);
     }
-    join(workers);
+    workers.join(plan.program().answerMillis());
     recorder.requireReadableAnswers();
 
     if (recorder.isFull()) {
@@ -518,6 +549,25 @@ final class TestRunner {
               + " set ARIADNE_HEAP=4g for more");
     }
     return workedNanos;
+  }
+
+  private RunningCheck.LabState labState(NemesisRecorder nemesis) {
+    return new RunningCheck.LabState() {
+      @Override
+      public List<InjectedFault> faults() {
+        return nemesis.begun();
+      }
+
+      @Override
+      public List<NodeRun> runs() {
+        return roundRuns.peek(clock, recorder.ops());
+      }
+
+      @Override
+      public HostState host() {
+        return hostState(true, nemesis);
+      }
+    };
   }
 
   private void leads(String node, NemesisRecorder nemesis) {
@@ -529,28 +579,5 @@ final class TestRunner {
   /** Prints a line with the time of the test. */
   private void event(String text) {
     output.event(clock.getAsLong(), text);
-  }
-
-  private List<Thread> startWorkers(ClusterUnderTest cluster, LongSupplier endNanos) {
-    List<Thread> workers = new ArrayList<>();
-    for (int i = 0; i < plan.concurrency(); i++) {
-      Worker worker = new Worker(i, plan, workload, this::open, recorder, clock, endNanos);
-      workers.add(Thread.ofVirtual().name("worker-" + i).start(worker));
-    }
-    return workers;
-  }
-
-  private void join(List<Thread> workers) throws InterruptedException {
-    long deadline =
-        System.nanoTime() + LAST_OPERATION_NANOS + plan.program().answerMillis() * 1_000_000;
-    for (Thread worker : workers) {
-      long left = deadline - System.nanoTime();
-      if (left <= 0 || !worker.join(Duration.ofNanos(left))) {
-        worker.interrupt(); // It waits for the time of its next operation.
-      }
-    }
-    for (Thread worker : workers) {
-      worker.join();
-    }
   }
 }

@@ -49,7 +49,7 @@ public final class WholeTest {
   private final IOConsumer<Path> listener;
   private final VerdictPrinter printer;
 
-  /** They belong to the result of the test, but not to those of later rounds. */
+  /** The warnings of earlier rounds belong to the result of the test, but to no later round. */
   private final List<RunNote> roundWarnings = new CopyOnWriteArrayList<>();
 
   /** Of the files; null before they are complete. */

@@ -10,7 +10,9 @@ import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -52,6 +54,7 @@ final class Worker implements Runnable, AutoCloseable {
   private final long first;
   private long process;
   private Database database;
+  private volatile boolean isWaiting;
 
   /** Whether its operations are marked as final reads. */
   private boolean readsLast;
@@ -90,7 +93,12 @@ final class Worker implements Runnable, AutoCloseable {
       while (Math.max(dueNanos, clock.getAsLong()) < endNanos.getAsLong()
           && recorder.isOpen()
           && !Thread.currentThread().isInterrupted()) {
+        isWaiting = true;
         clock.waitUntil((long) dueNanos);
+        isWaiting = false;
+        if (!recorder.isOpen()) {
+          return;
+        }
         openEarly();
         perform(workload.next(process, random, clock.getAsLong()), false);
         dueNanos =
@@ -100,6 +108,33 @@ final class Worker implements Runnable, AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      close();
+    }
+  }
+
+  /**
+   * Whether the worker waits for its next operation. It starts none once the recorder has stopped.
+   */
+  boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /**
+   * Takes final reads from a queue that others share. A failure empties the queue, and ends them
+   * all.
+   */
+  void drain(Queue<Op> reads, Consumer<Op> answered) throws InterruptedException {
+    readsLast = true;
+    openEarly();
+    try {
+      for (Op read = reads.poll(); read != null; read = reads.poll()) {
+        if (performFinal(read)) {
+          answered.accept(read);
+        } else {
+          reads.clear();
+        }
+      }
     } finally {
       close();
     }

@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ElectedLeader;
@@ -61,6 +62,7 @@ public final class TestFixture {
 
   private final List<Op> ops = new ArrayList<>();
   private String workload = "register";
+  private boolean isStopped;
   private long finalReadsNanos;
   private List<InjectedFault> injected = List.of();
   private List<NodeRun> runs = List.of();
@@ -167,7 +169,8 @@ public final class TestFixture {
         IsolationLevel.STRICT_SERIALIZABLE,
         TestSpec.DEFAULT_START_SECONDS,
         1,
-        FaultPace.SPACED);
+        FaultPace.SPACED,
+        StopGoal.NONE);
   }
 
   /** A valid run: three writes, one of them indeterminate, and two reads, one of them failed. */
@@ -273,6 +276,11 @@ public final class TestFixture {
   public TestFixture withFinalRead(long second, long value) {
     read(1, second, value, value);
     finalReadsNanos = second * SECOND;
+    return this;
+  }
+
+  public TestFixture stoppedEarly() {
+    isStopped = true;
     return this;
   }
 
@@ -385,7 +393,7 @@ public final class TestFixture {
             Map.of(),
             runs,
             RecoveryEvidence.NONE,
-            new FinalReadPhase(finalReadsNanos, 0),
+            isStopped ? FinalReadPhase.SKIPPED : new FinalReadPhase(finalReadsNanos, 0),
             replicas,
             new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE),
             unsynced,

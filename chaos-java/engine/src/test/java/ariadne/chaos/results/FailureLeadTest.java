@@ -65,6 +65,8 @@ final class FailureLeadTest {
     FailureLead lead = FailureLead.of(judged(run)).orElseThrow();
     assertThat(lead.staleOutcome()).isEqualTo(Optional.ofNullable(outcome));
     assertThat(lead.lines().getLast()).contains(text);
+    assertThat(FailureLead.of(judged(run.stoppedEarly())).orElseThrow().staleOutcome())
+        .isEqualTo(lead.staleOutcome().filter(StaleOutcome.CAUGHT_UP::equals));
   }
 
   @ParameterizedTest

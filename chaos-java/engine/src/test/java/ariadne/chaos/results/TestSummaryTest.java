@@ -110,15 +110,15 @@ final class TestSummaryTest {
     assertThat(
             printedAtFailoverPace(
                 run.withInjected(NodeFaultTextTest.fault(FaultKind.POWER, "n1", 9, 10))))
-        .doesNotContain("--nemesis");
+        .doesNotContain("tolerate");
     assertThat(
             printedAtFailoverPace(
                 run.withInjected(NodeFaultTextTest.fault(FaultKind.POWER, "n1", 1, 2))))
         .containsIgnoringWhitespaces(
             "tolerate power cuts, leave them out with --nemesis kill next");
-    assertThat(printedAtFailoverPace(TestFixture.stale())).doesNotContain("--nemesis");
+    assertThat(printedAtFailoverPace(TestFixture.stale())).doesNotContain("tolerate");
     assertThat(printedAtFailoverPace(TestFixture.valid().withFaults(power)))
-        .doesNotContain("--nemesis");
+        .doesNotContain("tolerate");
   }
 
   @Test
@@ -353,7 +353,8 @@ final class TestSummaryTest {
             TestFixture.valid(),
             TestFixture.stale(),
             TestFixture.valid().crashed("n2 ended by itself, and said why ".repeat(9)))) {
-      assertThat(printed(run).lines()).allMatch(line -> line.length() <= 80);
+      assertThat(printed(run).lines())
+          .allMatch(line -> line.length() <= 80 || line.startsWith("next "));
     }
   }
 
@@ -484,9 +485,9 @@ final class TestSummaryTest {
             .withInjected(
                 NodeFaultTextTest.fault(FaultKind.POWER, "n1", 1, 2),
                 NodeFaultTextTest.fault(FaultKind.KILL, "n2", 1, 2));
-    assertThat(printedAtFailoverPace(run)).doesNotContain("--nemesis");
+    assertThat(printedAtFailoverPace(run)).doesNotContain("tolerate");
     assertThat(printedAtFailoverPace(run.unforced(state(9, LaterUse.READ, true))))
-        .contains("--nemesis");
+        .contains("tolerate");
   }
 
   @Test

@@ -68,9 +68,10 @@ final class CopyComparisonTest {
         List.of(
             new CopyClient("n1", key -> refusal(), copy, data),
             new CopyClient("n2", this::read, this::read, data));
-    var results =
-        new CopyComparison(Workloads.named("register", 1), clients, clock, 10 * SECOND, () -> false)
-            .run();
+    var comparison =
+        new CopyComparison(
+            Workloads.named("register", 1), clients, clock, 10 * SECOND, () -> false);
+    var results = List.of(comparison.run(0), comparison.run(1));
     assertThat(results).extracting(it -> it.state()).containsExactly(expected, CopyState.EQUAL);
     if (expected == CopyState.DIVERGED) {
       assertThat(results.getFirst().reads()).extracting(Op::key).containsExactly(2L);
@@ -103,11 +104,11 @@ final class CopyComparisonTest {
                 key -> respond.apply("cluster " + key, read(key)),
                 key -> respond.apply("local " + key, key.equals(wrongKey) ? wrong : read(key)),
                 data);
-        var results =
+        var result =
             new CopyComparison(
                     Workloads.named("register", 1), List.of(client), clock, SECOND, () -> false)
-                .run();
-        assertThat(results.getFirst().state())
+                .run(0);
+        assertThat(result.state())
             .as(affected)
             .isEqualTo(outcome == ReplyStatus.OK ? CopyState.DIVERGED : CopyState.UNCHECKED);
       }
@@ -131,7 +132,7 @@ final class CopyComparisonTest {
     Database client =
         new CopyClient("n1", this::read, key -> key.equals("a0") ? value(copy) : read(key), data);
     var comparison = new CopyComparison(workload, List.of(client), clock, SECOND, () -> false);
-    assertThat(comparison.run().getFirst().state()).isEqualTo(state);
+    assertThat(comparison.run(0).state()).isEqualTo(state);
   }
 
   @ParameterizedTest
@@ -142,7 +143,7 @@ final class CopyComparisonTest {
         new CopyComparison(
             Workloads.named("register", 1), List.of(client), clock, SECOND, () -> false);
 
-    assertThat(comparison.run().getFirst().state()).isEqualTo(state);
+    assertThat(comparison.run(0).state()).isEqualTo(state);
   }
 
   private Reply read(String key) {

@@ -8,6 +8,7 @@ import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
@@ -61,7 +62,8 @@ final class EachNodeIsJudgedTest {
             IsolationLevel.STRICT_SERIALIZABLE,
             TestSpec.DEFAULT_START_SECONDS,
             rounds,
-            pace);
+            pace,
+            StopGoal.NONE);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

@@ -11,12 +11,15 @@ import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisListener;
 import ariadne.chaos.nemesis.NemesisRunner;
 import ariadne.chaos.nemesis.RecordingLab;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.Database.Reply;
+import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.transactions.IsolationLevel;
@@ -102,7 +105,8 @@ final class LeaderRotationTest {
             IsolationLevel.STRICT_SERIALIZABLE,
             TestSpec.DEFAULT_START_SECONDS,
             1,
-            FaultPace.FAILOVER);
+            FaultPace.FAILOVER,
+            StopGoal.NONE);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

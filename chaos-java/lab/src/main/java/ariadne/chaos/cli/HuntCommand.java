@@ -298,7 +298,7 @@ public final class HuntCommand implements Subcommand {
     int optionCount = words.size() - (end < 0 ? 0 : given.size() - end - 1);
     for (String word : words.subList(0, optionCount)) {
       require(
-          !word.matches("--(budget|schedule|rounds|pace)(=.*)?"),
+          !word.matches("--(budget|schedule|rounds|pace|fail-fast|stop-at)(=.*)?"),
           word + " is only for ./ariadne test; a hunt controls this itself");
     }
     if (end >= 0) {

@@ -1,11 +1,14 @@
 package ariadne.chaos.cli;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
+import ariadne.command.Main;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +87,25 @@ record KnownBug(
 
   private static List<String> alternatives(String text) {
     return text == null ? List.of() : Stream.of(text.split("[|]")).map(String::strip).toList();
+  }
+
+  /**
+   * The finding that ends a test early. A phrase may be about anything, so it needs a whole test.
+   */
+  StopGoal stopGoal() {
+    if (exitCode != Main.NOT_DONE || isCrashTest) {
+      return StopGoal.NONE;
+    } else if (!phrases.isEmpty()) {
+      return StopGoal.LOST_WRITES;
+    }
+    return tags.isEmpty()
+        ? StopGoal.ANY
+        : new StopGoal(tags.stream().map(it -> String.join(" ", it)).toList());
+  }
+
+  TestSpec test(Path store) {
+    TestSpec test = TestOptions.parse(options).target(target).store(store).resolve();
+    return test.stopGoal().equals(StopGoal.NONE) ? test.with(it -> it.stopGoal = stopGoal()) : test;
   }
 
   CrashTestSpec crashTest(Path store) {

@@ -1,5 +1,6 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.targets.KnownTargets;
 import ariadne.chaos.targets.TargetNodes;
@@ -24,8 +25,10 @@ import picocli.CommandLine.Parameters;
 public final class KnownBugsCommand implements Subcommand {
   private static final String WORDS_OF_A_LINE = "(.{1,76})(?: |$)";
 
-  /** By command. One crash test often shows several bugs, and their lines share its runs. */
-  private final Map<String, List<RunResult>> results = new HashMap<>();
+  /**
+   * By command and goal. One crash test often shows several bugs, and their lines share its runs.
+   */
+  private final Map<Map.Entry<String, StopGoal>, List<RunResult>> results = new HashMap<>();
 
   @Option(names = "--list", description = "List the tests without running them.")
   private boolean list;
@@ -89,7 +92,8 @@ public final class KnownBugsCommand implements Subcommand {
     System.out.println(bug.command());
     int tries = 0;
     long seconds = 0;
-    List<RunResult> runs = results.computeIfAbsent(bug.command(), it -> new ArrayList<>());
+    List<RunResult> runs =
+        results.computeIfAbsent(Map.entry(bug.command(), bug.stopGoal()), it -> new ArrayList<>());
     RunResult result;
     String objection;
     do {
@@ -97,8 +101,7 @@ public final class KnownBugsCommand implements Subcommand {
         TestProcess.TestResult ended =
             bug.isCrashTest()
                 ? TestProcess.runCrashTest(bug.crashTest(store))
-                : TestProcess.run(
-                    TestOptions.parse(bug.options()).target(bug.target()).store(store).resolve());
+                : TestProcess.run(bug.test(store));
         seconds += ended.seconds();
         runs.add(RunResult.read(ended.directory()));
       }

@@ -206,6 +206,9 @@ public final class MaelstromCommand implements Subcommand {
       description = "Accepted for compatibility; ignored.")
   private Integer sizes;
 
+  @Option(names = "--fail-fast", description = "End the test at the first proved anomaly or crash.")
+  private boolean failFast;
+
   @Mixin private VerboseOption verbose = new VerboseOption();
 
   @Override
@@ -261,7 +264,11 @@ public final class MaelstromCommand implements Subcommand {
   /** The test that the options describe, each time with a new seed unless one was given. */
   TestSpec test() {
     int nodes = nodes();
-    TestOptions test = TestOptions.parse(List.of()).nodes(nodes).seconds(seconds).seed(seed);
+    TestOptions test =
+        TestOptions.parse(failFast ? List.of("--fail-fast") : List.of())
+            .nodes(nodes)
+            .seconds(seconds)
+            .seed(seed);
     test.workload(MaelstromWorkload.of(workload).workload()).store(store);
     test.maelstrom.set(Path.of(program), beginsWithZero() ? 0 : 1, latency, distribution, topology);
     test.target.setArguments(arguments);

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
@@ -14,6 +15,7 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,7 @@ final class RepeatedTest {
   private Optional<RunResult> last = Optional.empty();
 
   private volatile boolean interrupted;
+  private long spentSeconds;
 
   /** Blocks and fails as {@link TestProcess#runReporting} does. */
   interface ReportingStarter {
@@ -146,7 +149,12 @@ final class RepeatedTest {
       sentence = failure == null ? "Unknown. A signal ended the run." : e.getMessage();
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-    last = Optional.ofNullable(stored.get());
+    spentSeconds += seconds;
+    // A failed test does not know how many seeds passed before it.
+    String check = new FixCheck(plan).afterElapsed(Duration.ofSeconds(spentSeconds));
+    last =
+        Optional.ofNullable(stored.get())
+            .map(it -> seed == plan.seed() || it.failures().isEmpty() ? it : it.withNext(check));
     last.ifPresent(it -> notes.add(it.notes()));
     String name = "seed " + seed;
     JunitReport.JunitCase result =

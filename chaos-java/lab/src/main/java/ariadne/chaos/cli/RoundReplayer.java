@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.hunt.RoundReplay;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredRounds;
@@ -36,7 +37,7 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
 
   @Override
   public RoundReplay replay(
-      Path round, Optional<String> minimal, boolean withEarlierRounds, Path store)
+      Path round, Optional<String> minimal, boolean withEarlierRounds, StopGoal goal, Path store)
       throws IOException, InterruptedException {
     StoredTest stored = StoredTest.read(round);
     List<String> words = ShellQuotes.split(stored.options());
@@ -47,7 +48,8 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
             .replaceNemeses(List.of("none"))
             .seed(stored.seed())
             .resolve()
-            .atHuntLevel();
+            .atHuntLevel()
+            .with(it -> it.stopGoal = goal);
     require(
         !stored.asksForServed() || base.contract().minAvailablePercent().isPresent(),
         "the hunt ran with --served; give that option again");

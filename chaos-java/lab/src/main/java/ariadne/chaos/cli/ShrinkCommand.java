@@ -4,7 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.JvmExit;
-import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
@@ -86,9 +86,9 @@ public final class ShrinkCommand implements Subcommand {
     Runtime.getRuntime().addShutdownHook(onSignal);
     search.forecast(effort).forEach(System.out::println);
     try {
-      MinimalFaults found = search.shrink(effort);
+      boolean isReproduced = search.shrinkOrRepeat(effort, StoredSettings.read(directory));
       printScript();
-      return found.with() > 0 ? Main.DONE : Main.UNKNOWN;
+      return isReproduced ? Main.DONE : Main.UNKNOWN;
     } finally {
       JvmExit.blockIfBegun();
       Runtime.getRuntime().removeShutdownHook(onSignal);

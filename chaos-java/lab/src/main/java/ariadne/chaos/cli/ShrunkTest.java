@@ -4,11 +4,14 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
+import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.shrink.FaultReducer;
 import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.shrink.PaceReducer;
 import ariadne.chaos.shrink.ParallelTests;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.targets.DatabaseCache;
@@ -45,8 +48,8 @@ final class ShrunkTest {
   /** The confirmation of a long schedule gets fewer tests, so that it takes about this long. */
   private static final int CONFIRMATION_SECONDS = 300;
 
-  /** A rough time for starting the nodes, recovery, final reads and the check. */
-  private static final int OVERHEAD_SECONDS = 12;
+  /** A shorter test at the failover pace spends much of its time in its one long cut. */
+  private static final int PACED_SECONDS = 30;
 
   private final StoredTest test;
   private final TestSpec spec;
@@ -56,11 +59,15 @@ final class ShrunkTest {
   private final ShrinkGoal goal;
   private long deadlineNanos;
 
+  /** The part of the budget that is kept for new seeds; 0 if the search has only schedules. */
+  private long paceNanos;
+
   /** The faults of the first incident, once they have passed all their tries. */
   private volatile List<ScheduledFault> passed = List.of();
 
   private final AtomicInteger count = new AtomicInteger();
   private volatile String sentence = "";
+  private volatile boolean isWritten;
 
   /** The smallest schedule that has failed, at first the original. */
   private final AtomicReference<FailedTry> best = new AtomicReference<>();
@@ -121,7 +128,9 @@ final class ShrunkTest {
     int seconds = incident.faults().isEmpty() ? test.seconds() : seconds(incident);
     int confirming =
         Math.ceilDiv(
-            2 * confirmations(effort, seconds) * (seconds + OVERHEAD_SECONDS) + test.seconds(), 60);
+            2 * confirmations(effort, seconds) * (seconds + FixCheck.OVERHEAD_SECONDS)
+                + test.seconds(),
+            60);
     List<String> lines = new ArrayList<>();
     if (!incident.faults().isEmpty()) {
       lines.add(
@@ -144,6 +153,9 @@ final class ShrunkTest {
 
   /** Writes and reports the smallest schedule that has failed so far. Any thread may call it. */
   void writeBest() throws IOException {
+    if (isWritten) {
+      return;
+    }
     FailedTry found = best.get();
     String counts =
         found.isOriginal()
@@ -161,7 +173,7 @@ final class ShrunkTest {
 
   /** Looks for the fewest faults, and writes them. */
   MinimalFaults shrink(Effort effort) throws IOException, InterruptedException {
-    deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(effort.minutes());
+    deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(effort.minutes()) - paceNanos;
     FaultSchedule none = new FaultSchedule(List.of());
     FaultReducer reducer = new FaultReducer(this::fails, effort.tries(), effort.parallel());
     FaultSchedule incident = goal.incidentFaults(test.schedule());
@@ -178,6 +190,20 @@ final class ShrunkTest {
     }
     deadlineNanos += System.nanoTime() - controlStart; // It must not use up a small budget.
 
+    if (paceNanos > 0 && !incidentFails) {
+      FaultSchedule before =
+          new FaultSchedule(
+              test.schedule().faults().stream()
+                  .filter(it -> it.startMillis() <= goal.failedMillis())
+                  .toList());
+      int failed = 0;
+      for (int i = 0; i < effort.tries(); i++) {
+        failed += runTest(before, seconds(before)) ? 1 : 0;
+      }
+      if (2 * failed <= effort.tries()) {
+        return writeUnreliable(before, failed, effort.tries());
+      }
+    }
     FaultSchedule fewest =
         incidentFails
             ? reducer.reduceFailing(incident.faults())
@@ -185,6 +211,57 @@ final class ShrunkTest {
                 ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
                 : reducer.reduce(test.schedule());
     return confirm(fewest, effort);
+  }
+
+  /**
+   * As {@link #shrink}, but if the failover pace drew the faults and at most half of the replays
+   * fail, it continues with new seeds.
+   *
+   * @return whether the failure was reproduced
+   */
+  boolean shrinkOrRepeat(Effort effort, StoredSettings settings)
+      throws IOException, InterruptedException {
+    long failedSeconds = Math.ceilDiv(goal.failedMillis() + REST_MILLIS, 1000);
+    TestSpec paced =
+        spec.with(
+            it -> {
+              it.nemeses = settings.nemeses();
+              it.sparesMajority = settings.sparesMajority();
+              it.stopGoal = goal.stopGoal();
+              it.timeLimitSeconds =
+                  (int) Math.min(test.seconds(), Math.max(PACED_SECONDS, failedSeconds));
+            });
+    paceNanos = paced.pacesFailovers() ? TimeUnit.MINUTES.toNanos(effort.minutes()) * 2 / 3 : 0;
+    MinimalFaults found = shrink(effort);
+    if (paceNanos == 0 || 2 * found.with() > found.of() || found.without() > 0) {
+      return found.with() > 0;
+    }
+    listener.found("Too few replays failed, so the search continues with new seeds.");
+    PaceReducer.PaceResult result =
+        new PaceReducer(this::failsWithNewSeed, () -> System.nanoTime() - deadlineNanos < paceNanos)
+            .reduce(paced);
+    String command =
+        new FixCheck(result.best().test().with(it -> it.store = TestSpec.DEFAULT_STORE)).once();
+    Files.writeString(output.resolve("pace.txt"), comment(result.sentence()) + command + "\n");
+    listener.found("");
+    listener.found(result.sentence());
+    if (result.best().failed() > 0) {
+      listener.found("new seeds    " + command);
+    }
+    return found.with() + result.best().failed() > 0;
+  }
+
+  private boolean failsWithNewSeed(TestSpec paced) throws InterruptedException {
+    int number = count.incrementAndGet();
+    listener.begins(number, paced.timeLimitSeconds(), PaceReducer.kinds(paced));
+    try {
+      Path directory = starter.run(paced.withSeed(TestOptions.newSeed())).directory();
+      boolean failed = goal.isMetBy(RunResult.read(directory), paced.faultKinds());
+      listener.ends(number, PaceReducer.kinds(paced), failed);
+      return failed;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Runs a schedule several times, and the same test without faults, and writes the result. */
@@ -197,7 +274,9 @@ final class ShrunkTest {
     Optional<Integer> withKills = Optional.empty();
     try (ParallelTests tests = new ParallelTests(effort.parallel())) {
       with = tests.count(confirmations, i -> runTest(fewest, seconds(fewest)));
-      if (with == 0
+      if (2 * with <= confirmations && paceNanos > 0) {
+        return writeUnreliable(fewest, with, confirmations);
+      } else if (with == 0
           && spec.pace() == FaultPace.FAILOVER
           && fewest.faults().size() < test.schedule().faults().size()) {
         // Other nodes lead in each replay, so a few cuts may have failed only by luck.
@@ -248,7 +327,8 @@ final class ShrunkTest {
       TestResult result =
           starter.run(
               spec.with(it -> it.schedule = file.toString())
-                  .with(it -> it.timeLimitSeconds = seconds));
+                  .with(it -> it.timeLimitSeconds = seconds)
+                  .with(it -> it.stopGoal = goal.stopGoal()));
       boolean failed = goal.isMetBy(RunResult.read(result.directory()), schedule.kinds());
       listener.ends(number, summary(schedule), failed);
       if (failed) {
@@ -300,8 +380,25 @@ final class ShrunkTest {
     String lines = text(faults).replaceFirst(".*\n", "");
     MinimalFaults found = new MinimalFaults(kinds, lines, with, without, of, withKills);
     write(faults, seconds, found.sentence());
+    isWritten = true;
     listener.found(found.sentence());
     return found;
+  }
+
+  /** Writes a schedule that is not worth more tests, or the whole one if this never failed. */
+  private MinimalFaults writeUnreliable(FaultSchedule tried, int failed, int of)
+      throws IOException {
+    String counts =
+        "%d of %s of %s failed."
+            .formatted(failed, ReportFormatter.counted(of, "replay"), summary(tried));
+    write(
+        failed == 0 ? test.schedule() : tried,
+        failed == 0 ? test.seconds() : seconds(tried),
+        counts);
+    isWritten = true;
+    listener.found("");
+    listener.found(counts);
+    return new MinimalFaults(List.of(), "", failed, 0, of, Optional.empty());
   }
 
   /** Writes a folder that repeats the test wherever it lies. */

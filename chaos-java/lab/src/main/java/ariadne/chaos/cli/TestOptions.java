@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.SpecRules;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.Target.ImageTarget;
@@ -25,6 +26,7 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import ariadne.faults.NemesisChoice;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -48,7 +50,7 @@ public final class TestOptions {
       Set.of(
           ("--target --workload --nodes --time-limit --rate --concurrency --nemesis --schedule"
                   + " --spare-majority --seed --store --start-seconds --rounds --pace --budget"
-                  + " --junit-xml --fetch-only")
+                  + " --junit-xml --fetch-only --verbose --fail-fast --stop-at")
               .split(" "));
 
   @Spec private CommandSpec spec;
@@ -99,7 +101,7 @@ public final class TestOptions {
   @Option(
       names = "--time-limit",
       paramLabel = "SECONDS",
-      defaultValue = "60",
+      defaultValue = "" + TestSpec.DEFAULT_SECONDS,
       description = "Duration of the workload (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
@@ -245,6 +247,17 @@ public final class TestOptions {
               + " faults and load). Default: standard, or the pace that --seed implies"
               + " (docs/faults.md).")
   private String pace;
+
+  @Option(
+      names = "--fail-fast",
+      description =
+          "End the test at the first proved anomaly or crash, without recovery checks and"
+              + " final reads.")
+  private boolean failFast;
+
+  /** For the tests that other commands start; see {@link StopGoal}. */
+  @Option(names = "--stop-at", hidden = true)
+  private List<String> stopAt = new ArrayList<>();
 
   @Mixin LevelOption level = new LevelOption();
   @Mixin private ContractOptions declarations = new ContractOptions();
@@ -428,7 +441,8 @@ public final class TestOptions {
         level.name() == null ? declaredLevel(tested.folder(), paced) : levelOfAll(paced),
         startSeconds,
         rounds,
-        paced);
+        paced,
+        failFast ? StopGoal.ANY : new StopGoal(stopAt));
   }
 
   private void useFailoverCluster(Target tested, boolean isRemote) {

@@ -1,6 +1,7 @@
 package ariadne.chaos.hunt;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.NoteMerger;
 import ariadne.chaos.results.RunResult;
@@ -52,7 +53,8 @@ public final class HuntRecheck {
      * @throws BadInput if the round can't be read, or can't run with today's options
      * @throws LabException if the lab fails
      */
-    RoundReplay replay(Path round, Optional<String> minimal, boolean withEarlierRounds, Path store)
+    RoundReplay replay(
+        Path round, Optional<String> minimal, boolean withEarlierRounds, StopGoal goal, Path store)
         throws IOException, InterruptedException;
   }
 
@@ -131,6 +133,7 @@ public final class HuntRecheck {
                 rounds.get(passed % rounds.size()),
                 minimal,
                 needsEarlierRounds,
+                new StopGoal(List.of(cause.first().group())),
                 folder.resolve("cause-" + number));
         notes.add(replay.result().notes());
         changedOptions.add(replay.changedOptions());

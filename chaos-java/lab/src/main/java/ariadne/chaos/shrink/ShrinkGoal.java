@@ -1,6 +1,7 @@
 package ariadne.chaos.shrink;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
@@ -63,6 +64,11 @@ public final class ShrinkGoal {
                                 it.endMillis() >= span.startNanos() / 1_000_000
                                     && it.startMillis() <= span.endNanos() / 1_000_000))
             .toList());
+  }
+
+  /** Only final reads prove a lost write, so a test that looks for one never stops early. */
+  public StopGoal stopGoal() {
+    return wanted.map(it -> new StopGoal(List.of(it.group()))).orElse(StopGoal.ANY);
   }
 
   public boolean isSuspected() {

@@ -175,7 +175,7 @@ final class EveryNoteTest {
     assertThat(hunt.findings().getFirst().sentence()).contains("planted-UNSYNCED");
 
     HuntRecheck.ReplayLab lab =
-        (round, minimal, withEarlierRounds, place) ->
+        (round, minimal, withEarlierRounds, goal, place) ->
             new RoundReplay(RunResult.read(round), failed, Optional.empty(), false, List.of(), "");
     assertShown(new HuntRecheck(store, lab, output).run(Optional.of(1)));
   }

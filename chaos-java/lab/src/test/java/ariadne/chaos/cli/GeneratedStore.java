@@ -33,7 +33,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     traits = new EnumMap<>(traits);
     String faults = traits.get(StoreTrait.FAULTS);
     String contract = traits.get(StoreTrait.CONTRACT);
-    if (faults.equals("silent-power")) {
+    if (faults.matches("silent-power|blackout")) {
       traits.put(StoreTrait.LAB, "namespaces");
     }
     if ((faults.matches("dense|failover") && contract.equals("quorum-all"))
@@ -139,6 +139,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     return switch (bug) {
       case NONE -> false;
       case SPLIT_BRAIN, STALE_READ, FALSE_MISMATCH -> !has(StoreTrait.CONTRACT, "may-lag");
+      case LOST_TAIL -> !has(StoreTrait.CONTRACT, "may-lose");
       case REORDER -> has(StoreTrait.APPEND_ORDER, "yes");
       case OUTAGE -> has(StoreTrait.CONTRACT, "served");
       // A node that rejects everything looks like the followers of such a store.
@@ -153,7 +154,9 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     Path target = Files.createDirectories(directory.resolve("generated"));
     Files.createSymbolicLink(target.resolve("start"), PROGRAMS.resolve("journal_store.py"));
     Files.writeString(
-        target.resolve("target.properties"), bug == StoreBug.LOGGED_CRASH ? "crash=^panic:\n" : "");
+        target.resolve("target.properties"),
+        (bug == StoreBug.LOGGED_CRASH ? "crash=^panic:\n" : "")
+            + (has(StoreTrait.CONTRACT, "may-lose") ? "may-lose=1\n" : ""));
     List<String> words =
         new ArrayList<>(
             List.of(
@@ -192,6 +195,9 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (has(StoreTrait.VERBOSE, "yes")) {
       words.add("--verbose");
     }
+    if (has(StoreTrait.FAIL_FAST, "yes")) {
+      words.add("--fail-fast");
+    }
     return words;
   }
 
@@ -211,6 +217,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     String line =
         switch (faults) {
           case "cut" -> "cut %s / %s for 2.8".formatted(victim(), others);
+          case "blackout" -> "power %s for 0.3".formatted(String.join(" ", nodes()));
           case "silent-power" -> "power silent %s for 1".formatted(victim());
           default -> "%s %s for 1".formatted(faults, victim());
         };

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoredSettings;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ShrunkTestTest {
   /** The sentence may end with what a node logged before it crashed. */
@@ -196,5 +200,49 @@ final class ShrunkTestTest {
 
     assertThat(lines.getFirst()).contains("too rarely");
     assertThat(lines.getLast()).startsWith("3 of 3 tests failed with these 2 faults");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "KILL  | partition,kill       | without kill, 0 of 5",
+        "CLOCK | partition,clock:jump | without clock, 0 of 5",
+        "LOSS  |                      | 0 of 5 runs failed"
+      })
+  void newSeedsRemoveKindsOfFaultsIfNoReplayFails(
+      FaultKind needed, String nemesis, String counts, @TempDir Path directory) throws Exception {
+    Files.writeString(directory.resolve("schedule.txt"), "ariadne schedule 1\n1 kill n1 for 1\n");
+    Files.writeString(
+        directory.resolve("test.edn"),
+        """
+        {:options " --pace failover" :time-limit 60 :nodes ["n1" "n2" "n3"]
+         :nemesis ["partition" "kill" "pause" "clock:jump" "delay:slight"]}
+        """);
+    StoredTest test = StoredTest.read(results(directory, true, "wanted"));
+    List<Long> seeds = new ArrayList<>();
+    TestProcess.TestStarter starter =
+        spec -> {
+          assertThat(spec.arguments()).contains("--stop-at=wanted");
+          boolean fails =
+              spec.pacesFailovers()
+                  && seeds.add(spec.seed())
+                  && spec.faultKinds().containsAll(List.of(FaultKind.PARTITION, needed));
+          return new TestProcess.TestResult(
+              1, "", 0, results(directory, true, fails ? "wanted" : "another bug"));
+        };
+    List<String> lines = new ArrayList<>();
+    Path output = directory.resolve("shrunk");
+
+    boolean isReproduced =
+        new ShrunkTest(test, output, starter, listener(lines), 0)
+            .shrinkOrRepeat(new ShrunkTest.Effort(1, 2, 4, 1), StoredSettings.read(directory));
+
+    assertThat(isReproduced).isEqualTo(nemesis != null);
+    assertThat(lines).anyMatch(it -> it.contains(counts));
+    assertThat(lines.getLast().endsWith("--nemesis " + nemesis + " --fail-fast"))
+        .isEqualTo(isReproduced);
+    assertThat(seeds).doesNotHaveDuplicates();
+    assertThat(output.resolve("run")).isExecutable();
   }
 }

@@ -10,6 +10,8 @@ enum StoreBug {
   SPLIT_BRAIN("invalid-history", "FAULTS=cut CONTRACT=none,may-lag"),
   STALE_READ("invalid-history", ""),
   LOST_WRITE("lost-writes", "WORKLOAD=register"),
+  /** A power cut of all nodes loses the last updates, which {@code may-lose} allows. */
+  LOST_TAIL("invalid-history lost-writes", "FAULTS=blackout CONTRACT=none,may-lose,may-lose"),
   CORRUPT_VALUE("value-from-nowhere", ""),
   REJECTED_WRITE("invalid-history lost-writes", "DIALECT=plain,conflict,acks"),
   FALSE_MISMATCH("invalid-history", "DIALECT=plain,conflict,acks FAULTS=none ERRORS=none"),

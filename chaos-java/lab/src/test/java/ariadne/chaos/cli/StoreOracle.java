@@ -29,6 +29,7 @@ final class StoreOracle {
   private final GeneratedStore store;
   private final int exitCode;
   private final String output;
+  private final List<String> lines;
   private final EdnMap results;
   private final List<Op> history;
   private final StoreJournal journal;
@@ -38,6 +39,7 @@ final class StoreOracle {
   StoreOracle(GeneratedStore store, Path test, int exitCode, String output) throws IOException {
     this.store = store;
     this.exitCode = exitCode;
+    this.lines = output.lines().toList();
     this.output = output.replaceAll("\\s+", " ");
     results = EdnMap.read(test.resolve("results.edn"));
     history = HistoryReader.read(test.resolve("history.edn")).ops();
@@ -60,7 +62,9 @@ final class StoreOracle {
   }
 
   private boolean mayFail() {
-    return (store.forbidsBug() || store.bug() == StoreBug.NO_RECOVERY)
+    return (store.forbidsBug()
+            || store.bug() == StoreBug.NO_RECOVERY
+            || store.bug() == StoreBug.LOST_TAIL)
         && Stream.of("crashes", "wrong", "exposed", "wakes")
             .anyMatch(it -> !journal.all(it).isEmpty());
   }
@@ -85,6 +89,8 @@ final class StoreOracle {
           .as("unproved bug")
           .anyMatch(it -> it.texts("tags").contains("slow-recovery"));
     }
+    checkEarlyEnd();
+    checkScreen();
     journal.assertAcknowledgements(history, store.nodes());
     assertThat(results.nested("exercised").number("restarts"))
         .as("restarts")
@@ -102,7 +108,16 @@ final class StoreOracle {
   }
 
   private void checkFinding(EdnMap finding) {
-    assertThat(finding.texts("tags")).as("wrong reason").containsAnyElementsOf(store.bug().tags());
+    // Only final reads tell a lost write from a stale read.
+    boolean isUnconfirmedLoss = hasStoppedEarly() && store.bug() == StoreBug.LOST_WRITE;
+    assertThat(finding.texts("tags"))
+        .as("wrong reason")
+        .containsAnyElementsOf(isUnconfirmedLoss ? List.of("invalid-history") : store.bug().tags());
+    if (store.bug() == StoreBug.LOST_TAIL) {
+      assertThat(finding.text("standing"))
+          .as("wrong standing")
+          .isEqualTo(store.forbidsBug() ? "proved" : "allowed");
+    }
     if (EnumSet.of(
             StoreBug.EXIT,
             StoreBug.FATAL_SIGNAL,
@@ -178,5 +193,41 @@ final class StoreOracle {
         .mapToLong(f -> journal.longestGapNanos("did-" + f, workedNanos))
         .max()
         .orElseThrow();
+  }
+
+  private boolean hasStoppedEarly() {
+    return output.contains("without recovery checks");
+  }
+
+  private void checkEarlyEnd() {
+    boolean isAnnounced = output.contains(" s FAILED: ");
+    assertThat(isAnnounced && !(exitCode == 1 && store.forbidsBug()))
+        .as("false announcement")
+        .isFalse();
+    if (hasStoppedEarly()) {
+      assertThat(isAnnounced && store.has(StoreTrait.FAIL_FAST, "yes")).as("unasked stop").isTrue();
+      assertThat(output.replace("and final reads", ""))
+          .as("invented final read")
+          .doesNotContain("final read");
+    } else if (journal.all("crashes").stream()
+            .anyMatch(it -> 0 < it.nanos() && it.nanos() < workedNanos - 3 * SECOND / 2)
+        && store.bug() != StoreBug.FAILS_TO_START) {
+      assertThat(isAnnounced && store.has(StoreTrait.FAIL_FAST, "no"))
+          .as("overlooked crash")
+          .isTrue();
+    }
+  }
+
+  /** The options of these stores make the next command long, so it counts as one line. */
+  private void checkScreen() {
+    int first = lines.lastIndexOf(results.nested("verdict").text("headline") + ".");
+    String verdict = String.join("\n", lines.subList(first, lines.size()));
+    if (store.has(StoreTrait.VERBOSE, "yes")) {
+      assertThat(verdict).as("missing statistics").contains("\noperations ");
+    } else if (results.maps("findings").size() <= 1) {
+      assertThat(verdict.replaceAll("(?m)^warning .*\n( .*\n)*", "").lines())
+          .as("long verdict")
+          .hasSizeLessThanOrEqualTo(24);
+    }
   }
 }

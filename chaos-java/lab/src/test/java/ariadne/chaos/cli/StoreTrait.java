@@ -25,10 +25,11 @@ enum StoreTrait {
   /** One scheduled fault on the victim, or a pace. */
   FAULTS("none none cut cut kill pause silent-power dense failover"),
   ROUNDS("1 1 1 1 1 2"),
-  CONTRACT("none served quorum-all may-lag"),
+  CONTRACT("none served quorum-all may-lag may-lose"),
   WORKLOAD("register deletes+appends failover"),
   LOCAL_READ("no yes"),
   APPEND_ORDER("no yes"),
+  FAIL_FAST("no yes"),
   VERBOSE("no no no yes");
 
   private final String choices;

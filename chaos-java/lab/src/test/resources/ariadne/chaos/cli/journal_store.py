@@ -235,6 +235,20 @@ def crash():
         os._exit(3)
 
 
+def lose_tail():
+    """The first node to restart drops the updates of the last 0.3 s."""
+    with open(SHARED / "updates", "r+b") as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        if not load("lost"):
+            lines = [line for line in file.read().split(b"\n") if line.endswith(b"]")]
+            until = json.loads(lines[-1])[1] - 0.3
+            file.seek(0)
+            file.writelines(line + b"\n" for line in lines if json.loads(line)[1] < until)
+            file.truncate()
+            save("lost", "yes")
+            note("wakes")
+
+
 def watch_bugs():
     is_doomed = OWN_BUG in ("exit", "fatal-signal", "logged-crash") and not IS_RESTARTED
     while True:
@@ -391,6 +405,8 @@ def main():
     pathlib.Path(os.environ["LAB_DATA"], "started").write_text(NODE)
     if OWN_BUG == "fails-to-start" and IS_RESTARTED:
         crash()
+    if BUG == "lost-tail" and IS_RESTARTED:
+        lose_tail()
     data.catch_up()
     host, port = endpoint(os.environ["LAB_LISTEN"])
     if HEARTBEATS == "udp":

@@ -40,6 +40,9 @@ public record Evidence(
       Optional<Double> shareWithQuorum,
       String longestSilence,
       Optional<RequestTally> requests) {
+    /** For a part of a test, which says nothing about the availability of the whole. */
+    public static final Availability UNMEASURED = new Availability(false, Optional.empty(), "");
+
     public Availability(boolean tooLow, Optional<Double> shareWithQuorum, String longestSilence) {
       this(tooLow, shareWithQuorum, longestSilence, Optional.empty());
     }

@@ -1,0 +1,181 @@
+package ariadne.chaos.runner;
+
+import ariadne.chaos.analysis.PrefixJudge;
+import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.evidence.Evidence.LoggedCrash;
+import ariadne.chaos.evidence.HostState;
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.lab.Lab;
+import ariadne.chaos.logs.LogSection;
+import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.TestFinding;
+import ariadne.chaos.verdict.TestFinding.ExitBasis;
+import ariadne.chaos.workload.Workload;
+import ariadne.checker.history.Op;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Looks for a proved failure on a thread of its own while the workload runs, and announces it. */
+final class RunningCheck implements AutoCloseable {
+  private static final Logger LOG = LogManager.getLogger(RunningCheck.class);
+  private static final long MIN_PAUSE_NANOS = 500_000_000;
+  private static final long MAX_PAUSE_NANOS = 5_000_000_000L;
+
+  /** The pause grows to this part of the time so far, so a proof waits for that part at most. */
+  private static final int PAUSES_PER_ELAPSED = 10;
+
+  /** The checks take at most this part of the time, besides a start in which classes load. */
+  private static final int ELAPSED_PER_CHECKED = 50;
+
+  private static final long WARM_UP_NANOS = 500_000_000;
+
+  /** The state of the lab. The check's thread calls these methods, and they may block briefly. */
+  interface LabState {
+    /** Includes the active faults, as if they ended now. */
+    List<InjectedFault> faults();
+
+    List<NodeRun> runs();
+
+    HostState host();
+  }
+
+  private final TestSpec plan;
+  private final Lab lab;
+  private final PrefixJudge judge;
+  private final HistoryRecorder recorder;
+  private final TestClock clock;
+  private final LabState state;
+  private final TestOutput output;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Map<String, LogSection> unread = new HashMap<>();
+  private final Map<String, LoggedCrash> crashes = new TreeMap<>();
+
+  /** When each node was last seen down although no fault kept it down. */
+  private final Map<String, Long> exits = new ConcurrentHashMap<>();
+
+  private int entries;
+  private boolean hasAnnounced;
+  private volatile boolean hasMetGoal;
+
+  RunningCheck(
+      TestSpec plan,
+      Lab lab,
+      Workload workload,
+      HistoryRecorder recorder,
+      TestClock clock,
+      LabState state,
+      TestOutput output) {
+    this.plan = plan;
+    this.lab = lab;
+    this.judge = new PrefixJudge(plan, lab.nodes(), workload);
+    this.recorder = recorder;
+    this.clock = clock;
+    this.state = state;
+    this.output = output;
+    lab.nodes().forEach(node -> unread.put(node, LogSection.whole(lab.logFile(node))));
+  }
+
+  void start() {
+    Thread.ofPlatform().daemon().name("running check").start(this::run);
+  }
+
+  /** Notes whether a node has exited. No fault may keep that node down during the call. */
+  void watch(String node) {
+    if (!plan.hosts().isRemote() && !lab.isRunning(node)) {
+      exits.put(node, clock.getAsLong());
+    }
+  }
+
+  /** Whether the test should stop now. */
+  boolean hasMetGoal() {
+    return hasMetGoal;
+  }
+
+  static long pauseNanos(long elapsedNanos, long checkedNanos) {
+    return Math.max(
+        Math.clamp(elapsedNanos / PAUSES_PER_ELAPSED, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS),
+        (checkedNanos - WARM_UP_NANOS) * ELAPSED_PER_CHECKED - elapsedNanos);
+  }
+
+  private void run() {
+    long checkedNanos = 0;
+    try {
+      while (!hasMetGoal
+          && (!hasAnnounced || plan.stopGoal().isSpecific())
+          && !closed.await(pauseNanos(clock.getAsLong(), checkedNanos), TimeUnit.NANOSECONDS)) {
+        long nanos = clock.getAsLong();
+        check(nanos);
+        checkedNanos += clock.getAsLong() - nanos;
+      }
+    } catch (InterruptedException | RuntimeException e) {
+      if (closed.getCount() > 0) {
+        LOG.warn("the history is checked only at the end: {}", e.toString());
+      }
+    }
+  }
+
+  private void check(long nanos) {
+    List<Op> ops = recorder.since(entries);
+    entries += ops.size();
+    plan.contract().crash().ifPresent(this::readLogs);
+    if (judge.add(ops) || !exits.isEmpty() || !crashes.isEmpty()) {
+      List<NodeRun> runs = exits.isEmpty() ? List.of() : state.runs();
+      Evidence evidence =
+          judge.evidence(nanos, state.faults(), runs, List.copyOf(crashes.values()), state.host());
+      judge.proved(evidence).stream().filter(this::isSettled).forEach(it -> report(it, evidence));
+    }
+  }
+
+  /** An active fault may not have recorded yet that it has killed a process. */
+  private boolean isSettled(TestFinding finding) {
+    return !(finding.basis() instanceof ExitBasis exit)
+        || exit.run().startNanos() <= exits.getOrDefault(exit.run().node(), Long.MIN_VALUE);
+  }
+
+  private void readLogs(Pattern crash) {
+    for (String node : lab.nodes()) {
+      Path log = lab.logFile(node);
+      // A section may begin within a line, so only the whole log can confirm a match.
+      if (!crashes.containsKey(node)
+          && unread.put(node, LogSection.fromNow(log)).firstMatch(crash).isPresent()) {
+        LogSection.whole(log)
+            .firstMatch(crash)
+            .ifPresent(line -> crashes.put(node, new LoggedCrash(node, line)));
+      }
+    }
+  }
+
+  private synchronized void report(TestFinding finding, Evidence evidence) {
+    if (closed.getCount() > 0 && !hasAnnounced) {
+      hasAnnounced = true;
+      output.event(
+          clock.getAsLong(),
+          "FAILED: "
+              + new FindingText(evidence, plan.contract()).name(finding)
+              + (plan.stopGoal().equals(StopGoal.NONE) ? "; --fail-fast would stop here" : ""));
+    }
+    if (plan.stopGoal().isMetBy(finding, evidence)) {
+      hasMetGoal = true;
+    }
+  }
+
+  /** Does not wait for a check that is under way, but silences it. */
+  @Override
+  public synchronized void close() {
+    closed.countDown();
+  }
+}

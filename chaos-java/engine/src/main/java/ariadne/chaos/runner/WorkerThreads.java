@@ -1,0 +1,41 @@
+package ariadne.chaos.runner;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The threads of the clients of one round. */
+final class WorkerThreads {
+  /** Longer than any operation takes, besides the wait for a client that is a program. */
+  private static final long LAST_OPERATION_NANOS = 2_500_000_000L;
+
+  private final Map<Worker, Thread> threads = new LinkedHashMap<>();
+
+  void start(Worker worker) {
+    threads.put(worker, Thread.ofVirtual().name("worker-" + threads.size()).start(worker));
+  }
+
+  /** Ends the workers that have no request in flight. The recorder must have stopped. */
+  void endWaiting() {
+    threads.forEach(
+        (worker, thread) -> {
+          if (worker.isWaiting()) {
+            thread.interrupt();
+          }
+        });
+  }
+
+  /** Blocks until all have ended. */
+  void join(long answerMillis) throws InterruptedException {
+    long deadline = System.nanoTime() + LAST_OPERATION_NANOS + answerMillis * 1_000_000;
+    for (Thread thread : threads.values()) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0 || !thread.join(Duration.ofNanos(left))) {
+        thread.interrupt(); // It waits for the time of its next operation.
+      }
+    }
+    for (Thread thread : threads.values()) {
+      thread.join();
+    }
+  }
+}
