@@ -107,7 +107,8 @@ final class BypassWatch implements AutoCloseable {
       Map<String, Set<Long>> sockets = sockets(pids);
       if (known.addAll(sockets.values().stream().flatMap(Set::stream).toList())) {
         // A connection may be briefer than the read, so its owner is looked for meanwhile.
-        CompletableFuture<TcpTable> table = CompletableFuture.supplyAsync(() -> TcpTable.of(PID));
+        CompletableFuture<TcpTable> table =
+            CompletableFuture.supplyAsync(() -> TcpTable.withHalfClosed(PID));
         while (!table.isDone()) {
           sockets(pids).forEach((node, own) -> sockets.get(node).addAll(own));
         }

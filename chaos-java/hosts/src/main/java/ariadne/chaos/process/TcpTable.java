@@ -33,8 +33,19 @@ public record TcpTable(List<TcpConnection> connections) {
 
   /** The established and listening sockets that the process sees; empty where there is no list. */
   public static TcpTable of(long pid) {
-    // Most lines are in TIME_WAIT, and splitting them would take most of the time.
-    return parse(lines(pid, "tcp").filter(line -> !line.contains(" 06 ")));
+    return parse(withoutTimeWait(pid));
+  }
+
+  /**
+   * Also has the sockets whose peer has closed the connection, as a server may after one answer.
+   */
+  public static TcpTable withHalfClosed(long pid) {
+    return parse(withoutTimeWait(pid), state -> !state.equals("st"));
+  }
+
+  /** Most lines are in TIME_WAIT, and splitting them would take most of the time. */
+  private static Stream<String> withoutTimeWait(long pid) {
+    return lines(pid, "tcp").filter(line -> !line.contains(" 06 "));
   }
 
   /**

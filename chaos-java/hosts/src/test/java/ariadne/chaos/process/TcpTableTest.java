@@ -2,8 +2,14 @@ package ariadne.chaos.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class TcpTableTest {
   /** A listener at port 7000, and connections from the ports 40000 to 40002. */
@@ -39,5 +45,20 @@ final class TcpTableTest {
     TcpTable table = TcpTable.parse(LINES.lines());
     assertThat(table.connects(Set.of(13L), 7000)).isTrue();
     assertThat(table.connects(Set.of(12L), 7000)).isFalse();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aConnectionKeepsItsOwnerAfterThePeerHasClosedIt() throws IOException {
+    long pid = ProcessHandle.current().pid();
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
+      server.accept().close();
+      assertThat(client.getInputStream().read()).isEqualTo(-1);
+      assertThat(
+              TcpTable.withHalfClosed(pid)
+                  .connects(Set.copyOf(ProcessTable.sockets(pid)), server.getLocalPort()))
+          .isTrue();
+    }
   }
 }
