@@ -58,7 +58,8 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     }
     return switch (note.kind()) {
       case STATISTIC -> note.with(NotePriority.VERBOSE);
-      case ASSUMPTION -> note.with(NotePriority.LOW);
+      case ASSUMPTION ->
+          note.with(note.priority() == NotePriority.LOW ? NotePriority.VERBOSE : NotePriority.LOW);
       default -> note;
     };
   }

@@ -232,13 +232,17 @@ final class ShrunkTest {
                   (int) Math.min(test.seconds(), Math.max(PACED_SECONDS, failedSeconds));
             });
     paceNanos = paced.pacesFailovers() ? TimeUnit.MINUTES.toNanos(effort.minutes()) * 2 / 3 : 0;
+    long lastStartNanos =
+        System.nanoTime()
+            + TimeUnit.SECONDS.toNanos(
+                60L * effort.minutes() - paced.timeLimitSeconds() - FixCheck.OVERHEAD_SECONDS);
     MinimalFaults found = shrink(effort);
     if (paceNanos == 0 || 2 * found.with() > found.of() || found.without() > 0) {
       return found.with() > 0;
     }
     listener.found("Too few replays failed, so the search continues with new seeds.");
     PaceReducer.PaceResult result =
-        new PaceReducer(this::failsWithNewSeed, () -> System.nanoTime() - deadlineNanos < paceNanos)
+        new PaceReducer(this::failsWithNewSeed, () -> System.nanoTime() - lastStartNanos < 0)
             .reduce(paced);
     String command =
         new FixCheck(result.best().test().with(it -> it.store = TestSpec.DEFAULT_STORE)).once();
