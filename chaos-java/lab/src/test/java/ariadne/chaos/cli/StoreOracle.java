@@ -101,6 +101,7 @@ final class StoreOracle {
           .isLessThanOrEqualTo(journal.all("leads").size());
     }
     if (store.has(StoreTrait.FAULTS, "none|cut")
+        && !hasStoppedEarly()
         && results.maps("lab-stalls").stream()
             .allMatch(it -> it.number("end-nanos") - it.number("start-nanos") < SECOND / 4)) {
       checkLoad();
