@@ -236,7 +236,7 @@ final class ShrunkTestTest {
 
     boolean isReproduced =
         new ShrunkTest(test, output, starter, listener(lines), 0)
-            .shrinkOrRepeat(new ShrunkTest.Effort(1, 2, 4, 1), StoredSettings.read(directory));
+            .shrinkOrRepeat(new ShrunkTest.Effort(9, 2, 4, 1), StoredSettings.read(directory));
 
     assertThat(isReproduced).isEqualTo(nemesis != null);
     assertThat(lines).anyMatch(it -> it.contains(counts));
