@@ -36,6 +36,7 @@
       <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
       <dependencies>
         <dependency><groupId>ariadne</groupId><artifactId>ariadne-hosts</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>ariadne</groupId><artifactId>ariadne-clients</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -63,6 +63,12 @@ final class QueueWorkload implements Workload {
     this.pause = pause;
   }
 
+  /** The check of redeliveries takes the last empty dequeue for the end of the draining. */
+  @Override
+  public boolean needsFinalReads() {
+    return model == SequentialModel.QUEUE_TWICE;
+  }
+
   /** A dequeue whose answer was lost has taken the element, so each one has its own. */
   private static Database.Reply tryDequeue(Database client) throws InterruptedException {
     Database.Reply enqueue = client.call("enqueue", TRIAL_KEY, "1");

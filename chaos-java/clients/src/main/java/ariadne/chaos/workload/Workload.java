@@ -98,6 +98,11 @@ public interface Workload {
     return false;
   }
 
+  /** Whether the checker may reject a correct history that ends before the final reads. */
+  default boolean needsFinalReads() {
+    return isJudgedInTheEnd();
+  }
+
   /** What the final reads do, for a person who waits. */
   default String finalWork() {
     return "reading once more on each node";

@@ -1,5 +1,7 @@
 package ariadne.chaos.workload;
 
+import static ariadne.chaos.workload.SimulatedWorkload.CLIENTS;
+import static ariadne.chaos.workload.SimulatedWorkload.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.workload.InMemoryDatabase.Bug;
@@ -12,11 +14,7 @@ import ariadne.checker.history.OpType;
 import ariadne.checker.verdict.Verdict;
 import ariadne.testing.Scale;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,13 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs of six clients. The checker must accept the correct database and reject each bug. */
 final class WorkloadsTest {
-  private static final int CLIENTS = 6;
-  private static final int OPERATIONS = 150;
   private static final int SEEDS = Scale.rounds(2);
   private static final int SEEDS_FOR_EACH_BUG = 8;
-
-  /** Each look at the clock takes so long. */
-  private static final long STEP_NANOS = 5_000_000;
 
   @ParameterizedTest
   @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
@@ -175,69 +168,5 @@ final class WorkloadsTest {
             CheckBudget.ofSeconds(20),
             CheckOptions.standard().withCrossCheck())
         .verdict();
-  }
-
-  private static List<Op> run(String name, Bug bug, long seed) throws Exception {
-    SeededScheduler scheduler = new SeededScheduler(seed);
-    Workload workload = Workloads.named(name, CLIENTS, scheduler::yieldTurn);
-    AtomicLong time = new AtomicLong();
-    LongSupplier clock = () -> time.addAndGet(STEP_NANOS);
-    InMemoryDatabase database = new InMemoryDatabase(bug, seed, scheduler, clock);
-    workload.setUp(3, node -> database.client("n" + node));
-    database.beginFaults();
-    List<Op> ops = new ArrayList<>();
-    List<Runnable> clients = new ArrayList<>();
-    for (int i = 0; i < CLIENTS; i++) {
-      long worker = i;
-      clients.add(
-          () ->
-              work(
-                  workload,
-                  database.client("n" + (worker + 1)),
-                  worker,
-                  seed,
-                  clock,
-                  scheduler,
-                  ops));
-    }
-    scheduler.run(clients);
-    try (Database client = database.client("n1")) {
-      long process = CLIENTS * 1000L;
-      List<Op> reads = workload.finalReads(process, clock.getAsLong());
-      while (!reads.isEmpty()) {
-        for (Op read : reads) {
-          ops.add(Op.invoke(process, read.f(), read.key(), read.value(), clock.getAsLong()));
-          Op done = workload.execute(ops.getLast(), client, clock);
-          ops.add(workload.isJudgedInTheEnd() ? done.asFinal() : done);
-          process += done.type() == OpType.INFO ? CLIENTS : 0;
-        }
-        reads = workload.furtherReads(process, clock.getAsLong());
-      }
-    }
-    return ops;
-  }
-
-  private static void work(
-      Workload workload,
-      Database database,
-      long worker,
-      long seed,
-      LongSupplier clock,
-      SeededScheduler scheduler,
-      List<Op> ops) {
-    Random random = new Random(seed * 31 + worker);
-    long process = worker;
-    for (int i = 0; i < OPERATIONS; i++) {
-      Op invocation = workload.next(process, random, clock.getAsLong());
-      ops.add(invocation);
-      try {
-        Op done = workload.execute(invocation, database, clock);
-        ops.add(done);
-        process += done.type() == OpType.INFO ? CLIENTS : 0;
-      } catch (InterruptedException e) {
-        throw new IllegalStateException(e);
-      }
-      scheduler.yieldTurn();
-    }
   }
 }

@@ -6,13 +6,15 @@ package ariadne.chaos.analysis;
  * @param startNanos reads that began earlier are not final
  * @param reappeared acknowledged writes that were missing at first, and appeared later
  * @param extent how much of the phase took place
+ * @param followsStop whether the workload had stopped at its first failure
  */
-public record FinalReadPhase(long startNanos, long reappeared, ReadExtent extent) {
+public record FinalReadPhase(
+    long startNanos, long reappeared, ReadExtent extent, boolean followsStop) {
   /** The test ended without final reads. */
   public static final FinalReadPhase NONE = new FinalReadPhase(Long.MAX_VALUE, 0);
 
   public static final FinalReadPhase SKIPPED =
-      new FinalReadPhase(Long.MAX_VALUE, 0, ReadExtent.SKIPPED);
+      new FinalReadPhase(Long.MAX_VALUE, 0, ReadExtent.SKIPPED, true);
 
   /** A test leaves out reads only if it has already proved a failure. */
   public enum ReadExtent {
@@ -24,7 +26,11 @@ public record FinalReadPhase(long startNanos, long reappeared, ReadExtent extent
   }
 
   public FinalReadPhase(long startNanos, long reappeared) {
-    this(startNanos, reappeared, ReadExtent.WHOLE);
+    this(startNanos, reappeared, ReadExtent.WHOLE, false);
+  }
+
+  public FinalReadPhase afterStop() {
+    return new FinalReadPhase(startNanos, reappeared, extent, true);
   }
 
   /** A write is lost if no read since this time shows it. */

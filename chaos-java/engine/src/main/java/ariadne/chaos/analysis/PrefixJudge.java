@@ -62,8 +62,7 @@ public final class PrefixJudge {
     this.plan = plan;
     this.nodes = nodes;
     this.model = workload.model();
-    // The check of a queue takes the last empty dequeue for the end of its draining.
-    this.checksHistory = !workload.isJudgedInTheEnd() && !model.functions().contains("dequeue");
+    this.checksHistory = !workload.needsFinalReads();
     this.plannedKinds = plan.faultKinds();
   }
 

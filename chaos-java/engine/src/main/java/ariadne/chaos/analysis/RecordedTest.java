@@ -72,8 +72,13 @@ public record RecordedTest(
         .toList();
   }
 
-  /** Whether the test ended at its first failure, without recovery and final reads. */
+  /** Whether the workload ended at its first failure. */
   public boolean stoppedEarly() {
-    return finalReads.equals(FinalReadPhase.SKIPPED);
+    return finalReads.followsStop();
+  }
+
+  /** Whether the test also left out its recovery checks and final reads. */
+  public boolean skippedFinalReads() {
+    return finalReads.extent() == FinalReadPhase.ReadExtent.SKIPPED;
   }
 }

@@ -23,7 +23,7 @@ final class Calibration {
    */
   private static final long FOLLOWER_NANOS = 1_000_000_000L;
 
-  private static final Pattern FOLLOWER = Pattern.compile("(?i)not[ _-]?(the |a )?leader");
+  private static final Pattern FOLLOWER = Pattern.compile("(?i)(?<!can)not[ _-]?(the |a )?leader");
 
   /** A write may fail once by chance. Many followers never accept one, so nobody waits for it. */
   private static final int MIN_TRIES = 2;

@@ -53,6 +53,6 @@ public record StoredSettings(
         test.text("options"),
         test.has("served"),
         !test.has("level"),
-        test.text("command").contains(" --spare-majority --seed "));
+        test.isTrue("spare-majority"));
   }
 }

@@ -146,7 +146,11 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     if (result.recorded().stoppedEarly()) {
       return Optional.of(
           NoteKind.NOT_TESTED.note(
-              "ended early", after + ", without recovery checks and final reads"));
+              "ended early",
+              after
+                  + (result.recorded().skippedFinalReads()
+                      ? ", without recovery checks and final reads"
+                      : ", at the first failure")));
     } else if (nanos < limit * 1_000_000_000L) {
       return Optional.of(NoteKind.WARNING.note("ended early", after));
     }
@@ -258,7 +262,14 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     Stream<String> lag =
         Stream.of(result.plan().contract().mayLagSeconds())
             .filter(seconds -> seconds > 0)
-            .map(seconds -> "only the final reads must be up to date (may-lag=" + seconds + ")");
+            .map(
+                seconds ->
+                    (result.recorded().skippedFinalReads()
+                            ? "reads may be stale"
+                            : "only the final reads must be up to date")
+                        + " (may-lag="
+                        + seconds
+                        + ")");
     Stream<String> roles =
         nodesByOperation.entrySet().stream()
             .map(

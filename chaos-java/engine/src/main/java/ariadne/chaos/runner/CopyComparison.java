@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Compares a node's own copy with the answers of the cluster, after the last update.
@@ -23,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * <p>Lag alone proves nothing. So a difference counts only on a node that shows a marker which was
  * written after all other updates, and only if it then lasts for the whole timeout.
  */
-final class CopyComparison {
+final class CopyComparison implements AutoCloseable {
   private static final String MARKER_KEY = "lab-marker";
   private static final String MARKER = "1";
   private static final long RETRY_NANOS = 200_000_000;
@@ -36,7 +37,8 @@ final class CopyComparison {
   record CopyDifference(String node, CopyState state, List<Op> reads, String askedNode) {}
 
   private final Workload workload;
-  private final List<Database> clients;
+  private final List<Supplier<Database>> connectors;
+  private final Map<Integer, Database> clients = new HashMap<>();
   private final TestClock clock;
   private final long timeoutNanos;
   private final BooleanSupplier isCancelled;
@@ -51,16 +53,16 @@ final class CopyComparison {
   private int asked;
 
   /**
-   * @param clients one for each node, with a local view
+   * @param connectors open a client with a local view, one for each node. Most are never called
    */
   CopyComparison(
       Workload workload,
-      List<Database> clients,
+      List<Supplier<Database>> connectors,
       TestClock clock,
       long timeoutNanos,
       BooleanSupplier isCancelled) {
     this.workload = workload;
-    this.clients = clients;
+    this.connectors = connectors;
     this.clock = clock;
     this.timeoutNanos = timeoutNanos;
     this.isCancelled = isCancelled;
@@ -69,17 +71,25 @@ final class CopyComparison {
   /** Compares the copy behind the client with this index. */
   CopyDifference run(int index) throws InterruptedException {
     var unused = retry(this::writeMarker); // Without the marker, no node can diverge.
-    return compare(clients.get(index).localView().orElseThrow());
+    return compare(client(index).localView().orElseThrow());
+  }
+
+  private Database client(int index) {
+    return clients.computeIfAbsent(index, it -> connectors.get(it).get());
+  }
+
+  @Override
+  public void close() {
+    clients.values().forEach(Database::close);
   }
 
   private boolean writeMarker() throws InterruptedException {
-    return keepsClient(
-        clients.get(asked).put(MARKER_KEY, MARKER).status() == Database.ReplyStatus.OK);
+    return keepsClient(client(asked).put(MARKER_KEY, MARKER).status() == Database.ReplyStatus.OK);
   }
 
   /** Moves on to the next node after a failure, because a follower may refuse requests. */
   private boolean keepsClient(boolean hasSucceeded) {
-    asked = hasSucceeded ? asked : (asked + 1) % clients.size();
+    asked = hasSucceeded ? asked : (asked + 1) % connectors.size();
     return hasSucceeded;
   }
 
@@ -96,7 +106,7 @@ final class CopyComparison {
     if (state == CopyState.EQUAL && reordered.contains(local.node())) {
       state = CopyState.REORDERED;
     }
-    return new CopyDifference(local.node(), state, open, clients.get(asked).node());
+    return new CopyDifference(local.node(), state, open, client(asked).node());
   }
 
   private static boolean showsMarker(Database local) throws InterruptedException {
@@ -117,7 +127,7 @@ final class CopyComparison {
         return false;
       }
       if (!isExpected(own)) { // An indeterminate update may have taken effect meanwhile.
-        Op answer = workload.execute(read, clients.get(asked), clock);
+        Op answer = workload.execute(read, client(asked), clock);
         if (!keepsClient(answer.type() == OpType.OK)) {
           return false;
         }

@@ -93,7 +93,7 @@ record FinalReads(
     long startNanos = clock.getAsLong();
     readAll(nodes, 0);
     if (isPatient && needsNoRereads(startNanos)) {
-      return new FinalReadPhase(startNanos, 0, FinalReadPhase.ReadExtent.ONCE);
+      return new FinalReadPhase(startNanos, 0, FinalReadPhase.ReadExtent.ONCE, false);
     }
     return new FinalReadPhase(startNanos, isPatient ? readLossesAgain(nodes, startNanos) : 0);
   }
@@ -210,17 +210,14 @@ record FinalReads(
     long timeoutNanos =
         TimeUnit.SECONDS.toNanos(Math.max(LOCAL_LAG_SECONDS, plan.contract().mayLagSeconds()));
     Map<String, CopyComparison.CopyDifference> copies = new ConcurrentHashMap<>();
+    List<Supplier<Database>> connectors =
+        nodes.stream().<Supplier<Database>>map(node -> () -> client(node)).toList();
     inParallel(
         nodes,
         node -> {
-          List<Database> clients = nodes.stream().map(this::client).toList();
-          try {
-            copies.put(
-                node,
-                new CopyComparison(workload, clients, clock, timeoutNanos, isCancelled)
-                    .run(nodes.indexOf(node)));
-          } finally {
-            clients.forEach(Database::close);
+          try (var comparison =
+              new CopyComparison(workload, connectors, clock, timeoutNanos, isCancelled)) {
+            copies.put(node, comparison.run(nodes.indexOf(node)));
           }
         });
     List<CopyComparison.CopyDifference> results = nodes.stream().map(copies::get).toList();

@@ -182,7 +182,7 @@ final class TestRunner {
       cluster.beginRound();
     }
     long workedNanos = workUnderFaults(nemesis, check);
-    if (stoppedEarly) {
+    if (stoppedEarly && !workload.needsFinalReads()) {
       return recordStopped(nemesis, workedNanos);
     }
     attempt(supervisor::startAll);
@@ -273,12 +273,13 @@ final class TestRunner {
         cutLinks,
         runs,
         recovery,
-        finalReads,
+        stoppedEarly ? finalReads.afterStop() : finalReads,
         replicas,
         coverage(ops, nemesis.injected(), workedNanos),
         unsynced,
         LogFileWarnings.of(plan.target().folder().list("log-file"), copiers),
-        hostState(sound, nemesis).withLeakingCuts(links.leakingCuts(faults)),
+        hostState(sound, nemesis.begun().stream().anyMatch(it -> it.kind() == FaultKind.POWER))
+            .withLeakingCuts(links.leakingCuts(faults)),
         failure);
   }
 
@@ -308,16 +309,14 @@ final class TestRunner {
     }
   }
 
-  private HostState hostState(boolean isSound, NemesisRecorder nemesis) {
+  private HostState hostState(boolean isSound, boolean cutsPower) {
     return host.state(
-        failure == null ? "" : failure.getMessage(), !isSound, unseenSyncs(nemesis.begun()));
+        failure == null ? "" : failure.getMessage(), !isSound, unseenSyncs(cutsPower));
   }
 
   /** Ariadne's own node calls only fsync, which the disks always see. */
-  private Optional<String> unseenSyncs(List<InjectedFault> faults) {
-    if (plan.isOwnDatabase()
-        || plan.hosts().isRemote()
-        || faults.stream().noneMatch(it -> it.kind() == FaultKind.POWER)) {
+  private Optional<String> unseenSyncs(boolean cutsPower) {
+    if (plan.isOwnDatabase() || plan.hosts().isRemote() || !cutsPower) {
       return Optional.empty();
     }
     Path nodeDirectory = lab.logFile(lab.nodes().getFirst()).getParent();
@@ -565,7 +564,7 @@ final class TestRunner {
 
       @Override
       public HostState host() {
-        return hostState(true, nemesis);
+        return hostState(true, plan.faultKinds().contains(FaultKind.POWER));
       }
     };
   }

@@ -15,17 +15,22 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
+import ariadne.chaos.workload.SimulatedWorkload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import ariadne.faults.FaultKind;
+import ariadne.testing.Scale;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PrefixJudgeTest {
   private static final HostState HOST = new HostState(0, 2, 0, "", false, Optional.empty());
@@ -154,6 +159,53 @@ final class PrefixJudgeTest {
     Evidence evidence = judge.evidence(9 * SECOND, faults, runs, crashes, HOST);
     assertThat(new StopGoal(List.of(goal)).isMetBy(judge.proved(evidence).getFirst(), evidence))
         .isEqualTo(isMet);
+  }
+
+  /** Feeds a simulated run to a judge in small steps, and returns whether it proves a failure. */
+  private boolean isAnnounced(String name, String bug, long seed) throws Exception {
+    judge =
+        new PrefixJudge(
+            TestFixture.plan(name),
+            TestFixture.NODES,
+            Workloads.named(name, SimulatedWorkload.CLIENTS));
+    Random random = new Random(seed);
+    for (Op op : SimulatedWorkload.untilFinalReads(name, bug, seed)) {
+      unread.add(op.withIndex(index++));
+      if (random.nextInt(30) == 0 && !provedAt(op.timeNanos() / SECOND + 1).isEmpty()) {
+        return true;
+      }
+    }
+    unread.clear();
+    return false;
+  }
+
+  @ParameterizedTest
+  @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
+  @ValueSource(strings = {"register:failover", "register:rejects", "queue:twice"})
+  void noPrefixOfACorrectHistoryFails(String name) throws Exception {
+    for (long seed = 1; seed <= Scale.rounds(1); seed++) {
+      assertThat(isAnnounced(name, "NONE", seed)).as("seed %d", seed).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "register:failover, APPLIED_TWICE",
+    "set, STALE_READS",
+    "queue, REPEATED_ELEMENTS",
+    "lock, REPEATED_ELEMENTS",
+    "counter, APPLIED_TWICE",
+    "log, REPEATED_EVENTS",
+    "append, LOST_UPDATES",
+    "wr, STALE_READS",
+    "bank, LOST_UPDATES",
+    "lease, SHORT_LEASES",
+    "feed, SKIPPED_EVENTS",
+    "watch, REPEATED_EVENTS",
+    "unique-ids, REPEATED_ELEMENTS"
+  })
+  void aBugIsAnnouncedBeforeTheFinalReads(String name, String bug) throws Exception {
+    assertThat(isAnnounced(name, bug, 1)).isTrue();
   }
 
   @Test

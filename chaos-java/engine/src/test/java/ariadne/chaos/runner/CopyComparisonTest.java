@@ -70,7 +70,11 @@ final class CopyComparisonTest {
             new CopyClient("n2", this::read, this::read, data));
     var comparison =
         new CopyComparison(
-            Workloads.named("register", 1), clients, clock, 10 * SECOND, () -> false);
+            Workloads.named("register", 1),
+            List.of(clients::getFirst, clients::getLast),
+            clock,
+            10 * SECOND,
+            () -> false);
     var results = List.of(comparison.run(0), comparison.run(1));
     assertThat(results).extracting(it -> it.state()).containsExactly(expected, CopyState.EQUAL);
     if (expected == CopyState.DIVERGED) {
@@ -106,7 +110,11 @@ final class CopyComparisonTest {
                 data);
         var result =
             new CopyComparison(
-                    Workloads.named("register", 1), List.of(client), clock, SECOND, () -> false)
+                    Workloads.named("register", 1),
+                    List.of(() -> client),
+                    clock,
+                    SECOND,
+                    () -> false)
                 .run(0);
         assertThat(result.state())
             .as(affected)
@@ -131,7 +139,8 @@ final class CopyComparisonTest {
     }
     Database client =
         new CopyClient("n1", this::read, key -> key.equals("a0") ? value(copy) : read(key), data);
-    var comparison = new CopyComparison(workload, List.of(client), clock, SECOND, () -> false);
+    var comparison =
+        new CopyComparison(workload, List.of(() -> client), clock, SECOND, () -> false);
     assertThat(comparison.run(0).state()).isEqualTo(state);
   }
 
@@ -141,7 +150,7 @@ final class CopyComparisonTest {
     Database client = new CopyClient("n1", this::read, this::read, data, responder);
     var comparison =
         new CopyComparison(
-            Workloads.named("register", 1), List.of(client), clock, SECOND, () -> false);
+            Workloads.named("register", 1), List.of(() -> client), clock, SECOND, () -> false);
 
     assertThat(comparison.run(0).state()).isEqualTo(state);
   }
