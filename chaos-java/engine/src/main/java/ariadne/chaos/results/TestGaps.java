@@ -1,5 +1,6 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.plan.FailoverDefaults;
@@ -81,7 +82,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
         gaps.add("replicas that only forward requests");
       }
     } else if (!unchecked.isEmpty()) {
-      gaps.add("the replica on " + String.join(" and ", unchecked));
+      gaps.add("the replica on " + ReportFormatter.listed(unchecked));
     }
     if (new FaultSummary(result).lacksFailovers()) {
       gaps.add("failovers (none seen)");

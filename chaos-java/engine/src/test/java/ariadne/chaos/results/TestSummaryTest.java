@@ -153,7 +153,7 @@ final class TestSummaryTest {
             "none seen in 9 isolations of a minority, the longest for 20.0 s",
             "the other nodes acknowledged no write for 20.0 s",
             "saw no change of leader",
-            "the replica on n1 and n2 and n3, failovers")
+            "the replica on n1, n2 and n3, failovers")
         .doesNotContain("hung", "a failover took", "Raft");
   }
 
