@@ -300,18 +300,22 @@ public final class TestSummary {
 
   /** The checks that ran. The one that decided comes first. */
   List<CheckResult> checks() {
-    boolean invalid = result.validity() == Validity.INVALID;
+    CheckResult.CheckOutcome decisive =
+        switch (result.analysis().report().verdict()) {
+          case Verdict.Invalid invalid -> CheckResult.CheckOutcome.FAILED;
+          case Verdict.Unknown unknown -> CheckResult.CheckOutcome.UNDECIDED;
+          case Verdict.Valid valid -> CheckResult.CheckOutcome.PASSED;
+        };
     return result.analysis().report().checks().stream()
         .filter(check -> check.outcome() != CheckResult.CheckOutcome.NOT_ASKED)
         .filter(check -> plan.isOwnDatabase() || !check.name().equals(Checker.WITNESS))
-        .sorted(Comparator.comparingInt(check -> rank(check, invalid)))
+        .sorted(Comparator.comparingInt(check -> rank(check, decisive)))
         .toList();
   }
 
-  private static int rank(CheckResult check, boolean invalid) {
-    boolean failed = check.outcome() == CheckResult.CheckOutcome.FAILED;
-    int rank = failed == invalid ? 0 : 4;
-    if (invalid) {
+  private static int rank(CheckResult check, CheckResult.CheckOutcome decisive) {
+    int rank = check.outcome() == decisive ? 0 : 4;
+    if (decisive == CheckResult.CheckOutcome.FAILED) {
       return check.name().equals(Checker.WITNESS) ? rank + 2 : rank; // Its failure proves nothing.
     }
     return check.name().equals(Checker.INTEGRITY) ? rank + 1 : rank;

@@ -75,6 +75,18 @@ final class StoredFilesTest {
   }
 
   @Test
+  void thePageShowsTheCheckThatDecided() throws Exception {
+    TestFixture repeated =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 7, "1")
+            .ok(2, "n1", "write", 7, "1")
+            .ok(3, "n1", "read", 7, "1");
+    assertThat(write(repeated).resolve("index.html"))
+        .content()
+        .contains("<dt>zones</dt><dd>undecided", "<b>passed</b><span>check of the history");
+  }
+
+  @Test
   void resultsAndPageHaveTheCounterexample() throws Exception {
     Path directory = write(TestFixture.stale());
     Map<?, ?> results = (Map<?, ?>) Edn.parse(Files.readString(directory.resolve("results.edn")));
