@@ -4,12 +4,15 @@ import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.IOException;
 import java.io.Reader;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -44,6 +47,9 @@ final class ConfigFile {
 
   /** etcd's durations are numbers there, of nanoseconds. */
   private static final String NANOSECONDS = ".*-notify-interval=\\d+";
+
+  private static final Pattern FLOAT =
+      Pattern.compile("([^=]*=)([-+]?(?=.*[.eE])(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,3})?)");
 
   private final Path file;
   private final List<String> flags = new ArrayList<>();
@@ -83,6 +89,21 @@ final class ConfigFile {
   }
 
   /**
+   * The flag of an integer. etcd accepts one that YAML writes as a float, such as {@code 8.5e+09},
+   * which is how templates often print large numbers.
+   */
+  static String withInteger(String flag) {
+    Matcher number = FLOAT.matcher(flag);
+    try {
+      return number.matches()
+          ? number.group(1) + new BigDecimal(number.group(2)).longValueExact()
+          : flag;
+    } catch (ArithmeticException noInteger) {
+      return flag;
+    }
+  }
+
+  /**
    * Adds the flags of some settings.
    *
    * @param prefix of the names of their flags; null for the settings that stand in no others
@@ -110,7 +131,7 @@ final class ConfigFile {
       names.getValue().forEach(each -> flags.add(flag + scalar(each)));
     } else if (!text(value).isEmpty()) {
       String whole = flag + text(value);
-      flags.add(whole + (whole.matches(NANOSECONDS) ? "ns" : ""));
+      flags.add(withInteger(whole).matches(NANOSECONDS) ? withInteger(whole) + "ns" : whole);
     }
   }
 

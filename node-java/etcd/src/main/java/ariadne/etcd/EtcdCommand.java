@@ -144,11 +144,7 @@ public final class EtcdCommand implements Subcommand {
     List<String> unknown = new ArrayList<>(flags);
     unknown.removeIf(flag -> isSetting(line.getCommandSpec().findOption(nameOf(flag))));
     flags.removeAll(unknown);
-    flags.replaceAll(
-        flag ->
-            isTruth(line.getCommandSpec().findOption(nameOf(flag)))
-                ? ConfigFile.withTruth(flag)
-                : flag);
+    flags.replaceAll(flag -> normalized(flag, line.getCommandSpec().findOption(nameOf(flag))));
     if (!unknown.isEmpty()) {
       LOG.warn(
           "{} has settings that etcd does not know, and they have no effect: {}",
@@ -177,6 +173,17 @@ public final class EtcdCommand implements Subcommand {
     return option != null
         && !FLAGS_ALONE.contains(option.longestName())
         && !option.longestName().equals(CONFIG_FILE);
+  }
+
+  /** YAML has more ways to write a boolean or a number than a flag has. */
+  private static String normalized(String flag, OptionSpec option) {
+    if (isTruth(option)) {
+      return ConfigFile.withTruth(flag);
+    }
+    return List.<Class<?>>of(int.class, long.class, Integer.class, Long.class)
+            .contains(option.type())
+        ? ConfigFile.withInteger(flag)
+        : flag;
   }
 
   /** Such a flag may stand without a value. */

@@ -111,6 +111,28 @@ class ConfigFileTest {
     assertThat(ConfigFile.withTruth(written)).isEqualTo(read);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "8.589934592e+09, 8589934592",
+    "1E3, 1000",
+    "2.0, 2",
+    "010, 010",
+    "2.5, 2.5",
+    "1e30, 1e30"
+  })
+  void anIntegerMayBeWrittenAsAFloat(String written, String read) {
+    assertThat(ConfigFile.withInteger("--a=" + written)).isEqualTo("--a=" + read);
+  }
+
+  @Test
+  void aQuotaWithAnExponentIsAcceptedAndANameStaysAsWritten() throws IOException {
+    Path file =
+        file("quota-backend-bytes: 8.589934592e+09\nlog-level: 1e3", StandardCharsets.UTF_8);
+    EtcdCommand command = new EtcdCommand();
+    new CommandLine(command).parseArgs("--config-file=" + file);
+    assertThatThrownBy(command::call).hasMessageContaining("--log-level=1e3");
+  }
+
   @Test
   void aFileMayHaveNoSettings() throws IOException {
     assertThat(ConfigFile.flags(file("", StandardCharsets.UTF_8))).isEmpty();
