@@ -43,6 +43,8 @@ ariadne_backup_count: 7
 ariadne_backup_share_blocks: false
 # A backup fails rather than leave less space. Empty for a quarter of the disk, up to 1 GiB.
 ariadne_backup_min_free_bytes: ""
+# After a larger backup, the next one omits blocks that the nodes have pruned. Empty for no limit.
+ariadne_backup_retention_bytes: ""
 
 # Blocks that a node applies between two snapshots.
 ariadne_snapshot_blocks: 10000

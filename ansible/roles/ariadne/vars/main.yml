@@ -32,5 +32,7 @@ ariadne_backup_options: >-
   {{ '--alarm-on-gap' if ariadne_log == 'keep' else '' }}
   {{ '--min-free-bytes=' ~ ariadne_backup_min_free_bytes
   if ariadne_backup_min_free_bytes | string | length > 0 else '' }}
+  {{ '--retention-bytes=' ~ ariadne_backup_retention_bytes
+  if ariadne_backup_retention_bytes | string | length > 0 else '' }}
 
 ariadne_console: /opt/ariadne/current/bin/ariadne-node console --cluster-file /etc/ariadne/cluster.properties

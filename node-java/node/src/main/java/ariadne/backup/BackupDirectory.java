@@ -46,7 +46,7 @@ public final class BackupDirectory implements Closeable {
     this.minFreeBytes =
         minFreeBytes != null
             ? minFreeBytes
-            : Math.min(DEFAULT_FREE_BYTES, Files.getFileStore(path).getTotalSpace() / 4);
+            : Math.min(DEFAULT_FREE_BYTES, new LocalFileSystem().totalBytes(path) / 4);
     lock =
         FileChannel.open(
             path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -55,10 +55,30 @@ public final class BackupDirectory implements Closeable {
       for (Path draft : list(BackupDraft.PREFIX, "")) {
         Files.delete(draft);
       }
+      if (!Files.isSymbolicLink(latest)) {
+        requireSymbolicLinks();
+      }
     } catch (IOException e) {
       lock.close();
       throw e;
     }
+  }
+
+  /** Without links, every run would write a whole export, and then fail to name it. */
+  private void requireSymbolicLinks() throws IOException {
+    try {
+      Files.delete(Files.createSymbolicLink(draftLink(), latest.getFileName()));
+    } catch (FileSystemException | UnsupportedOperationException e) {
+      throw new IOException(
+          "can't create a symbolic link there ("
+              + e.getMessage()
+              + "); back up to another file system and copy the result, or use chain export",
+          e);
+    }
+  }
+
+  private Path draftLink() {
+    return path.resolve(BackupDraft.PREFIX + "link");
   }
 
   /** The start of the id in cluster.secret, which ends the full name of a cluster. */
@@ -125,8 +145,7 @@ public final class BackupDirectory implements Closeable {
     if (suspect) {
       keep(backup, SUSPECT);
     }
-    Path link =
-        Files.createSymbolicLink(path.resolve(BackupDraft.PREFIX + "link"), backup.getFileName());
+    Path link = Files.createSymbolicLink(draftLink(), backup.getFileName());
     new LocalFileSystem().publish(link, unaccepted);
     Files.deleteIfExists(acceptance(cluster));
     return backup;

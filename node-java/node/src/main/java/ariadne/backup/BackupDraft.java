@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,20 +18,18 @@ final class BackupDraft extends OutputStream {
   static final String PREFIX = ".draft.";
 
   final Path path;
-  private final FileStore disk;
   private final long minFreeBytes;
   private final FileChannel channel;
 
   BackupDraft(Path directory, long minFreeBytes) throws IOException {
     this.minFreeBytes = minFreeBytes;
-    disk = Files.getFileStore(directory);
     path = Files.createTempFile(directory, PREFIX, "");
     path.toFile().deleteOnExit();
     channel = FileChannel.open(path, StandardOpenOption.WRITE);
   }
 
   void requireRoom(long bytes) throws IOException {
-    if (disk.getUsableSpace() - bytes < minFreeBytes) {
+    if (new LocalFileSystem().usableBytes(path.getParent()) - bytes < minFreeBytes) {
       throw new DiskFullException(
           "there is no room in "
               + path.getParent()

@@ -120,7 +120,7 @@ public record BackupRotation(BackupDirectory directory, Consumer<String> warning
           export.blockFiles().forEach(used);
         }
       } catch (ChainException e) {
-        if (isBackup) {
+        if (isBackup || e.getCause() instanceof IOException) { // An unread file may be a backup.
           problems.accept(e.getMessage());
         }
       }

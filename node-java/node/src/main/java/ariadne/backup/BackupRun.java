@@ -4,15 +4,18 @@ import ariadne.audit.ChainAudit;
 import ariadne.audit.ChainCoverage;
 import ariadne.audit.ChainExport;
 import ariadne.audit.ChainSource;
+import ariadne.audit.ChainSuffix;
 import ariadne.audit.ExportedChain;
 import ariadne.audit.HistoryConflictException;
 import ariadne.audit.SnapshotCopy;
 import ariadne.audit.StateAudit;
 import ariadne.audit.StateFinding;
+import ariadne.audit.StateReport;
 import ariadne.chain.ChainException;
 import ariadne.command.Main;
 import ariadne.process.StateFindingText;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,6 +35,10 @@ import java.util.function.LongConsumer;
  * unchecked until then.
  */
 public final class BackupRun {
+  private interface BackupRead<T> {
+    T run() throws ChainException, IOException;
+  }
+
   private final BackupDirectory directory;
   private final ChainSource source;
   private final Instant now;
@@ -70,19 +77,35 @@ public final class BackupRun {
    * Writes the backup, also if it raises an alarm or the comparison of the keys fails.
    *
    * @param alarmOnGap whether the source must have all blocks since the last backup
+   * @param retentionBytes a last backup that is larger passes on only its newest part
    * @throws DiskFullException if there is no room for it
    */
-  public ChainCoverage run(boolean alarmOnGap) throws ChainException, IOException {
+  public ChainCoverage run(boolean alarmOnGap, long retentionBytes)
+      throws ChainException, IOException {
     Path base = findBase();
     if (base != null) {
       try {
-        return write(base, alarmOnGap);
+        return write(base, mayShorten(base) && Files.size(base) > retentionBytes, alarmOnGap);
       } catch (HistoryConflictException e) {
         raise(
             base, "the history was rewritten since " + base.getFileName() + ": " + e.getMessage());
       }
     }
-    return write(null, alarmOnGap);
+    return write(null, false, alarmOnGap);
+  }
+
+  /** Only snapshots that were compared with the blocks below them may replace those blocks. */
+  private boolean mayShorten(Path base) throws IOException {
+    return !directory.hasAlarm() && directory.latestBackup().equals(Optional.of(base));
+  }
+
+  /** One read error is no damage, so a backup is read again before it raises an alarm. */
+  private static <T> T readTwice(BackupRead<T> read) throws ChainException, IOException {
+    try {
+      return read.run();
+    } catch (ChainException | IOException first) {
+      return read.run();
+    }
   }
 
   /** The newest intact backup of this cluster; null if there is none that the source can extend. */
@@ -95,7 +118,7 @@ public final class BackupRun {
         continue;
       }
       try {
-        old = ChainAudit.verify(new ExportedChain(backup), null, progress);
+        old = readTwice(() -> ChainAudit.verify(new ExportedChain(backup), null, progress));
       } catch (ChainException | IOException e) {
         String consequence =
             directory.latestBackup().equals(Optional.of(backup))
@@ -138,17 +161,20 @@ public final class BackupRun {
     return true;
   }
 
-  private ChainCoverage write(Path base, boolean alarmOnGap) throws ChainException, IOException {
+  private ChainCoverage write(Path base, boolean shorten, boolean alarmOnGap)
+      throws ChainException, IOException {
     try (BackupDraft draft = directory.draft()) {
       if (base != null) {
-        draft.requireRoom(Files.size(base));
+        draft.requireRoom(shorten ? 0 : Files.size(base));
         draft.copyPermissions(base);
       }
       List<StateFinding> unreadable = new ArrayList<>();
       List<SnapshotCopy> copies = ChainExport.newestSnapshots(source, unreadable::add);
       ChainExport export =
-          ChainExport.write(
-              base == null ? null : new ExportedChain(base), source, copies, draft, progress);
+          shorten
+              ? writeShortened(new ExportedChain(base), copies, draft)
+              : ChainExport.write(
+                  base == null ? null : new ExportedChain(base), source, copies, draft, progress);
       if (!export.continuous()) {
         String unproved = "a gap leaves it unproved that the history continues the last backup";
         if (alarmOnGap) {
@@ -169,9 +195,19 @@ public final class BackupRun {
     }
   }
 
+  /** Compares the source with the whole base first, so that the same changes raise an alarm. */
+  private ChainExport writeShortened(ChainSource base, List<SnapshotCopy> copies, BackupDraft draft)
+      throws ChainException, IOException {
+    ChainExport whole =
+        ChainExport.write(base, source, List.of(), OutputStream.nullOutputStream(), progress);
+    ChainExport written = ChainExport.write(ChainSuffix.of(base), source, copies, draft, progress);
+    return new ChainExport(written.coverage(), whole.continuous());
+  }
+
   private void compareKeys(Path backup, long height) throws ChainException, IOException {
     try {
-      check(backup, new ContinuedBackup(new ExportedChain(backup), height, source), "");
+      ChainSource chain = new ContinuedBackup(new ExportedChain(backup), height, source);
+      conclude(backup, StateAudit.verify(chain, null, progress), "");
     } finally {
       if (directory.isUnchecked(backup)) {
         warnings.accept(
@@ -185,7 +221,10 @@ public final class BackupRun {
     for (Path backup : earlier.reversed()) {
       if (Files.exists(backup) && directory.isUnchecked(backup)) {
         try {
-          check(backup, new ExportedChain(backup), backup.getFileName() + ": ");
+          conclude(
+              backup,
+              readTwice(() -> StateAudit.verify(new ExportedChain(backup), null, progress)),
+              backup.getFileName() + ": ");
         } catch (ChainException e) {
           raise(backup, backup.getFileName() + " is damaged: " + Main.message(e));
           directory.markChecked(backup);
@@ -194,9 +233,8 @@ public final class BackupRun {
     }
   }
 
-  private void check(Path backup, ChainSource chain, String prefix)
-      throws ChainException, IOException {
-    boolean alarm = report(StateAudit.verify(chain, null, progress).findings(), prefix);
+  private void conclude(Path backup, StateReport audit, String prefix) throws IOException {
+    boolean alarm = report(audit.findings(), prefix);
     if (alarm && !hadSuspect) {
       directory.keep(backup, BackupDirectory.SUSPECT);
     }

@@ -56,6 +56,14 @@ final class ChainBackupCommand extends ChainReadCommand {
       description = "Raise an alarm if blocks since the last backup are missing.")
   private boolean alarmOnGap;
 
+  @Option(
+      names = "--retention-bytes",
+      paramLabel = "BYTES",
+      description =
+          "Once the last backup is larger than this, leave out its old blocks that the nodes have"
+              + " pruned. By default, backups keep all blocks.")
+  private Long retentionBytes;
+
   private BackupDirectory directory;
 
   @Override
@@ -74,6 +82,8 @@ final class ChainBackupCommand extends ChainReadCommand {
       throw new BadInput("--keep must be at least 1");
     } else if (minFreeBytes != null && minFreeBytes < 0) {
       throw new BadInput("--min-free-bytes must not be negative");
+    } else if (retentionBytes != null && retentionBytes < 1) {
+      throw new BadInput("--retention-bytes must be at least 1; omit it for no limit");
     }
     try (BackupDirectory locked = new BackupDirectory(path, minFreeBytes)) {
       directory = locked;
@@ -89,11 +99,15 @@ final class ChainBackupCommand extends ChainReadCommand {
     try {
       BackupRun backup =
           new BackupRun(directory, chain, Instant.now(), printer::printWarning, progress);
-      printer.printCoverage("backed up", backup.run(alarmOnGap), true);
+      long limitBytes = retentionBytes == null ? Long.MAX_VALUE : retentionBytes;
+      printer.printCoverage("backed up", backup.run(alarmOnGap, limitBytes), true);
       new BackupRotation(directory, printer::printWarning).rotate(chain.cluster(), count, share);
     } catch (DiskFullException e) {
       throw new ChainException(
-          e.getMessage() + "; no backup was deleted, so free some space or use another disk", e);
+          e.getMessage()
+              + "; no backup was deleted, so free some space or use another disk."
+              + " If the nodes prune their blocks, --retention-bytes limits the backups too",
+          e);
     }
     if (directory.hasAlarm()) {
       throw new ChainException(

@@ -162,6 +162,87 @@ class BackupCommandTest {
     assertThat(heights("chain")).containsExactly(5L, 9L, 14L, 19L, 22L);
   }
 
+  /** The nodes retain the last two blocks, and a snapshot below them. */
+  private static GeneratedChain withSnapshot(int length, int fork) {
+    GeneratedChain chain = pruned(length, fork, length - 1);
+    chain.copies.add(chain.copy("n1", length - 1, chain.images.get(length - 1)));
+    return chain;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "5, true", "5, false"})
+  void aRetentionBoundsTheBackups(int blocksPerRun, boolean hasCopies) throws Exception {
+    backUp(0, withSnapshot(4, 0));
+    long bound = 2 * Files.size(latest);
+    int length = 4;
+    for (int run = 0; run < 12; run++) {
+      length += blocksPerRun;
+      GeneratedChain source = hasCopies ? withSnapshot(length, 0) : pruned(length, 0, length - 1);
+      backUp(0, source, "--retention-bytes=" + bound);
+      assertThat(Files.size(latest)).isLessThan(2 * bound);
+      ChainReplay replay = ChainReplay.of(new ExportedChain(latest));
+      assertThat(StateComparison.ofSnapshot(replay.store(), source.images.get(length))).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "11, 2, rewritten",
+    "9, 2, rewritten",
+    "8, 0, rolled back",
+    "14, 0, unproved",
+    "11, 0, key k0 is 999"
+  })
+  void aRetentionHidesNoAlarm(int length, int fork, String reason) throws Exception {
+    backUp(0, chain(7, 0));
+    backUp(0, withSnapshot(9, 0), "--retention-bytes=1", "--alarm-on-gap");
+    GeneratedChain source = pruned(length, fork, length - 1);
+    source.copies.add(
+        source.copy(
+            "n1",
+            length - 1,
+            reason.contains("999")
+                ? ForgedState.with(source.images.get(length - 1), "k0", "999")
+                : source.images.get(length - 1)));
+    assertThat(backUp(1, source, "--retention-bytes=1", "--alarm-on-gap")).contains(reason);
+    backUp(1, source, "--retention-bytes=1");
+    assertThat(heights("kept")).containsExactly(9L);
+  }
+
+  @Test
+  void aRetentionNeverStartsFromAForgedSnapshot() throws Exception {
+    backUp(0, chain(7, 0));
+    GeneratedChain forged = pruned(9, 0, 8);
+    forged.copies.add(forged.copy("n1", 8, ForgedState.with(forged.images.get(8), "k0", "999")));
+    backUp(1, forged);
+    Files.delete(backups.resolve("ALARM"));
+    assertThat(backUp(1, forged, "--retention-bytes=1")).contains("key k0 is 999");
+  }
+
+  @Test
+  void aBackupThatIsIntactAtTheSecondReadRaisesNoAlarm() throws Exception {
+    backUp(0, chain(5, 0));
+    byte[] intact = Files.readAllBytes(latest);
+    byte[] misread = intact.clone();
+    misread[misread.length - 1] ^= 1;
+    Path last = Files.write(latest.toRealPath(), misread);
+    Path good = Files.write(dir.resolve("good"), intact);
+    ChainSource source = new ExportedChain(chain(7, 0).export(dir.resolve("source")));
+    List<String> warnings = new ArrayList<>();
+    try (BackupDirectory directory = new BackupDirectory(backups, 0L)) {
+      // The first read has the file open when it reports progress.
+      new BackupRun(
+              directory,
+              source,
+              Instant.now(),
+              warnings::add,
+              height -> good.toFile().renameTo(last.toFile()))
+          .run(false, Long.MAX_VALUE);
+    }
+    assertThat(warnings).isEmpty();
+    assertThat(heights("chain")).containsExactly(5L, 7L);
+  }
+
   @Test
   void aWeekNeedsAboutTwiceTheHistory() throws Exception {
     for (int day = 1; day <= 9; day++) {
@@ -237,7 +318,7 @@ class BackupCommandTest {
     List<String> warnings = new ArrayList<>();
     try (BackupDirectory directory = new BackupDirectory(backups, 0L)) {
       BackupRun run = new BackupRun(directory, source, now, warnings::add, height -> {});
-      assertThatThrownBy(() -> run.run(false)).hasMessage("injected");
+      assertThatThrownBy(() -> run.run(false, Long.MAX_VALUE)).hasMessage("injected");
     }
     assertThat(warnings).last().asString().contains("keys were not checked");
   }

@@ -176,7 +176,8 @@ class ClusterChainTest {
       if (!quorum) {
         source.onNoQuorum();
       }
-      new BackupRun(backups, source, Instant.EPOCH, warnings::add, height -> {}).run(false);
+      new BackupRun(backups, source, Instant.EPOCH, warnings::add, height -> {})
+          .run(false, Long.MAX_VALUE);
       return backups.hasAlarm() ? Files.readString(backups.alarmFile()) : "";
     }
   }
