@@ -56,6 +56,7 @@ public final class StatusField<T> {
   static final StatusField<Long> SCRUB_REQUESTED = number("scrub-requested");
   static final StatusField<Integer> DAMAGED_ARCHIVE = integer("damaged-archive", 0);
   static final StatusField<Integer> DAMAGED_LOG = integer("damaged-log", 0);
+  static final StatusField<Integer> DAMAGED_SNAPSHOTS = integer("damaged-snapshots", 0);
   static final StatusField<Long> ARCHIVE_BYTES = number("archive-bytes");
   public static final StatusField<Long> LOG_BYTES = number("log-bytes");
 

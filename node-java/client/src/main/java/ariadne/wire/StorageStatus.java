@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param requestedMillis the latest time of a {@link ClientRequest.Scrub}; 0 for none
  * @param damagedArchiveFiles the number of files that it has yet to replace
  * @param damagedLogFiles the number of files that only a restart repairs
+ * @param damagedSnapshots the number of snapshots that it has yet to replace
  */
 public record StorageStatus(
     HeightSet verified,
@@ -19,6 +20,7 @@ public record StorageStatus(
     long requestedMillis,
     int damagedArchiveFiles,
     int damagedLogFiles,
+    int damagedSnapshots,
     long archiveBytes) {
   /** Empty for older releases, and for nodes with {@code log=drop}. */
   public static Optional<StorageStatus> of(ClientResponse.StatusReport status) {
@@ -32,6 +34,7 @@ public record StorageStatus(
             status.get(StatusField.SCRUB_REQUESTED),
             status.get(StatusField.DAMAGED_ARCHIVE),
             status.get(StatusField.DAMAGED_LOG),
+            status.get(StatusField.DAMAGED_SNAPSHOTS),
             status.get(StatusField.ARCHIVE_BYTES)));
   }
 
@@ -47,6 +50,7 @@ public record StorageStatus(
     StatusField.SCRUB_REQUESTED.put(status, requestedMillis);
     StatusField.DAMAGED_ARCHIVE.put(status, damagedArchiveFiles);
     StatusField.DAMAGED_LOG.put(status, damagedLogFiles);
+    StatusField.DAMAGED_SNAPSHOTS.put(status, damagedSnapshots);
     StatusField.ARCHIVE_BYTES.put(status, archiveBytes);
   }
 }

@@ -35,7 +35,7 @@ record HistoryMetrics(ClientResponse.StatusReport status) {
     text.gauge(
         "ariadne_history_damaged_files",
         "Damaged files in the log and the archive.",
-        storage.damagedArchiveFiles() + storage.damagedLogFiles());
+        storage.damagedArchiveFiles() + storage.damagedLogFiles() + storage.damagedSnapshots());
     text.gauge(
         "ariadne_history_scrub_timestamp_seconds",
         "Every file has been checked since this time; 0 if one is unchecked.",

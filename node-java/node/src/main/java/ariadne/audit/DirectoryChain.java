@@ -6,6 +6,7 @@ import ariadne.chain.ChainException;
 import ariadne.chain.CorruptRange;
 import ariadne.chain.DirectoryReader;
 import ariadne.chain.FileSystem;
+import ariadne.chain.HeightRange;
 import ariadne.chain.IntactBlocks;
 import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Snapshot;
@@ -46,6 +47,16 @@ public final class DirectoryChain extends RetainedChain {
               node, StateSubject.SNAPSHOT, 0, StateVerdict.DAMAGED, damage.toString()));
     }
     return reader.snapshots().intact().reversed().stream().map(this::copyOf).toList();
+  }
+
+  /** See {@link DirectoryReader#undecidedBlocks}. */
+  public HeightRange undecidedBlocks() throws ChainException {
+    return reader.undecidedBlocks();
+  }
+
+  /** Makes those blocks a part of the chain. Call it before any read. */
+  public void includeUndecided() throws ChainException {
+    reader.includeUndecided();
   }
 
   @Override

@@ -37,7 +37,16 @@ public final class SalvagedChain extends RetainedChain {
    */
   public static ChainSource open(Path path, Consumer<String> warnings)
       throws ChainException, IOException {
-    DirectoryChain directory = Files.isDirectory(path) ? new DirectoryChain(path) : null;
+    return open(path, Files.isDirectory(path) ? new DirectoryChain(path) : null, warnings);
+  }
+
+  /**
+   * The same with a directory that is open already. The result closes it.
+   *
+   * @param directory null for an export
+   */
+  public static ChainSource open(Path path, DirectoryChain directory, Consumer<String> warnings)
+      throws ChainException, IOException {
     try {
       ChainSource whole = directory == null ? new ExportedChain(path) : directory;
       ChainAudit.verify(whole, null, height -> {});

@@ -26,7 +26,7 @@ final class ArchiveDirectory {
   final Path directory;
   final Identity identity;
   final Hash genesis;
-  private final Path archive;
+  final Path archive;
 
   ArchiveDirectory(FileSystem disk, Path directory, Identity identity) {
     this.disk = disk;
@@ -53,12 +53,19 @@ final class ArchiveDirectory {
         names.add(segmentName(number));
       }
     }
-    for (Path file : disk.exists(archive) ? disk.list(archive) : List.<Path>of()) {
-      if (LogLayout.isSegment(file) || CopiedSegment.of(file).isPresent()) {
-        names.add(file.getFileName().toString());
-      }
-    }
+    archivedFiles().forEach(file -> names.add(file.getFileName().toString()));
     return names;
+  }
+
+  List<Path> archivedFiles() throws IOException {
+    return disk.exists(archive)
+        ? disk.list(archive).stream().filter(ArchiveDirectory::hasBlocks).toList()
+        : List.of();
+  }
+
+  /** Whether a file is named like a segment or a copy. */
+  static boolean hasBlocks(Path file) {
+    return LogLayout.isSegment(file) || CopiedSegment.of(file).isPresent();
   }
 
   boolean isArchived(String name) throws IOException {

@@ -54,7 +54,8 @@ public final class ArchiveRepair {
   }
 
   /**
-   * Writes, checks or deletes one file. It blocks on the disk, and may be repeated after a failure.
+   * Writes, checks or deletes one file. If no damaged file can be replaced, it copies blocks from
+   * {@link ForeignFiles}. It blocks on the disk, and may be repeated after a failure.
    *
    * @param fileBytes the approximate size of a new file
    */
@@ -62,6 +63,7 @@ public final class ArchiveRepair {
     archive.refresh(archive.log, () -> {});
     String name = nextFile().orElse(null);
     if (name == null) {
+      archive.adoptForeignBlocks(fileBytes);
       return;
     } else if (!archive.directory.isArchived(name)) {
       throw new IOException(name + " has yet to be moved there");

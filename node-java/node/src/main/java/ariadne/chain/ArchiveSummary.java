@@ -9,7 +9,8 @@ import java.util.List;
  * @param verified the stored blocks whose files have not visibly changed since they were read
  * @param removed the blocks that were pruned, and are not fetched again
  * @param checkedMillis since when every file has been read; {@code Long.MAX_VALUE} without files
- * @param replaceable whether a damaged file can be replaced without further blocks from peers
+ * @param foreignDirectories those to which it has moved files of other members or clusters
+ * @param replaceable whether {@link ArchiveRepair} has work that needs no further blocks from peers
  * @param sizeBytes of the intact files
  */
 public record ArchiveSummary(
@@ -18,11 +19,19 @@ public record ArchiveSummary(
     HeightSet removed,
     long checkedMillis,
     List<String> damagedFiles,
+    List<String> foreignDirectories,
     boolean replaceable,
     long sizeBytes) {
   public static final ArchiveSummary EMPTY =
       new ArchiveSummary(
-          HeightSet.EMPTY, HeightSet.EMPTY, HeightSet.EMPTY, Long.MAX_VALUE, List.of(), false, 0);
+          HeightSet.EMPTY,
+          HeightSet.EMPTY,
+          HeightSet.EMPTY,
+          Long.MAX_VALUE,
+          List.of(),
+          List.of(),
+          false,
+          0);
 
   /** Adds verified blocks that are stored elsewhere. */
   public ArchiveSummary with(HeightSet blocks) {
@@ -32,6 +41,7 @@ public record ArchiveSummary(
         removed,
         checkedMillis,
         damagedFiles,
+        foreignDirectories,
         replaceable,
         sizeBytes);
   }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -278,6 +279,28 @@ public final class ChainStore implements AutoCloseable {
   /** Height that a snapshot must have at least, since the log begins above it; 0 for none. */
   public long requiredSnapshotHeight() {
     return isComplete() ? 0 : contents.repair.requiredSnapshotHeight();
+  }
+
+  /** The blocks that can stand in for a {@linkplain #requiredSnapshotHeight missing snapshot}. */
+  public Optional<BlocksBelowLog> blocksBelowLog() {
+    return isComplete() ? Optional.empty() : BlocksBelowLog.find(contents.scan, snapshots());
+  }
+
+  /**
+   * Reads the log again after a snapshot was computed from the {@link #blocksBelowLog}. Call it
+   * before any other repair. An undamaged log is then complete, and is not rewritten.
+   *
+   * @throws ChainException when the disk fails
+   */
+  public void onSnapshotRebuilt() throws ChainException {
+    try {
+      segments.close();
+      contents.reread();
+    } catch (IOException e) {
+      throw DataDirectory.failed("repair", directory, e);
+    }
+    useScan();
+    endRepair();
   }
 
   /**

@@ -55,6 +55,14 @@ final class DirectoryContents {
     return contents;
   }
 
+  /** Reads the log again, after a snapshot was added. */
+  void reread() throws IOException, ChainException {
+    read();
+    if (!scan.log.hasAllVotes()) {
+      throw new LostVotesException(repair.corruptRanges());
+    }
+  }
+
   private void read() throws IOException, ChainException {
     scan = LogScan.of(fileSystem, directory, identity);
     if (!scan.replacedFiles.isEmpty()) {

@@ -1,10 +1,14 @@
 package ariadne.chain;
 
 import ariadne.paxos.Block;
+import ariadne.paxos.Hash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +26,9 @@ public final class DirectoryReader implements AutoCloseable {
 
   /** Null until the archive is needed. */
   private StoredHistory history;
+
+  /** The last accepted block that counts as decided; 0 for none. */
+  private long acceptedHeight;
 
   private DirectoryReader(PinnedFiles files, Path directory, Identity identity)
       throws ChainException {
@@ -131,12 +138,34 @@ public final class DirectoryReader implements AutoCloseable {
   /** The greatest height that is known to be decided. Fails on any damaged segment. */
   public long decidedHeight() throws ChainException {
     requireIntactSegments();
-    return Math.max(scan.log.decided, snapshots.newestHeight());
+    return Math.max(acceptedHeight, Math.max(scan.log.decided, snapshots.newestHeight()));
+  }
+
+  /**
+   * The last blocks of the log, which this node accepted but does not know to be decided. Another
+   * node may have acknowledged their writes, or a new leader may have replaced them.
+   */
+  public HeightRange undecidedBlocks() throws ChainException {
+    long decided = Math.max(scan.log.decided, snapshots.newestHeight());
+    Snapshot newest = snapshots.newest();
+    Hash inLog = newest == null ? null : scan.hash(newest.height());
+    boolean replaced = inLog != null && !inLog.equals(newest.hash());
+    return new HeightRange(decided + 1, replaced ? decided : scan.log.tip);
+  }
+
+  /** Lets the {@link #undecidedBlocks} count as decided. Call it before reading any block. */
+  public void includeUndecided() throws ChainException {
+    acceptedHeight = undecidedBlocks().isEmpty() ? 0 : scan.log.tip;
   }
 
   /** Finds the decided blocks in spite of damage. Files that can't be read are reported. */
   public IntactBlocks intactBlocks(Consumer<String> warnings) throws IOException {
-    return new IntactBlocks(scan, snapshots.intact(), warnings);
+    Map<Long, Hash> decided = new HashMap<>();
+    snapshots.intact().forEach(snapshot -> decided.put(snapshot.height(), snapshot.hash()));
+    if (acceptedHeight > 0) {
+      decided.put(acceptedHeight, scan.log.tipHash);
+    }
+    return new IntactBlocks(scan, decided, new HeightRange(1, Long.MAX_VALUE - 1), warnings);
   }
 
   private void requireIntactSegments() throws ChainException {
@@ -152,13 +181,20 @@ public final class DirectoryReader implements AutoCloseable {
    */
   public void forEachAboveSnapshot(Consumer<Block> use) throws ChainException {
     // A log that an earlier start has cut is recovering but undamaged: whole, as far as it goes.
-    if (!new LogRepair(scan, snapshots).hasState()
+    boolean hasState = new LogRepair(scan, snapshots).hasState();
+    Optional<BlocksBelowLog> archived =
+        scan.log.lostTips.isEmpty() ? BlocksBelowLog.find(scan, snapshots) : Optional.empty();
+    if ((!hasState && archived.isEmpty())
         || !scan.log.hasAllVotes()
         || scan.log.recovering && scan.log.isDamaged()) {
       throw damaged();
     }
-    if (logContinuesSnapshot()) {
-      for (long height = snapshots.newestHeight() + 1; height <= scan.log.tip; height++) {
+    if (archived.isPresent()) {
+      archived.get().forEach(use);
+    }
+    if (archived.isPresent() || logContinuesSnapshot()) {
+      long first = Math.max(snapshots.newestHeight() + 1, scan.log.firstHeight);
+      for (long height = first; height <= scan.log.tip; height++) {
         use.accept(scan.block(height));
       }
     }
@@ -180,7 +216,7 @@ public final class DirectoryReader implements AutoCloseable {
       long decided =
           Math.max(scan.log.decided, logContinuesSnapshot() ? snapshots.newestHeight() : 0);
       try {
-        history = new StoredHistory(scan, decided);
+        history = new StoredHistory(scan, Math.max(decided, acceptedHeight));
       } catch (IOException e) {
         throw DataDirectory.failed("read", scan.directory.resolve(LogLayout.ARCHIVE), e);
       }

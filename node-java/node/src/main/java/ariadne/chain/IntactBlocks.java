@@ -1,5 +1,6 @@
 package ariadne.chain;
 
+import ariadne.kv.HeightSet;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import java.io.IOException;
@@ -22,24 +23,32 @@ public final class IntactBlocks {
 
   private final FileSystem disk;
   private final Hash genesis;
-  private final Map<Long, Hash> decided = new HashMap<>();
+  private final Map<Long, Hash> decided;
   private final List<LocatedRun> runs = new ArrayList<>();
   private final Map<Long, Block> batch = new HashMap<>();
   private Path scannedFile;
   private SegmentBlocks scanned;
 
-  IntactBlocks(LogScan log, List<Snapshot> snapshots, Consumer<String> warnings)
+  /**
+   * @param known the hashes of some decided blocks, by height
+   * @param wanted no more files are read once these blocks are found
+   */
+  IntactBlocks(LogScan log, Map<Long, Hash> known, HeightRange wanted, Consumer<String> warnings)
       throws IOException {
     disk = log.fileSystem;
     genesis = log.genesis;
-    snapshots.forEach(snapshot -> decided.put(snapshot.height(), snapshot.hash()));
+    decided = new HashMap<>(known);
     Path archive = log.directory.resolve(LogLayout.ARCHIVE);
-    List<Path> files = new ArrayList<>(disk.exists(archive) ? disk.list(archive) : List.of());
+    List<Path> files = ForeignFiles.list(disk, archive, genesis);
+    files.addAll(disk.exists(archive) ? disk.list(archive) : List.of());
     files.addAll(disk.list(log.directory));
+    HeightSet unfound = HeightSet.of(wanted.first(), wanted.last());
     for (Path file : files.reversed()) { // A later file proves the last blocks of an earlier one.
-      if (LogLayout.isSegment(file) || CopiedSegment.of(file).isPresent()) {
+      if (ArchiveDirectory.hasBlocks(file) && !unfound.isEmpty()) {
         try {
-          scan(file).runs().forEach(run -> runs.add(new LocatedRun(file, run)));
+          List<BlockRun> found = scan(file).runs();
+          found.forEach(run -> runs.add(new LocatedRun(file, run)));
+          unfound = unfound.minus(BlockRun.heights(found));
         } catch (ChainException | IOException e) {
           warnings.accept("skipped " + file + ": " + e.getMessage());
         }
@@ -55,6 +64,11 @@ public final class IntactBlocks {
       scannedFile = file;
     }
     return scanned;
+  }
+
+  /** The blocks whose checksums are right. */
+  HeightSet heights() {
+    return BlockRun.heights(runs.stream().map(LocatedRun::run).toList());
   }
 
   /** The greatest height that is known to be decided. */

@@ -1,6 +1,7 @@
 package ariadne.chain;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.List;
 public final class SegmentRemoval {
   /** Removes no files. */
   static final SegmentRemoval NONE = new SegmentRemoval(null, null, List.of(), null);
+
+  private static final int COMPARE_BYTES = 64 << 10;
 
   private final FileSystem fileSystem;
   private final Path directory;
@@ -84,6 +87,9 @@ public final class SegmentRemoval {
       obstacle = "archive/ is not a directory; if it is a link, mount its disk";
       return false;
     }
+    if (fileSystem.exists(target)) {
+      return finishEarlierMove(file, target);
+    }
     try {
       fileSystem.publish(file, target);
     } catch (AtomicMoveNotSupportedException otherDisk) {
@@ -96,6 +102,38 @@ public final class SegmentRemoval {
       fileSystem.delete(file);
     }
     return true;
+  }
+
+  /** Never replaces the target. If it has other content, {@link ForeignFiles} moves it aside. */
+  private boolean finishEarlierMove(Path file, Path target) throws IOException {
+    try {
+      if (!haveSameContent(fileSystem, file, target)) {
+        throw new IOException("a file with other content has that name");
+      }
+      fileSystem.forceDirectory(target.getParent());
+    } catch (IOException e) {
+      obstacle = "can't move " + file.getFileName() + " to archive/: " + e.getMessage();
+      return false;
+    }
+    fileSystem.delete(file);
+    return true;
+  }
+
+  static boolean haveSameContent(FileSystem disk, Path one, Path other) throws IOException {
+    try (DataFile first = disk.openForReading(one);
+        DataFile second = disk.openForReading(other)) {
+      long size = first.size();
+      boolean same = size == second.size();
+      ByteBuffer left = ByteBuffer.allocate(COMPARE_BYTES);
+      ByteBuffer right = ByteBuffer.allocate(COMPARE_BYTES);
+      for (long at = 0; same && at < size; at += COMPARE_BYTES) {
+        int count = (int) Math.min(COMPARE_BYTES, size - at);
+        first.read(left.clear().limit(count), at);
+        second.read(right.clear().limit(count), at);
+        same = left.flip().equals(right.flip());
+      }
+      return same;
+    }
   }
 
   /** Whether all files are removed. */

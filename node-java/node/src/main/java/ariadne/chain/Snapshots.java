@@ -8,7 +8,13 @@ import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
@@ -17,12 +23,20 @@ import java.util.function.LongPredicate;
  */
 public final class Snapshots {
   private static final String DRAFT = ".new";
+  private static final int READ_ATTEMPTS = 2;
+  private static final int FRAMES_PER_REST = (1 << 20) / SnapshotFile.FRAME_BYTES;
 
   private final FileSystem fileSystem;
   private final Path directory;
   private final Hash genesis;
   private final List<CorruptRange> corruptRanges = new ArrayList<>();
   private List<Snapshot> intact = List.of();
+
+  /** The heights of the damaged or missing files that have yet to be replaced. */
+  private final TreeSet<Long> damaged = new TreeSet<>();
+
+  /** The snapshots whose transfer has ended or failed since they were last scrubbed. */
+  private final Set<Snapshot> sent = new HashSet<>();
 
   private Snapshots(FileSystem fileSystem, Path directory, Hash genesis) {
     this.fileSystem = fileSystem;
@@ -58,18 +72,102 @@ public final class Snapshots {
   }
 
   private void verify(Path file) throws ChainException {
-    try (DataFile open = fileSystem.openForReading(file)) {
-      Snapshot snapshot = SnapshotFile.read(open, file, genesis, frame -> {});
-      if (snapshot.height() != SnapshotFile.height(file)) {
-        corruptRanges.add(damage(file, 0, "it is of height " + snapshot.height()));
-      } else {
-        add(snapshot);
-      }
+    try {
+      add(readWhole(file, frame -> {}));
     } catch (SnapshotFile.CorruptSnapshotException e) {
       corruptRanges.add(damage(file, e.offset, e.getMessage()));
-    } catch (IOException e) {
-      corruptRanges.add(damage(file, 0, "it can't be read: " + e.getMessage()));
+      markDamaged(SnapshotFile.height(file));
     }
+  }
+
+  /** One read error is no damage, so the file is then read again. */
+  private Snapshot readWhole(Path file, Consumer<ByteBuffer> body)
+      throws ChainException, SnapshotFile.CorruptSnapshotException {
+    for (int attempt = 1; ; attempt++) {
+      try (DataFile open = fileSystem.openForReading(file)) {
+        Snapshot snapshot = SnapshotFile.read(open, file, genesis, body);
+        if (snapshot.height() != SnapshotFile.height(file)) {
+          throw new SnapshotFile.CorruptSnapshotException(
+              0, "it is of height " + snapshot.height());
+        }
+        return snapshot;
+      } catch (IOException e) {
+        if (attempt == READ_ATTEMPTS) {
+          throw new SnapshotFile.CorruptSnapshotException(0, "it can't be read: " + e.getMessage());
+        }
+      }
+    }
+  }
+
+  /**
+   * Reads a snapshot again. If it is damaged, it no longer counts as intact, and the damage is
+   * returned. One that was deleted as old in the meantime is not damaged.
+   *
+   * @param rest called after each megabyte
+   */
+  public Optional<CorruptRange> scrub(Snapshot snapshot, Runnable rest) throws ChainException {
+    synchronized (this) {
+      sent.remove(snapshot);
+    }
+    Path file = SnapshotFile.path(directory, snapshot.height());
+    AtomicLong frames = new AtomicLong();
+    try {
+      readWhole(
+          file,
+          frame -> {
+            if (frames.incrementAndGet() % FRAMES_PER_REST == 0) {
+              rest.run();
+            }
+          });
+      return Optional.empty();
+    } catch (SnapshotFile.CorruptSnapshotException e) {
+      synchronized (this) {
+        if (!intact.contains(snapshot)) {
+          return Optional.empty();
+        }
+        markDamaged(snapshot.height());
+      }
+      return Optional.of(damage(file, e.offset, e.getMessage()));
+    }
+  }
+
+  private synchronized void markDamaged(long height) {
+    damaged.add(height);
+    intact = intact.stream().filter(each -> each.height() != height).toList();
+  }
+
+  /** The heights of the damaged snapshots that have yet to be replaced, lowest first. */
+  public synchronized List<Long> damagedHeights() {
+    return List.copyOf(damaged);
+  }
+
+  /** A snapshot that was sent since its last scrub. Its receiver may have found damage. */
+  public synchronized Optional<Snapshot> sentSinceScrub() {
+    sent.retainAll(intact);
+    return intact.stream().filter(sent::contains).findFirst();
+  }
+
+  /**
+   * Deletes the damaged snapshots. Call it when an intact one has the current state.
+   *
+   * @param needed whether a file stays until a peer's copy replaces it
+   * @throws ChainException when the disk fails
+   */
+  public void deleteDamaged(LongPredicate needed) throws ChainException {
+    for (long height : damagedHeights()) {
+      Path file = SnapshotFile.path(directory, height);
+      try {
+        if (unmark(height) && !needed.test(height) && fileSystem.exists(file)) {
+          fileSystem.delete(file);
+        }
+      } catch (IOException e) {
+        throw failed("delete", file, e);
+      }
+    }
+  }
+
+  private synchronized boolean unmark(long height) {
+    return damaged.remove(height);
   }
 
   /** Checks whether a state can be restored from each intact file. The others count as damaged. */
@@ -85,9 +183,7 @@ public final class Snapshots {
                 SnapshotFile.path(directory, snapshot.height()),
                 0,
                 "it can't be read back: " + e.getMessage()));
-        synchronized (this) {
-          intact = intact.stream().filter(s -> s != snapshot).toList();
-        }
+        markDamaged(snapshot.height());
       }
     }
   }
@@ -100,6 +196,7 @@ public final class Snapshots {
     List<Snapshot> all = new ArrayList<>(intact);
     all.removeIf(old -> old.height() == snapshot.height());
     all.add(snapshot);
+    damaged.remove(snapshot.height());
     all.sort(Comparator.comparingLong(Snapshot::height).reversed());
     intact = List.copyOf(all);
   }
@@ -116,7 +213,7 @@ public final class Snapshots {
   }
 
   /** Height of the newest intact snapshot; 0 when there is none. */
-  long newestHeight() {
+  public long newestHeight() {
     Snapshot newest = newest();
     return newest == null ? 0 : newest.height();
   }
@@ -183,15 +280,23 @@ public final class Snapshots {
    */
   public byte[] chunk(Snapshot snapshot, long offset, int maxBytes) throws ChainException {
     Path file = SnapshotFile.path(directory, snapshot.height());
+    boolean needsScrub = true;
     try (DataFile open = fileSystem.openForReading(file)) {
       long left = Math.max(0, snapshot.sizeBytes() - offset);
       ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(maxBytes, left));
       if (bytes.hasRemaining()) {
         open.read(bytes, offset);
       }
+      needsScrub = left > 0 && left <= maxBytes;
       return bytes.array();
     } catch (IOException e) {
       throw failed("read", file, e);
+    } finally {
+      if (needsScrub) {
+        synchronized (this) {
+          sent.add(snapshot);
+        }
+      }
     }
   }
 
@@ -240,6 +345,10 @@ public final class Snapshots {
     }
     List<Snapshot> keptSnapshots = all.subList(0, Math.min(newest, all.size()));
     long lowest = keptSnapshots.getLast().height();
+    synchronized (this) { // First, so that a scrub does not take a deleted file for a lost one.
+      intact =
+          intact.stream().filter(s -> s.height() >= lowest || needed.test(s.height())).toList();
+    }
     try {
       for (Path file : fileSystem.list(directory)) {
         long height = SnapshotFile.height(file);
@@ -249,10 +358,6 @@ public final class Snapshots {
       }
     } catch (IOException e) {
       throw failed("delete old snapshots in", directory, e);
-    }
-    synchronized (this) {
-      intact =
-          intact.stream().filter(s -> s.height() >= lowest || needed.test(s.height())).toList();
     }
   }
 

@@ -6,6 +6,7 @@ import ariadne.audit.ChainCoverage;
 import ariadne.audit.ChainExport;
 import ariadne.audit.ChainPrefix;
 import ariadne.audit.ChainSource;
+import ariadne.audit.DirectoryChain;
 import ariadne.audit.ExportedChain;
 import ariadne.audit.KeyHistoryReader;
 import ariadne.audit.ReplayedBlock;
@@ -16,6 +17,7 @@ import ariadne.audit.StateFinding;
 import ariadne.audit.StateReport;
 import ariadne.chain.AtomicOutputFile;
 import ariadne.chain.ChainException;
+import ariadne.chain.HeightRange;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
@@ -178,6 +180,13 @@ public final class ChainCommand implements Subcommand {
 
     @Mixin private RecoveryOptions recovery;
 
+    @Option(
+        names = "--include-undecided",
+        description =
+            "Add a data directory's last blocks, which its node accepted but does not know to be"
+                + " decided. Use it only if the cluster is lost.")
+    private boolean includeUndecided;
+
     @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
     private Path source;
 
@@ -199,14 +208,42 @@ public final class ChainCommand implements Subcommand {
       } else if (recovery.height != null && file.toFile().length() > 0) {
         throw new BadInput(
             file + " exists, and --height never shortens an export; name another file");
+      } else if (includeUndecided && (source == null || Files.isRegularFile(source))) {
+        throw new BadInput("--include-undecided needs a data directory as SOURCE");
+      } else if (includeUndecided && file.toFile().length() > 0) {
+        throw new BadInput(
+            file + " exists, and --include-undecided never extends an export; name another file");
       }
     }
 
     @Override
     ChainSource open(Path path, Consumer<String> warnings) throws ChainException, IOException {
-      return recovery.salvage && Files.exists(path)
-          ? SalvagedChain.open(path, warnings)
-          : super.open(path, warnings);
+      if (!recovery.salvage || !Files.exists(path)) {
+        ChainSource chain = super.open(path, warnings);
+        return chain instanceof DirectoryChain directory ? prepare(directory, warnings) : chain;
+      }
+      DirectoryChain directory =
+          Files.isDirectory(path) ? prepare(new DirectoryChain(path), warnings) : null;
+      return SalvagedChain.open(path, directory, warnings);
+    }
+
+    private DirectoryChain prepare(DirectoryChain directory, Consumer<String> warnings)
+        throws ChainException {
+      HeightRange undecided = directory.undecidedBlocks();
+      if (undecided.isEmpty() || (recovery.height != null && recovery.height < undecided.first())) {
+        return directory;
+      }
+      String found = "this node accepted " + undecided + " without learning of a decision";
+      if (includeUndecided) {
+        directory.includeUndecided();
+        warnings.accept(found + "; the export may include writes that were never acknowledged");
+      } else {
+        warnings.accept(
+            found
+                + ", so the export may lack acknowledged writes; if the cluster is lost, export"
+                + " to a new file with --include-undecided");
+      }
+      return directory;
     }
 
     @Override

@@ -73,6 +73,10 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
         .anyMatch(storage -> storage.damagedLogFiles() > 0);
   }
 
+  private boolean hasDamagedSnapshot(String node) {
+    return StorageStatus.of(states.get(node)).filter(s -> s.damagedSnapshots() > 0).isPresent();
+  }
+
   private HeightSet unverifiedElsewhere(String node, HeightSet blocks) {
     long applied =
         states.entrySet().stream()
@@ -98,6 +102,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
         states.values().stream().mapToLong(s -> s.get(StatusField.LOG_START)).max().orElse(0);
     return !isIndexing()
         && !hasDamagedLog()
+        && states.keySet().stream().noneMatch(this::hasDamagedSnapshot)
         && states.keySet().stream().allMatch(node -> pending(node).isEmpty())
         && states.values().stream()
             .allMatch(state -> !state.isEmpty() && state.get(StatusField.APPLIED) >= logStart - 1);

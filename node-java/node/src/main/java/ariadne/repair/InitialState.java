@@ -5,7 +5,6 @@ import ariadne.chain.ChainStore;
 import ariadne.chain.DirectoryReader;
 import ariadne.chain.LocalFileSystem;
 import ariadne.chain.Snapshot;
-import ariadne.chain.SnapshotWriter;
 import ariadne.command.BadInput;
 import ariadne.kv.Bytes;
 import ariadne.kv.ClusterConfig;
@@ -24,7 +23,6 @@ import ariadne.kv.Store;
 import ariadne.paxos.Hash;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
-import ariadne.wire.StateWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,16 +186,6 @@ public record InitialState(
 
   private static void write(ChainStore chain, StateImage image) throws ChainException, IOException {
     Hash hash = RestoreBlock.of(chain.identity().cluster(), image).hash();
-    try (SnapshotWriter out =
-        chain
-            .snapshots()
-            .write(
-                WRITTEN.height(), hash, StateWriter.encodeClusterConfig(image.clusterConfig()))) {
-      StateWriter parts = new StateWriter(image);
-      while (parts.hasNext()) {
-        out.write(parts.next());
-      }
-      out.publish();
-    }
+    LogReplay.writeImage(chain.snapshots(), WRITTEN.height(), hash, image);
   }
 }

@@ -105,6 +105,7 @@ public class LogRepairLoop implements AutoCloseable {
     this.limits = environment.limits();
     this.environment = environment;
     this.chain = chain;
+    SnapshotRebuild.attempt(chain, limits); // First, since a snapshot names the members.
     FrameCodec codec = new FrameCodec(limits.wire(), hasher);
     this.clients = new NodeClients(config, environment, codec);
     MemberDirectory directory =

@@ -4,13 +4,16 @@ import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.NewerStateException;
 import ariadne.chain.Snapshot;
+import ariadne.chain.SnapshotWriter;
 import ariadne.chain.Snapshots;
 import ariadne.kv.ExecutedRequest;
 import ariadne.kv.Position;
 import ariadne.kv.StateImage;
 import ariadne.kv.Store;
 import ariadne.paxos.Block;
+import ariadne.paxos.Hash;
 import ariadne.wire.StateReader;
+import ariadne.wire.StateWriter;
 import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireException;
 import ariadne.wire.WireLimits;
@@ -94,6 +97,19 @@ public final class LogReplay {
       return reader.image();
     } catch (WireException e) {
       throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Writes a snapshot of the state after a block, in the calling thread. */
+  static void writeImage(Snapshots snapshots, long height, Hash hash, StateImage image)
+      throws ChainException, IOException {
+    try (SnapshotWriter out =
+        snapshots.write(height, hash, StateWriter.encodeClusterConfig(image.clusterConfig()))) {
+      StateWriter parts = new StateWriter(image);
+      while (parts.hasNext()) {
+        out.write(parts.next());
+      }
+      out.publish();
     }
   }
 

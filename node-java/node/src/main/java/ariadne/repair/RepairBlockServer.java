@@ -3,7 +3,6 @@ package ariadne.repair;
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.DirectoryOrigin;
-import ariadne.chain.Snapshot;
 import ariadne.paxos.Block;
 import ariadne.paxos.Hash;
 import ariadne.wire.ClientRequest;
@@ -38,7 +37,12 @@ public final class RepairBlockServer {
   public static ClientResponse.BlocksFound find(
       ChainStore chain, ClientRequest.BlocksByHash request, long mostBytes) {
     List<Block> found = new ArrayList<>();
-    boolean undamaged = chain.isComplete() && !chain.recovering();
+    long snapshotHeight = chain.snapshots().newestHeight();
+    // Without a snapshot that reaches the log, a compacted block would seem never to have existed.
+    boolean undamaged =
+        chain.isComplete() && !chain.recovering() && snapshotHeight >= chain.firstHeight() - 1;
+    // A moved directory offers its snapshot too: it can't be confirmed until the repair has ended.
+    long offered = undamaged ? snapshotHeight : 0;
     try {
       // An old copy may lack blocks that this node accepted.
       undamaged &= chain.startCounter().origin() == DirectoryOrigin.ORIGINAL;
@@ -49,9 +53,9 @@ public final class RepairBlockServer {
     } catch (ChainException e) {
       LOG.warn("can't read a block for another node: {}", e.getMessage());
       undamaged = false;
+      offered = 0;
     }
-    Snapshot newest = undamaged ? chain.snapshots().newest() : null;
-    return new ClientResponse.BlocksFound(undamaged, newest == null ? 0 : newest.height(), found);
+    return new ClientResponse.BlocksFound(undamaged, offered, found);
   }
 
   /** From the top down, because each block names the hash of the one below it. */

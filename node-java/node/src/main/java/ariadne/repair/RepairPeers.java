@@ -33,9 +33,16 @@ public final class RepairPeers {
    */
   public static void requireOtherMember(ChainStore chain) throws ChainException {
     int self = chain.identity().member();
-    if (knownMembers(chain, WireLimits.STANDARD).members().stream().allMatch(m -> m.id() == self)) {
+    if (knownMembers(chain, WireLimits.STANDARD).members().stream().allMatch(m -> m.id() == self)
+        && !archiveReplacesSnapshot(chain)) {
       throw noOtherMember(chain);
     }
+  }
+
+  private static boolean archiveReplacesSnapshot(ChainStore chain) {
+    return chain.lostBlocks().isEmpty()
+        && !chain.recovering()
+        && chain.blocksBelowLog().isPresent();
   }
 
   static ChainException noOtherMember(ChainStore chain) {
@@ -43,7 +50,8 @@ public final class RepairPeers {
     return new ChainException(
         "damaged: "
             + (damage.isEmpty() ? "an earlier start cut off the end of the log" : damage.getLast())
-            + "; there is no other member to fetch it from: restore the file from a backup");
+            + "; there is no other member to fetch it from: restore the file from a backup, or"
+            + " rescue what is intact with ./ariadne chain export --salvage --state FILE DIR");
   }
 
   /** The newest known members; without any better source the first members. */

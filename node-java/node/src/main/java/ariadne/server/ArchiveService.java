@@ -94,6 +94,14 @@ final class ArchiveService {
     this.startNanos = environment.clock().nanoTime();
     if (retention.archive().isBounded() && !retention.prunes()) {
       LOG.warn("{} has no effect without log=archive", ArchiveSettings.RETENTION);
+    } else if (retention.prunes()
+        && retention.archive().maxBytes() < environment.limits().segmentBytes()) {
+      LOG.warn(
+          "{}={} is less than one segment of {} bytes, so the archive may keep no block at all;"
+              + " raise it, or set log=drop if that is intended",
+          ArchiveSettings.RETENTION,
+          retention.archive().maxBytes(),
+          environment.limits().segmentBytes());
     }
   }
 
@@ -254,9 +262,12 @@ final class ArchiveService {
         onFailure);
   }
 
-  /** Reads the snapshot that stands for block 1 again. Call it in a job. */
-  void checkFirstSnapshot() {
-    firstSnapshot = null;
+  /** Reads a snapshot again, and logs its damage. Call it in a job. */
+  void scrub(Snapshot snapshot) throws ChainException {
+    chain
+        .snapshots()
+        .scrub(snapshot, environment.rest())
+        .ifPresent(d -> LOG.warn("damaged: {}", d));
     examineFirstSnapshot();
   }
 
@@ -270,7 +281,10 @@ final class ArchiveService {
   private void examineFirstSnapshot() {
     Snapshot first =
         chain.snapshots().intact().stream().filter(s -> s.height() == 1).findAny().orElse(null);
-    if (first != null && !first.equals(firstSnapshot)) {
+    if (first == null) {
+      firstSnapshot = null;
+      hasRestoredState = false;
+    } else if (keepsHistory() && !first.equals(firstSnapshot)) {
       try (InputStream state = chain.snapshots().read(first)) {
         hasRestoredState = isRestoredState(state, first.hash());
         firstSnapshot = first;
@@ -288,7 +302,7 @@ final class ArchiveService {
 
   /** Queues a job. One of the two callbacks then runs on the node's thread. */
   <T> void submit(ArchiveJob<T> job, Consumer<T> onResult, Consumer<String> onFailure) {
-    if (hasLogMoved() || (isIndexing() && jobs.isEmpty())) {
+    if (keepsHistory() && (hasLogMoved() || (isIndexing() && jobs.isEmpty()))) {
       refresh();
     }
     enqueue(job, onResult, onFailure);
@@ -336,6 +350,14 @@ final class ArchiveService {
           .filter(name -> !after.damagedFiles().contains(name))
           .forEach(name -> LOG.info("the damaged archive/{} was replaced or removed", name));
     }
+    after.foreignDirectories().stream()
+        .filter(name -> !view.foreignDirectories().contains(name))
+        .forEach(
+            name ->
+                LOG.warn(
+                    "archive/ had files that are not this member's; they are kept in archive/{},"
+                        + " and this node copies the blocks of its cluster that it lacks",
+                    name));
     HeightSet pruned = after.removed().minus(view.removed());
     if (!pruned.isEmpty() && retention.prunes()) {
       LOG.info("blocks {} are pruned from archive/", pruned);

@@ -193,9 +193,12 @@ final class ChainReader {
 
   private ClientResponse snapshot(Connection client, ClientRequest.FetchSnapshot request)
       throws ChainException {
+    // If the newest is damaged, an older one may end below the log, and would not help a peer.
+    long lowest = chain.firstHeight() - 1;
     Snapshot found =
         chain.snapshots().intact().stream()
-            .filter(s -> request.height() == 0 || s.height() == request.height())
+            .filter(
+                s -> request.height() == 0 ? s.height() >= lowest : s.height() == request.height())
             .findFirst()
             .orElseThrow(() -> new ChainException("there is no such snapshot"));
     fetches.recordFetch(client, isMember(client), found.height() + 1, clock.nanoTime());

@@ -4,6 +4,7 @@ import ariadne.chain.ArchiveRepair;
 import ariadne.chain.ArchiveSummary;
 import ariadne.chain.ChainStore;
 import ariadne.chain.LogExtent;
+import ariadne.chain.Snapshot;
 import ariadne.kv.HeightSet;
 import ariadne.settings.ArchiveSettings;
 import ariadne.settings.Clock;
@@ -24,8 +25,9 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Reads the archive and the log again to find damage, and replaces damaged files of the archive. It
- * runs one short job at a time, and knows which blocks the node can vouch for.
+ * Reads the archive, the log and the snapshots again to find damage, and replaces damaged files of
+ * the archive. {@link Snapshotter} replaces damaged snapshots. The scrubber runs one short job at a
+ * time, and knows which blocks the node can vouch for.
  *
  * <p>The periodic scrub always pauses between jobs. Urgent work, which is a repair, a changed file
  * or a requested scrub, pauses only in proportion to the clients' writes.
@@ -55,6 +57,7 @@ final class HistoryScrubber {
   private final ChainStore chain;
   private final ArchiveService archive;
   private final Clock clock;
+  private final SnapshotChecks snapshots;
 
   /** A job hashes about this much. */
   private final long jobBytes;
@@ -93,6 +96,7 @@ final class HistoryScrubber {
     this.clock = environment.clock();
     this.jobBytes = environment.limits().messageBytes();
     this.logCheckedMillis = archive.nowMillis(); // The start has read the whole log.
+    this.snapshots = new SnapshotChecks(chain.snapshots(), logCheckedMillis);
     this.urgentResumeNanos = clock.nanoTime();
     this.periodicResumeNanos = urgentResumeNanos;
     this.repairResumeNanos = urgentResumeNanos;
@@ -129,11 +133,19 @@ final class HistoryScrubber {
         requestedMillis,
         files.damagedFiles().size(),
         logDamage().size(),
+        chain.snapshots().damagedHeights().size(),
         files.sizeBytes());
   }
 
   private long scrubbedMillis() {
-    return Math.min(logCheckedMillis, archive.summary().checkedMillis());
+    return Math.min(snapshots.oldestMillis(), historyCheckedMillis());
+  }
+
+  /** A node with {@code log=drop} scrubs only its snapshots. */
+  private long historyCheckedMillis() {
+    return archive.keepsHistory()
+        ? Math.min(logCheckedMillis, archive.summary().checkedMillis())
+        : Long.MAX_VALUE;
   }
 
   private HeightSet intactLog() {
@@ -151,6 +163,10 @@ final class HistoryScrubber {
     if (!logDamage().isEmpty()) {
       return "segment " + logDamage.firstKey() + " is damaged; restart this node to repair its log";
     }
+    List<Long> damaged = chain.snapshots().damagedHeights();
+    if (!damaged.isEmpty()) {
+      return "snapshot " + damaged.getLast() + " is damaged; this node has yet to replace it";
+    }
     return archive.summary().replaceable() && !repairError.isEmpty() ? repairError : checkError;
   }
 
@@ -160,14 +176,18 @@ final class HistoryScrubber {
       lastWriteNanos = nowNanos;
     }
     boolean yields = nowNanos - urgentResumeNanos < 0 && nowNanos - lastWriteNanos < IDLE_NANOS;
-    if (running || yields || !archive.keepsHistory() || archive.isIndexing()) {
+    snapshots.update(archive.nowMillis());
+    if (running || yields || archive.isIndexing()) {
       return;
     }
+    Optional<Snapshot> sent = chain.snapshots().sentSinceScrub();
     long urgentMillis = Math.max(1, requestedMillis);
     if (archive.summary().replaceable() && nowNanos - repairResumeNanos >= 0) {
       repair();
     } else if (scrubbedMillis() < urgentMillis) {
       check(urgentMillis);
+    } else if (sent.isPresent()) {
+      checkSnapshot(sent.get()); // Otherwise a peer would fetch a damaged one again and again.
     } else if (nowNanos - periodicResumeNanos >= 0) {
       check(archive.nowMillis() - 1000 * settings.scrubSeconds());
     }
@@ -183,7 +203,10 @@ final class HistoryScrubber {
         done -> repairError = "",
         failure -> {
           repairResumeNanos = clock.nanoTime() + RETRY_NANOS;
-          repairError = "can't replace a damaged file in archive/: " + failure;
+          repairError = "can't repair archive/: " + failure;
+          if (!archive.summary().replaceable()) { // It skips that file, so no warning will stay.
+            LOG.warn("{}", repairError);
+          }
         });
   }
 
@@ -192,7 +215,11 @@ final class HistoryScrubber {
       return;
     }
     // Older checks first, so that neither part starves if a pass takes longer than the interval.
-    if (archive.summary().checkedMillis() < Math.min(sinceMillis, logCheckedMillis + 1)) {
+    if (scrubbedMillis() >= sinceMillis) {
+      return;
+    } else if (snapshots.oldestMillis() <= historyCheckedMillis()) {
+      checkSnapshot(snapshots.next());
+    } else if (archive.summary().checkedMillis() <= logCheckedMillis) {
       run(
           files -> {
             files.scrub(sinceMillis, jobBytes);
@@ -200,15 +227,28 @@ final class HistoryScrubber {
           },
           done -> checkError = "",
           this::onCheckFailed);
-    } else if (logCheckedMillis < sinceMillis) {
+    } else {
       checkLog();
     }
   }
 
+  private void checkSnapshot(Snapshot snapshot) {
+    long beganMillis = archive.nowMillis();
+    run(
+        files -> {
+          archive.scrub(snapshot);
+          return null;
+        },
+        done -> {
+          snapshots.onChecked(snapshot, beganMillis);
+          checkError = "";
+        },
+        this::onCheckFailed);
+  }
+
   private void checkLog() {
     LogExtent log = chain.extent();
-    boolean begins = logPass.isEmpty();
-    if (begins) {
+    if (logPass.isEmpty()) {
       logPassMillis = archive.nowMillis();
       IntStream.rangeClosed(log.firstSegment(), log.lastSegment()).forEach(logPass::add);
     }
@@ -222,9 +262,6 @@ final class HistoryScrubber {
     long checkedMillis = numbers.hasNext() ? logCheckedMillis : logPassMillis;
     run(
         files -> {
-          if (begins) {
-            archive.checkFirstSnapshot();
-          }
           Map<Integer, Optional<HeightSet>> checked = new TreeMap<>();
           for (LogExtent.WrittenSegment segment : segments) {
             if (files.prepareLogCheck(segment, jobBytes)) {

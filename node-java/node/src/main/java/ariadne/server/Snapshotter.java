@@ -140,13 +140,25 @@ final class Snapshotter {
     if (busy || nowNanos - retryNanos < 0) {
       return;
     }
-    if (stalledRemoval != null) {
+    if (!chain.snapshots().damagedHeights().isEmpty() && (error.isEmpty() || !budget.isLow())) {
+      replaceDamaged();
+    } else if (stalledRemoval != null) {
       removeSegments(stalledRemoval);
     } else if (budget.isOutgrown(
         Math.max(newestHeight, lastStartedHeight), 100 + 10L * memberPhase())) {
       startSnapshot();
     } else if (budget.isLow()) {
       reclaimSpace();
+    }
+  }
+
+  /** The state in memory is intact, so a new snapshot replaces any number of damaged ones. */
+  private void replaceDamaged() throws ChainException {
+    newestHeight = chain.snapshots().newestHeight();
+    if (stateMachine.applied() > newestHeight) {
+      startSnapshot();
+    } else {
+      chain.snapshots().deleteDamaged(this::isHistory);
     }
   }
 
@@ -208,7 +220,10 @@ final class Snapshotter {
     lastStartedHeight = height;
     appliedBytesAtStart = stateMachine.appliedBytes();
     StateImage image = stateMachine.store.image();
-    Hash hash = stateMachine.replica.block(height).hash();
+    Hash hash =
+        height < stateMachine.replica.firstHeight()
+            ? stateMachine.replica.hashBelowFirst()
+            : stateMachine.replica.block(height).hash();
     environment
         .background()
         .execute(
@@ -299,6 +314,10 @@ final class Snapshotter {
     onNewest(snapshot);
     LOG.info("wrote {}", snapshot);
     try {
+      // Unless this or a later one was found damaged meanwhile, which needs another snapshot.
+      if (chain.snapshots().newestHeight() >= newestHeight) {
+        chain.snapshots().deleteDamaged(this::isHistory);
+      }
       chain.snapshots().deleteOld(KEPT_SNAPSHOTS, this::isStillNeeded);
       if (retention.compaction() == NodeConfig.CompactionMode.KEEP || stalledRemoval != null) {
         busy = false;
@@ -310,13 +329,16 @@ final class Snapshotter {
     }
   }
 
+  private boolean isStillNeeded(long snapshotHeight) {
+    return fetches.isFetchingSnapshot(snapshotHeight) || isHistory(snapshotHeight);
+  }
+
   /**
    * A restored cluster has a snapshot in place of block 1, so that snapshot is part of its history.
    */
-  private boolean isStillNeeded(long snapshotHeight) {
+  private boolean isHistory(long snapshotHeight) {
     boolean replacesFirstBlock = snapshotHeight == 1 && chain.firstHeight() > 1;
-    return fetches.isFetchingSnapshot(snapshotHeight)
-        || (replacesFirstBlock && retention.compaction() != NodeConfig.CompactionMode.DROP);
+    return replacesFirstBlock && retention.compaction() != NodeConfig.CompactionMode.DROP;
   }
 
   private void compact(long snapshotHeight) throws ChainException {

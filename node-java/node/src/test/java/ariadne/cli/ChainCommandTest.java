@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.audit.ChainReplay;
 import ariadne.audit.ExportedChain;
 import ariadne.audit.ForgedState;
+import ariadne.chain.ChainStore;
+import ariadne.chain.Sha256Hasher;
 import ariadne.client.AriadneClient;
 import ariadne.kv.Bytes;
 import ariadne.kv.KeyRange;
 import ariadne.kv.KeyValue;
 import ariadne.kv.Txn;
 import ariadne.kv.TxnOperation;
+import ariadne.paxos.Block;
+import ariadne.paxos.LogRecord;
 import ariadne.process.RestoreCheck;
 import ariadne.repair.InitialState;
 import ariadne.server.HistoryFixture;
@@ -152,6 +156,35 @@ class ChainCommandTest extends HistoryFixture {
         .contains("exported blocks 1 to 2 ");
     assertThat(expect(0, "export", "--allow-gaps", export, dir.resolve("two")))
         .contains("rolled back");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRescueNamesTheUndecidedBlocksAndIncludesThemOnRequest(boolean damaged) throws Exception {
+    put(1, 15);
+    Path data = data();
+    cluster.rounds(20); // The new leader's first block is decided.
+    cluster.close();
+    assertThat(expect(0, "export", dir.resolve("idle"), data)).doesNotContain("undecided");
+    long height;
+    try (ChainStore log = ChainStore.open(data, MemoryCluster.NAME, 1)) {
+      height = log.tip() + 1;
+      Block accepted = new Sha256Hasher().block(height, log.hash(log.tip()), List.of());
+      log.write(List.of(new LogRecord.BlockAppended(accepted)));
+    }
+    if (damaged) {
+      damage("n1", 3);
+    }
+    Path decided = dir.resolve("decided");
+    assertThat(expect(0, "export", "--salvage", decided, data))
+        .contains("accepted block " + height + " without", "--include-undecided");
+    assertThat(new ExportedChain(decided).head().height()).isEqualTo(height - 1);
+    Path all = dir.resolve("all");
+    assertThat(expect(0, "export", "--salvage", "--include-undecided", all, data))
+        .contains("never acknowledged");
+    assertThat(ChainReplay.of(new ExportedChain(all)).head().height()).isEqualTo(height);
+    chain("export", "--include-undecided", decided, data).assertBadInput("never extends");
+    chain("export", "--include-undecided", dir.resolve("new"), all).assertBadInput("directory");
   }
 
   @Test

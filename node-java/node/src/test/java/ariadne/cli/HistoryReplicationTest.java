@@ -68,9 +68,19 @@ class HistoryReplicationTest {
   }
 
   @Test
+  void waitsUntilADamagedSnapshotIsReplaced() {
+    for (int damaged = 0; damaged < 2; damaged++) {
+      Map<String, String> other = new HashMap<>(COMPLETE);
+      new StorageStatus(HeightSet.parse("1-100"), 9, 9, 0, 0, damaged, 0)
+          .put(other, WireLimits.STANDARD);
+      assertThat(of(COMPLETE, other).isComplete()).isEqualTo(damaged == 0);
+    }
+  }
+
+  @Test
   void onlyVerifiedCopiesCountForARemoval() {
     Map<String, String> damaged = new HashMap<>(COMPLETE);
-    new StorageStatus(HeightSet.parse("1-25,37-100"), 5, 9, 0, 1, 0)
+    new StorageStatus(HeightSet.parse("1-25,37-100"), 5, 9, 0, 1, 0, 0)
         .put(damaged, WireLimits.STANDARD);
     HistoryReplication history = of(COMPLETE, damaged);
     assertThat(history.lostWithout("n1")).hasToString("26-36");
