@@ -35,6 +35,8 @@ enum SimulatedFault {
   ARCHIVE_INTERRUPTED("writes of history interrupted"),
   ARCHIVE_DAMAGED("archive files damaged"),
   ARCHIVE_PRUNED("archive files deleted"),
+  ARCHIVE_SURVIVED("archives that outlived their node"),
+  SNAPSHOT_DAMAGED("snapshots damaged"),
   RETENTION_SET("full disks freed by a retention"),
   DIRECTORY_MOVED("directories moved"),
   RECEIPT_VERIFIED("receipts verified"),

@@ -61,7 +61,7 @@ final class SimulatedFileSystem extends MemoryFileSystem {
   @Override
   public void rename(Path from, Path to) throws IOException {
     if (hasArchiveMount
-        && from.getParent().endsWith("archive") != to.getParent().endsWith("archive")) {
+        && from.toString().contains("/archive/") != to.toString().contains("/archive/")) {
       throw new AtomicMoveNotSupportedException(
           from.toString(), to.toString(), "cross-device link");
     }

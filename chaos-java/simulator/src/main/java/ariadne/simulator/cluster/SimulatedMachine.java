@@ -12,6 +12,7 @@ import ariadne.chain.LossCheck;
 import ariadne.chain.LostBlock;
 import ariadne.chain.LostTail;
 import ariadne.chain.LostVotesException;
+import ariadne.chain.MemoryFile;
 import ariadne.chain.Sha256Hasher;
 import ariadne.chain.StartCounter;
 import ariadne.chain.UnreadableBlockException;
@@ -32,8 +33,10 @@ import ariadne.simulator.SeededRandom;
 import ariadne.simulator.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -56,6 +59,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
   private long segmentBytes;
   private final NodeFactory nodeFactory;
   private final NodeInspector inspector;
+  private final Set<Path> damagedSnapshots = new HashSet<>();
   private Node node;
 
   /** Serves etcd's API while the node serves; null in runs without it. */
@@ -288,6 +292,23 @@ final class SimulatedMachine implements SimulatedHost.Program {
     }
   }
 
+  /** Flips a bit of a snapshot. A later start may find that damage, but no other. */
+  void damageSnapshot(String name, SeededRandom random) {
+    Path path = config.data().resolve(name);
+    MemoryFile file = fileSystem.files().get(path.toString());
+    file.flipBit(random.below(file.size()), random.below(8));
+    damagedSnapshots.add(path);
+  }
+
+  /** A damaged snapshot also explains that no snapshot reaches the log of its directory. */
+  static List<CorruptRange> unexplained(List<CorruptRange> found, Set<Path> damagedSnapshots) {
+    List<Path> snapshots =
+        found.stream().map(CorruptRange::file).filter(damagedSnapshots::contains).toList();
+    return found.stream()
+        .filter(range -> snapshots.stream().noneMatch(path -> path.startsWith(range.file())))
+        .toList();
+  }
+
   private void checkUndamaged(List<CorruptRange> damage) {
     Violation.check(damage.isEmpty(), "node %d has corrupted its own files: %s", host.id, damage);
   }
@@ -353,7 +374,7 @@ final class SimulatedMachine implements SimulatedHost.Program {
               },
               LossCheck.NONE);
       if (!fileSystem.badSectors.hasDamage() && !fileSystem.readFailed()) {
-        checkUndamaged(chain.startReport().corruptRanges());
+        checkUndamaged(unexplained(chain.startReport().corruptRanges(), damagedSnapshots));
       }
       if (origin != null) {
         chain.startCounter().mark(origin);

@@ -1,5 +1,7 @@
 package ariadne.simulator.cluster;
 
+import ariadne.chain.ChainException;
+import ariadne.chain.CorruptRange;
 import ariadne.chain.HeightRange;
 import ariadne.chain.MemoryFile;
 import ariadne.kv.Bytes;
@@ -23,13 +25,17 @@ import java.util.function.BooleanSupplier;
 /**
  * The last phase of a run with a log that is limited in bytes. In random order, archive files are
  * damaged and deleted, disks fill up, directories move and nodes crash, also while they repair.
+ * Then snapshots are damaged, first on all nodes at once.
  *
  * <p>One node's archive stays intact, and that node is then replaced as the manual says. No block
- * may be lost. After each scrub, a node must serve every block that it reports as verified.
+ * may be lost, even if only its surviving archive has it. After each scrub, a node must serve every
+ * block that it reports as verified.
  */
 final class StoragePhase {
   private static final int NODES = 3;
   private static final int FAULTS = 8;
+  private static final int SNAPSHOT_FAULTS = 3;
+  private static final int SEGMENTS_OF_HEIR = 2;
   private static final int MAX_WRITES = 1000;
   private static final long RETENTION_BYTES = 50_000;
   private static final Bytes KEY = Bytes.of(new byte[] {'s'});
@@ -89,11 +95,96 @@ final class StoragePhase {
       }
     }
     members.forEach(member -> member.archiveThread.injectFaults(0));
+    completeHistory();
+    restartWithDamagedSnapshots();
+    for (int i = 0; i < SNAPSHOT_FAULTS; i++) {
+      damageSnapshotInUse(members.get(random.below(NODES - 1)));
+    }
+    completeHistory();
+    if (random.happens(0.7)) {
+      replaceWithSurvivingArchive();
+    } else {
+      replaceIntactNode();
+      awaitHistory();
+    }
+    members.forEach(this::audit);
+  }
+
+  private void completeHistory() {
     members.forEach(member -> operator.demand(member, node -> node.refetch(1, Long.MAX_VALUE)));
     awaitHistory();
-    replaceIntactNode();
+  }
+
+  /** No peer has a newest snapshot, so a node needs its older one, or none, and its archive. */
+  private void restartWithDamagedSnapshots() {
+    for (SimulatedMachine member : members) {
+      member.kill(true);
+      List<String> names = member.files(".snap").reversed();
+      names.subList(0, random.happens(0.5) ? 1 : names.size()).forEach(n -> rot(member, n));
+    }
+    members.forEach(SimulatedMachine::start);
+    await(
+        "the nodes do not recover from damaged snapshots",
+        () -> members.stream().allMatch(SimulatedMachine::canVote));
     awaitHistory();
-    members.forEach(this::audit);
+  }
+
+  private void damageSnapshotInUse(SimulatedMachine victim) {
+    await("a node does not start", victim::isServing);
+    rot(victim, random.pick(victim.files(".snap")));
+    if (random.happens(0.5)) {
+      scrub(victim);
+      awaitIntactSnapshots(victim);
+    } else {
+      injectFault(victim);
+      victim.cutPowerAndRestart();
+    }
+    for (int writes = random.below(8); writes > 0; writes--) {
+      write();
+    }
+  }
+
+  private void rot(SimulatedMachine victim, String snapshot) {
+    note(SimulatedFault.SNAPSHOT_DAMAGED, victim, "has damage in " + snapshot);
+    victim.damageSnapshot(snapshot, random);
+  }
+
+  /** After a scrub, a node must replace its damaged snapshots without a write or a restart. */
+  private void awaitIntactSnapshots(SimulatedMachine machine) {
+    int id = machine.host.id;
+    await(
+        "node " + id + " keeps a damaged snapshot",
+        () -> machine.isServing() && machine.node().storage().damagedSnapshots() == 0);
+    try {
+      List<CorruptRange> damage = machine.verify().corruptRanges();
+      Violation.check(damage.isEmpty(), "the scrub of node %d has missed %s", id, damage);
+    } catch (ChainException e) {
+      throw new Violation("the disk of node " + id + " can't be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** The others lose their first segment, so only the surviving archive has the first blocks. */
+  private void replaceWithSurvivingArchive() {
+    SimulatedMachine heir = cluster.machine(NODES + 1);
+    note(SimulatedFault.ARCHIVE_SURVIVED, heir, "gets the archive of node " + intact.host.id);
+    SurvivingArchive archive = new SurvivingArchive(intact);
+    archive.attachTo(heir);
+    for (SimulatedMachine member : members.subList(0, NODES - 1)) {
+      archiveFiles(member).stream()
+          .filter(name -> name.matches(".*/0+1(\\.seg|-\\d+\\.blocks)"))
+          .forEach(name -> delete(member, Path.of(name)));
+    }
+    intact.restartWith(Map.of("archive.serve", "no"));
+    heir.archiveThread.injectFaults(2);
+    replaceIntactNode();
+    heir.restartWith(Map.of());
+    writeUntil(
+        "the heir does not archive its own segments",
+        () -> heir.segments().getFirst() > SEGMENTS_OF_HEIR);
+    heir.archiveThread.injectFaults(0);
+    awaitHistory();
+    completeHistory();
+    archive.checkKept(heir);
   }
 
   private void injectFault(SimulatedMachine victim) {
@@ -202,7 +293,8 @@ final class StoragePhase {
           () ->
               member.canVote()
                   && !member.node().history().indexing()
-                  && member.node().history().missing().isEmpty());
+                  && member.node().history().missing().isEmpty()
+                  && member.node().storage().damagedSnapshots() == 0);
     }
   }
 
@@ -289,9 +381,9 @@ final class StoragePhase {
     Violation.check(prunes || gaps.isEmpty(), "the disk of node %d lacks %s", id, gaps);
   }
 
-  private static List<String> archiveFiles(SimulatedMachine machine) {
+  static List<String> archiveFiles(SimulatedMachine machine) {
     return machine.fileSystem.files().keySet().stream()
-        .filter(name -> name.contains("/archive/") && !name.endsWith(".new"))
+        .filter(name -> name.matches(".*/archive/[^/]+") && !name.endsWith(".new"))
         .toList();
   }
 
