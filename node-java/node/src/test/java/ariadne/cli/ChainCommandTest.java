@@ -50,6 +50,7 @@ class ChainCommandTest extends HistoryFixture {
   private Path data() throws Exception {
     cluster.settled();
     cluster.restartAll(); // Writes the decided height.
+    cluster.rounds(20); // The new leader's first block is decided.
     return cluster.config("n1", 0).data();
   }
 
@@ -163,7 +164,6 @@ class ChainCommandTest extends HistoryFixture {
   void aRescueNamesTheUndecidedBlocksAndIncludesThemOnRequest(boolean damaged) throws Exception {
     put(1, 15);
     Path data = data();
-    cluster.rounds(20); // The new leader's first block is decided.
     cluster.close();
     assertThat(expect(0, "export", dir.resolve("idle"), data)).doesNotContain("undecided");
     long height;

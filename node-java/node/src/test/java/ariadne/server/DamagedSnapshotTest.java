@@ -164,7 +164,8 @@ class DamagedSnapshotTest {
     flipNewest();
     for (String name : List.of("n1", "n2", "n3")) {
       NodeConfig config = cluster.config(name, 0);
-      try (ChainStore chain = ChainStore.open(config.data(), config.cluster(), config.self().id())) {
+      try (ChainStore chain =
+          ChainStore.open(config.data(), config.cluster(), config.self().id())) {
         chain.startCounter().mark(DirectoryOrigin.COPY);
       }
       cluster.start(name, 0);
