@@ -150,14 +150,18 @@ public final class Snapshots {
   /**
    * Deletes the damaged snapshots. Call it when an intact one has the current state.
    *
-   * @param needed whether a file stays until a peer's copy replaces it
+   * @param needed whether a file is history, and so is moved to {@code damaged/} instead
    * @throws ChainException when the disk fails
    */
   public void deleteDamaged(LongPredicate needed) throws ChainException {
     for (long height : damagedHeights()) {
       Path file = SnapshotFile.path(directory, height);
       try {
-        if (unmark(height) && !needed.test(height) && fileSystem.exists(file)) {
+        if (!unmark(height) || !fileSystem.exists(file)) {
+          continue;
+        } else if (needed.test(height)) {
+          LogRepair.quarantine(fileSystem, directory, List.of(file));
+        } else {
           fileSystem.delete(file);
         }
       } catch (IOException e) {

@@ -188,6 +188,17 @@ class DamagedSnapshotTest {
     assertThat(first).hasBinaryContent(intact);
   }
 
+  @Test
+  void withoutAPeerThatFirstSnapshotIsSetAside() throws Exception {
+    KeyValue restored = new KeyValue(bytes("a"), bytes("b".repeat(1000)), 2, 5, 3, 0);
+    fill(1, "archive", new InitialState(5, List.of(restored), List.of())::format);
+    Path first = files(data(), ".snap").getLast();
+    flip(first);
+    scrubAndReplace();
+    assertThat(isIntact()).isTrue();
+    assertThat(data().resolve("damaged").resolve(first.getFileName())).exists();
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 1", "1, 2", "3, 1"})
   void aStartUsesTheOlderSnapshotAndTheArchive(int nodes, int damaged) throws Exception {
