@@ -4,35 +4,25 @@
   (:require
    [clojure.string :as str]
    [jepsen.ariadne.coverage :as coverage]
-   [jepsen.ariadne.effects :as effects]
+   [jepsen.ariadne.exits :as exits]
+   [jepsen.ariadne.faults :as faults]
    [jepsen.ariadne.scenarios :as scenarios])
   (:import
    (ariadne.chaos.evidence InjectedFault)
    (ariadne.chaos.results FailureLead)
    (ariadne.faults FaultKind Grudge)))
 
-(defn- lab-kind [{:keys [kind op]}]
-  (case kind
-    :packet (if (some #{:delay :reorder} (last (:value op))) FaultKind/DELAY FaultKind/LOSS)
-    :damage FaultKind/CORRUPTION
-    (FaultKind/of (name kind))))
+(defn lab-kind
+  "The lab's FaultKind for an operation. The lab calls a fault that it does not know a program."
+  [op]
+  (try (FaultKind/of (faults/ask :lab-kind op))
+       (catch IllegalArgumentException _ FaultKind/PROGRAM)))
 
-(defn- affected-nodes
-  "Histories from before 0.5.0 have no measurements, so all targets of their faults count."
-  [{:keys [kind], {:keys [value effect]} :op}]
-  (let [measured #(if effect (keys (filter (comp % val) effect)) (keys value))]
-    (case kind
-      :partition  (mapcat (fn [[node unheard]] (when (seq unheard) (cons node unheard)))
-                          (last value))
-      :packet     (mapcat (fn [[node peers]] (when peers (cons node peers))) (second value))
-      :membership (filter string? [value])
-      :kill       (measured effects/killed?)
-      :pause      (measured effects/paused?)
-      :clock      (measured effects/shifted?)
-      :damage     (measured effects/corrupted?))))
+(defn- affected-nodes [{:keys [op]}]
+  (faults/ask :nodes op))
 
-(defn- lab-fault [{:keys [requested healed] :as fault}]
-  (InjectedFault. (lab-kind fault) (vec (affected-nodes fault)) requested healed "" "" []))
+(defn- lab-fault [{:keys [op requested healed] :as fault}]
+  (InjectedFault. (lab-kind op) (vec (affected-nodes fault)) requested healed "" "" []))
 
 (defn- grudge [op]
   (reduce (fn [cuts [node unheard]] (.plus cuts (Grudge/oneWay (vec unheard) [node])))
@@ -71,30 +61,34 @@
             (.orElse nil))))
 
 (defn failure
-  "Lines that name the anomaly, the node that answered, and the faults on that node. Nil without a
-  counterexample from Ariadne's checker."
+  "Lines that name the anomaly, the node that answered, and the faults on that node. Without a
+  counterexample from Ariadne's checker, the first unexplained exit; or nil."
   [ops results]
   (let [found (:counterexample (meta (:ariadne results)))
         faults (coverage/windows ops)]
-    (when-let [lead (failure-lead ops results)]
+    (if-let [lead (failure-lead ops results)]
       (concat (.lines lead)
               (take 1 (for [fault faults
                             call (if-let [wrong (.culprit found)] [wrong] (.operations found))
                             :when (and (some (set (.nodes lead)) (affected-nodes fault))
                                        (changing-during? fault call))]
-                        "A fault was just starting or ending, so it may have been inactive."))))))
+                        "A fault was just starting or ending, so it may have been inactive.")))
+      (seq (map exits/sentence (take 1 (exits/unexplained ops)))))))
 
 (defn limits
   "Pairs of a label and a text: what a pass did not test, and a stronger test."
   [test ops results]
   (when (true? (:valid? results))
     (let [tested (set (map :kind (coverage/windows ops)))
-          untested (map name (sort (remove tested coverage/kinds)))
+          untested (map name (sort (remove tested faults/kinds)))
           requested (set (keys (:by-fault (:coverage results))))]
       [["not tested" (str (str/join (map #(str % "; ") (scenarios/untested test requested ops)))
                           (when (seq untested) (str "--nemesis " (str/join "," untested) "; "))
+                          (when (:cluster-file test) "the nodes' logs and exits; ")
                           "power cuts; I/O errors")]
-       ["next" (cond (not (tested :partition))     "lein run test, on deployed nodes"
+       ["next" (cond (:cluster-file test)          "lein run test, on deployed nodes"
+                     (not (requested :partition))  "repeat the command with partition in --nemesis"
+                     (not (tested :partition))     "repeat the command with a longer --time-limit"
                      (not= :failover (:pace test)) "repeat the command with --pace failover"
                      :else                         "../ariadne crash-test --nodes 3")]])))
 

@@ -6,6 +6,7 @@
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.exits :as exits]
             [jepsen.ariadne.logs :as logs]
             [jepsen.ariadne.own-checker :as own-checker]
             [jepsen.ariadne.remote :as remote]
@@ -29,7 +30,7 @@
 
 (defn- stored-logs [test] (node-files test "node.log" (comp str/split-lines slurp)))
 
-(defn- operations
+(defn operations
   "Converts the operations to plain maps."
   [history]
   (map (fn [op] (into {} op)) history))
@@ -79,7 +80,8 @@
                              :why (str "no " (str/join " and no " never) " succeeded")))))))
 
 (defn cluster-checkers
-  "The checkers of the nemesis, the logs and the chains. `faults` are the requested kinds."
+  "The checkers of the nemesis, the exits, the logs and the chains. `faults` are the requested
+  kinds."
   [faults]
   {:coverage  (plain #(coverage/successes faults %2))
    :caused    (plain #(coverage/nemesis-failures %2))
@@ -87,6 +89,9 @@
                        (coverage/chains nodes (not (or short-log cluster-file))
                                         (stored-chains test) history)))
    :crash     (plain #(logs/crashes (stored-logs %1) (coverage/damaged-nodes %2)))
+   :exits     (plain #(exits/check %2))
+   :logs      (plain (fn [{:keys [nodes cluster-file] :as test} _]
+                       (logs/completeness (when-not cluster-file nodes) (stored-logs test))))
    :alarm     (plain #(logs/alarms (stored-logs %1) (some :alarms %2)))
    :snapshots (plain (fn [test _] (logs/snapshot-transfers (stored-logs test))))})
 
@@ -109,7 +114,7 @@
                             :why "the test ended before the nodes' heights were compared"}
               (:value end) {:valid? true, :heights heights}
               :else        {:valid? :unknown, :heights heights
-                            :why "not all nodes reached one height within 60 s"})))))
+                            :why "not all nodes reached one height in time"})))))
 
 (defn tested
   "Adds to the results which version was tested."

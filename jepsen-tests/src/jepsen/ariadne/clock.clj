@@ -10,6 +10,7 @@
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.effects :as effects]
             [jepsen.ariadne.targets :as targets]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
             [jepsen.generator :as gen]
             [jepsen.nemesis :as nemesis]
@@ -167,8 +168,10 @@
   (update-vals readings #(/ (:offset %) 1000.0)))
 
 (def ^:private hold-millis "A jump must last this long to count. timesyncd undoes one sooner." 300)
-(def ^:private measure-nanos "How long to look for the effect of a fault after that." 700000000)
-(def ^:private measure-drift-nanos "The smallest drift gains only 50 ms in a second." 3000000000)
+(def ^:private measure-nanos "How long to look for the effect of a fault after that."
+  (timeouts/scaled 700000000))
+(def ^:private measure-drift-nanos "The smallest drift gains only 50 ms in a second."
+  (timeouts/scaled 3000000000))
 
 (defn- measure
   "Reads the clocks until they show the fault `op`, or the time is up. Returns the completion.
@@ -280,7 +283,7 @@
 
 (defn package
   "The nemesis, its kind of fault for the schedule, and the generator that ends its faults."
-  [cluster {:keys [interval]}]
+  [{:keys [cluster interval]}]
   {:nemesis         (->ClockNemesis cluster nil (atom nil))
    :generator       {:type :info, :f :check-clock-offsets}
    :kinds           {:clock {:variants [bump (partial rewind-leader interval) strobe drift-clocks]

@@ -33,6 +33,8 @@
    :wr       transactions/wr
    :bank     bank/workload})
 
+(def ^:private last-conclusion "It is ::unchecked from a test's end until its verdict." (atom nil))
+
 (defn- generator
   "First clients and faults until the time is over. Then all faults end, the nodes reach one
   height, each node reads all keys, and the chains are collected."
@@ -45,12 +47,11 @@
     (gen/nemesis (gen/log "the workload has ended; healing all faults"))
     (gen/nemesis (:final-generator nemesis))
     (gen/clients (last-reads/generator (count nodes) (:last-reads workload)))
-    (gen/nemesis (gen/once nemesis/collect-chains))))
+    (gen/nemesis (gen/once nemesis/collect-chains))
+    (fn [] (reset! last-conclusion ::unchecked) nil)))
 
 (defn- cluster-of [{:keys [cluster-file]}]
   (atom (when cluster-file (database/cluster-of (slurp cluster-file) cluster-file))))
-
-(def ^:private last-conclusion (atom nil))
 
 (defn checkers
   "All checkers of a test, by name. They depend on the test map and not on the command line, since
@@ -75,7 +76,8 @@
       (check [_ test history opts]
         (checker/check (checker/compose (update-vals (checkers test faults)
                                                      ariadne/catching-assertions))
-                       (assoc test :plot {:nemeses nemesis/bands}) history opts)))
+                       (assoc test :plot {:nemeses (coverage/bands (ariadne/operations history))})
+                       history opts)))
     last-conclusion))
 
 (defn ariadne-test
@@ -153,10 +155,23 @@
            (when-not verbose (terminal/be-brief!))
            (.addShutdownHook (Runtime/getRuntime)
                              (Thread. (fn []
-                                        (when (and verbose single-test?)
-                                          (some->> @last-conclusion (str "\n") println))
+                                        (cond (= ::unchecked @last-conclusion)
+                                              (println "The history is complete. For a verdict:"
+                                                       "lein run analyze")
+                                              (and verbose single-test?)
+                                              (some->> @last-conclusion (str "\n") println))
                                         (machines/report-at-exit!))))
            (run parsed))))
+
+(defn exit-code
+  "The exit code for a test with results."
+  [test]
+  (case (:valid? (:results test)) true 0, false 1, 2))
+
+(defn- with-exit-code
+  "Jepsen's analyze exits with 0 whatever its verdict is."
+  [command]
+  (update command :run (fn [run] #(System/exit (exit-code (run %))))))
 
 (defn -main
   "Exit codes as in Jepsen: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the lab failed."
@@ -176,6 +191,7 @@
                   (update "test" with-preflight)
                   (update "test-all" with-preflight)
                   (update-in ["analyze" :opt-spec] conj options/verbose)
+                  (update "analyze" with-exit-code)
                   (update "test" with-output true)
                   (update "test-all" with-output false)
                   (update "analyze" with-output true))

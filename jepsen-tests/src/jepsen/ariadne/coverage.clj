@@ -3,21 +3,11 @@
   succeeded meanwhile, and which chains were compared. Needs no Jepsen."
   (:require
    [clojure.string :as str]
-   [jepsen.ariadne.conversions :as conversions]))
-
-(def kind-started-by
-  {:start-partition :partition, :kill :kill, :pause :pause, :start-packet :packet
-   :bump-clock :clock, :strobe-clock :clock, :drift-clock :clock, :damage :damage
-   :replace-member :membership, :remove-member :membership, :add-member :membership})
-
-(def kinds "All kinds of faults." (set (vals kind-started-by)))
-
-(def kind-stopped-by
-  {:stop-partition :partition, :start :kill, :resume :pause, :stop-packet :packet
-   :reset-clock :clock})
+   [jepsen.ariadne.conversions :as conversions]
+   [jepsen.ariadne.faults :as faults]))
 
 (def ^:private aftermath-nanos
-  "No operation ends a corruption or a membership change, so each counts as active for this long."
+  "A fault that no operation ends, such as a corruption, counts as active for this long."
   5000000000)
 
 (defn nemesis-calls
@@ -27,20 +17,21 @@
 
 (defn injected?
   "Whether a completed nemesis operation ran its commands. They may have had no effect."
-  [{:keys [value exception]}]
-  (not (or exception (contains? #{nil :not-now {}} value))))
+  [{:keys [value exception fault]}]
+  (not (or exception (contains? (if fault #{:not-now} #{nil :not-now {}}) value))))
 
 (defn- ending-call
-  "The first of the later calls that ends a fault. A partition replaces the previous one, and a
-  clock fault lasts until each of its nodes was reset."
-  [kind fault later]
-  (loop [skewed (when (= :clock kind) (keys (:value fault)))
-         [[_ {:keys [f value] :as op} :as call] & more] later]
-    (let [skewed (if (= :reset-clock f) (remove (set value) skewed) skewed)]
-      (cond (nil? call)                                             nil
-            (and (= kind (kind-stopped-by f)) (empty? skewed))      call
-            (and (= :start-partition f (:f fault)) (injected? op))  call
-            :else                                                   (recur skewed more)))))
+  "The first of the later calls that ends a fault."
+  [fault later]
+  (let [{:keys [kind band per-node? replaces?]} (faults/started-by fault)]
+    (loop [left (when per-node? (keys (:value fault)))
+           [[_ {:keys [f value] :as op} :as call] & more] later]
+      (let [heals? (= [kind band] ((juxt :kind :band) (faults/stopped-by op)))
+            left (if (and heals? per-node?) (remove (set value) left) left)]
+        (cond (nil? call)                                     nil
+              (and heals? (empty? left))                      call
+              (and replaces? (= f (:f fault)) (injected? op)) call
+              :else                                           (recur left more))))))
 
 (defn- observed?
   "Whether the effect of an injected fault was observed. One of the `later` calls confirms a
@@ -54,12 +45,12 @@
   "As `windows`, but also the faults that are not :observed?."
   [history]
   (for [[[request fault] & later] (take-while seq (iterate rest (nemesis-calls history)))
-        :let [kind (kind-started-by (:f fault))]
+        :let [{:keys [kind], lasts? :stop} (faults/started-by fault)]
         :when (and kind (injected? fault))
-        :let [[stop stopped] (ending-call kind fault later)
-              [end healed] (if (#{:damage :membership} kind)
-                             (repeat (+ (:time fault) aftermath-nanos))
-                             (map #(:time (or % (last history))) [stop stopped]))]]
+        :let [[stop stopped] (when lasts? (ending-call fault later))
+              [end healed] (if lasts?
+                             (map #(:time (or % (last history))) [stop stopped])
+                             (repeat (+ (:time fault) aftermath-nanos)))]]
     {:kind      kind
      :op        fault
      :observed? (observed? fault later)
@@ -87,25 +78,32 @@
   "The history for charts: one start and one stop operation for each fault that was observed, named
   as :kill/start, in place of the nemesis's operations. Measured clock offsets stay."
   [history]
-  (->> (for [{:keys [kind start end]} (windows history)
+  (->> (for [{:keys [op start end]} (windows history)
              [f nanos] [["start" start] ["start" start] ["stop" end] ["stop" end]]]
-         {:type :info, :process :nemesis, :f (keyword (name kind) f), :time nanos})
+         {:type :info, :process :nemesis, :f (keyword (:band (faults/started-by op)) f)
+          :time nanos})
        (concat (remove #(= :nemesis (:process %)) history)
                (mapcat #(repeat 2 %) (clock-measurements history)))
        (sort-by :time)
        (map-indexed #(assoc %2 :index %1))
        vec))
 
+(defn bands
+  "Tells Jepsen's charts how to draw the history of `plotted`."
+  [history]
+  (into #{{:name "offsets", :fs #{:check-clock-offsets}, :start #{}, :stop #{}, :hidden? true}}
+        (for [[band [{:keys [color]}]] (group-by :band (map (comp faults/started-by :op)
+                                                            (windows history)))]
+          {:name band, :color color
+           :start #{(keyword band "start")}, :stop #{(keyword band "stop")}})))
+
 (defn during? [{:keys [start end]} [invocation completion]]
   (<= start (:time invocation) (:time completion) end))
 
 (defn mechanism
-  "The kind of a fault, but :jump or :drift for a clock. The node simulates a drift itself, so that
-  works even where no jump does."
-  [{:keys [kind op]}]
-  (cond (not= :clock kind)       kind
-        (= :drift-clock (:f op)) :drift
-        :else                    :jump))
+  "The kind of a fault, but :jump or :drift for a clock."
+  [{:keys [op]}]
+  (faults/ask :mechanism op))
 
 (def ^:private measurable-jump-millis 1000)
 
@@ -118,22 +116,13 @@
          (some #(<= measurable-jump-millis (abs (:expected %)))
                (mapcat (comp vals :effect :op) bumps)))))
 
-(defn- ineffective-mechanisms [faults]
-  (sort (for [[used faults] (group-by mechanism faults)
-              :when (or (not-any? :observed? faults) (jumps-undone? faults))]
-          used)))
-
-(defn- no-effect [used]
-  (str (if (#{:jump :drift} used) "clock" (name used)) " faults were injected, but "
-       (case used
-         :jump       "no jump moved a node's clock measurably (is a time service running?)"
-         :drift      "no drift changed the rate of a node's clock measurably"
-         :partition  "no link was cut (does a firewall rule accept the packets first?)"
-         :packet     "pings showed no effect (is ping missing, or ICMP blocked?)"
-         :kill       "no process died"
-         :pause      "no process stopped"
-         :damage     "no byte changed"
-         :membership "the member list never changed")))
+(defn- no-effects
+  "A sentence for each mechanism that never worked."
+  [injected]
+  (for [[used [{:keys [kind op]} :as same]] (sort-by key (group-by mechanism injected))
+        :when (or (not-any? :observed? same) (jumps-undone? same))]
+    (str (name kind) " faults were injected, but "
+         (get-in (faults/started-by op) [:no-effect used] "none had an observed effect"))))
 
 (defn successes
   "Counts the operations that began and succeeded during a fault. For each requested kind,
@@ -154,10 +143,10 @@
         counts-by (fn [classify classes]
                     (into (sorted-map)
                           (for [c classes] [c (counts (filter #(= c (classify %)) injected))])))
-        ineffective (ineffective-mechanisms (filter (comp (set requested) :kind) injected))
+        ineffective (no-effects (filter (comp (set requested) :kind) injected))
         by-fault (counts-by :kind requested)
         why (cond (empty? requested) nil
-                  (seq ineffective)  (str/join "; " (map no-effect ineffective))
+                  (seq ineffective)  (str/join "; " ineffective)
                   (empty? injected)  "no fault was injected; raise --time-limit"
                   (every? (comp zero? :ok) (vals by-fault))
                   "no operation succeeded during any fault")]

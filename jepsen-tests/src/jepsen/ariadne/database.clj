@@ -17,7 +17,8 @@
     :node      the node that answered
     :why       the reason, if it failed or is indeterminate"
   (:require [clojure.java.io :as io]
-            [clojure.string :as str])
+            [clojure.string :as str]
+            [jepsen.ariadne.timeouts :as timeouts])
   (:import (ariadne.chain Sha256Hasher)
            (ariadne.client AriadneClient ClientNetwork ClientSettings Outcome$Failed
                            Outcome$Indeterminate Outcome$Ok)
@@ -167,10 +168,11 @@
     (mapv (fn [[name [host port]]] (Endpoint. name host (int port))) order)))
 
 (defn- settings
+  "All clients get their scaled timeouts here."
   ^ClientSettings [cluster endpoints name operation-millis attempt-millis]
   (-> (ClientSettings/standard (:cluster cluster) endpoints)
       (.withName name)
-      (.withTimeouts operation-millis attempt-millis)))
+      (.withTimeouts (timeouts/scaled operation-millis) (timeouts/scaled attempt-millis))))
 
 (defn java-client
   "A Java client that uses any of these endpoints."

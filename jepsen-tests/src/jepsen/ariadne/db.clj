@@ -6,8 +6,10 @@
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.exits :as exits]
             [jepsen.ariadne.machines :as machines]
             [jepsen.ariadne.terminal :as terminal]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
             [jepsen.control.util :as cu]
             [jepsen.core :as jepsen]
@@ -16,6 +18,8 @@
 
 (def unit "ariadne.service")
 (def program "/opt/ariadne/current/bin/ariadne-node")
+
+(def ^:private setup-seconds (timeouts/scaled 60))
 
 (defn- systemctl [& args] (c/su (apply c/exec :systemctl args)))
 
@@ -73,6 +77,18 @@
   (signal! "CONT")
   (systemctl :stop unit))
 
+(defn- begin-exits!
+  "Call this after the deployed node has stopped: its exit is not one of the test."
+  []
+  (c/su (c/exec :install :-o :ariadne :-g :ariadne :-m "644" "/dev/null" deployment/exits-file)))
+
+(defn exits
+  "The exits of the node on the current machine. Throws if they can't be read."
+  [node]
+  (let [text (c/su (c/exec :cat deployment/exits-file "/proc/uptime"))
+        [_ uptime] (re-find #"(?m)^([\d.]+) [\d.]+$" text)]
+    (exits/parse node text (parse-double uptime) (util/relative-time-nanos))))
+
 (defn leaders
   "The nodes that report that they lead."
   [cluster nodes]
@@ -84,7 +100,8 @@
 (defn- await-leader! [cluster nodes]
   (util/await-fn (fn [] (or (seq (leaders cluster nodes))
                             (throw (ex-info "no node is the leader" {}))))
-                 {:timeout 60000, :log-message "Waiting for a leader", :log-interval 5000}))
+                 {:timeout (* 1000 setup-seconds), :log-message "Waiting for a leader"
+                  :log-interval 5000}))
 
 ;; db/Process is an alias of db/Kill. The record must implement it here: if it is extended
 ;; elsewhere, Jepsen finds only one of the two and skips kill faults without a message.
@@ -97,15 +114,16 @@
     (machines/claim! test node)
     (install-test-node! test secret)
     (stop!)
+    (begin-exits!)
     (when (:clock faults) (clock/prepare!))
     (format!)
     (when (= node (jepsen/primary test))
       (reset! cluster (database/cluster-of (c/exec :cat deployment/config) (:client-file test))))
-    (jepsen/synchronize test)
+    (jepsen/synchronize test setup-seconds)
     (systemctl :start unit)
     (when (= node (jepsen/primary test))
       (await-leader! @cluster (:nodes test)))
-    (jepsen/synchronize test))
+    (jepsen/synchronize test setup-seconds))
 
   (teardown! [_ test node] (machines/release! test node))
 

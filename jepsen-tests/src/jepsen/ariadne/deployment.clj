@@ -10,6 +10,7 @@
 (def config "/etc/ariadne/jepsen.properties")
 (def home "/var/lib/ariadne/jepsen")
 (def log-file "/var/log/ariadne/jepsen.log")
+(def exits-file "The journal of jepsen.ariadne.exits." (str home "/exits"))
 (def drop-in-file "/run/systemd/system/ariadne.service.d/jepsen.conf")
 (def backup-drop-in-file "/run/systemd/system/ariadne-backup.service.d/jepsen.conf")
 (def environment-file "It is in /run, so that a reboot removes it." "/run/ariadne-lab/environment")
@@ -55,10 +56,12 @@
 
 (defn drop-in
   "Makes the unit run the node of the test. systemd does not restart it: the nemesis starts the
-  nodes that it killed, and a node that stopped by itself stays down."
+  nodes that it killed. Each exit is recorded, since a process may die without a log line."
   [unit]
   (str "[Service]\nRestart=no\nStandardOutput=append:" log-file
        "\nEnvironmentFile=-" environment-file
+       "\nExecStopPost=-/bin/sh -c 'read up idle < /proc/uptime;"
+       " echo exit $$INVOCATION_ID $$up $$EXIT_STATUS >> " exits-file "'"
        "\nExecStart=\nExecStart=" (str/replace (start-line unit) deployed-config config) "\n"))
 
 (defn tested
@@ -79,13 +82,17 @@
     (str "Ariadne " (or version "of unknown version") (when mutant (str ", mutant " mutant))
          (when commit (str ", commit " commit)) (when sha256 (str ", archive " sha256)))))
 
+(defn- record-kill-command [unit]
+  (str "echo kill $(systemctl show -p InvocationID --value " unit ") >> " exits-file "; "))
+
 (defn signal-command
   "Sends a signal to the main process of the unit, if it runs. It fails if the same process is
   there afterwards and systemd did not send it. systemd before 252 knows no --kill-whom, and newer
   versions still take --kill-who."
   [unit signal]
   (str "main() { systemctl show -p MainPID --value " unit "; }; pid=$(main); "
-       "[ \"${pid:-0}\" = 0 ] || why=$(systemctl kill --kill-who=main -s " signal " " unit " 2>&1)"
+       "[ \"${pid:-0}\" = 0 ] || why=$(" (when (= "KILL" signal) (record-kill-command unit))
+       "systemctl kill --kill-who=main -s " signal " " unit " 2>&1)"
        " || [ \"$(main)\" != \"$pid\" ]"
        " || { echo \"SIG" signal " was not sent: $why\" >&2; exit 1; }; "
        "systemctl reset-failed " unit " 2>/dev/null; true"))

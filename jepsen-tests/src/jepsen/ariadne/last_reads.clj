@@ -2,11 +2,13 @@
   "After the end of all faults, each node reads all keys of the test. This also finds lost writes
   that no client would have read again."
   (:require [clojure.string :as str]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.checker :as checker]
             [jepsen.generator :as gen]))
 
 (def tries "How often a read is tried at one node." 3)
-(def limit-seconds "The time limit of all reads, because a node may stay down." 60)
+(def limit-seconds "The time limit of all reads, because a node may stay down."
+  (timeouts/scaled 60))
 
 (defn generator
   "`reads` is a function that returns all reads; it is called after the workload. `nodes` is the

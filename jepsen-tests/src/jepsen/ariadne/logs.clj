@@ -1,5 +1,7 @@
 (ns jepsen.ariadne.logs
-  "Checks the nodes' logs. `lines-by-node` maps each node to its lines. Needs no Jepsen.")
+  "Checks the nodes' logs. `lines-by-node` maps each node to its lines. Needs no Jepsen."
+  (:require
+   [clojure.string :as str]))
 
 (def ^:private crash #"FATAL|Exception in thread|OutOfMemoryError|StackOverflowError|hs_err_pid")
 (def ^:private deliberate-exit #"ERROR .*\bstopped: |^ariadne: ")
@@ -17,6 +19,14 @@
   [lines-by-node damaged-nodes]
   (result (concat (matches crash lines-by-node)
                   (matches deliberate-exit (apply dissoc lines-by-node damaged-nodes)))))
+
+(defn completeness
+  "Unknown if one of the nodes has no log, or an empty one: a node logs its start."
+  [nodes lines-by-node]
+  (if-let [missing (seq (filter #(every? str/blank? (lines-by-node %)) nodes))]
+    {:valid? :unknown
+     :why (str "the log of " (str/join ", " missing) " is missing, so a crash may be unnoticed")}
+    {:valid? true}))
 
 (defn alarms
   "Invalid if a node found that its chain or state differs from a peer's. `final-alarms` maps nodes

@@ -7,6 +7,7 @@
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.remote :as remote]
    [jepsen.ariadne.terminal :as terminal]
+   [jepsen.ariadne.timeouts :as timeouts]
    [jepsen.control :as c]
    [jepsen.store :as store]
    [jepsen.util :as util])
@@ -18,7 +19,7 @@
   (slurp (io/file (.resolve (.toURI (io/resource "jepsen/ariadne/machines.clj"))
                             "../../../../ansible/roles/ariadne/files/end-test"))))
 
-(def ^:private restore-timeout-millis 60000)
+(def ^:private restore-timeout-millis (timeouts/scaled 60000))
 (def ^:private max-saved-log-bytes "The restoration must not wait for a huge log." 4000000)
 
 (def ^:private changed "Maps each node that needs restoring to its test." (atom {}))

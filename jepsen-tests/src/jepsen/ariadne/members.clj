@@ -6,6 +6,7 @@
   (:require [clojure.tools.logging :refer [info]]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.db :as db]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
             [jepsen.generator :as gen]
             [jepsen.nemesis :as nemesis]
@@ -15,7 +16,8 @@
            (ariadne.wire ClientRequest$ChangeMember ClientRequest$ChangeMember$MemberChangeKind
                          ClientResponse$MemberList)))
 
-(def timeout-seconds "The time-out of one change. It includes the time to heal other faults." 120)
+(def timeout-seconds "The time-out of one change. It includes the time to heal other faults."
+  (timeouts/scaled 120))
 
 (defn- request
   "Calls `send` with a client and waits for the outcome."
@@ -123,7 +125,7 @@
 (defn package [{:keys [db cluster interval]}]
   (let [op (fn [f] {:type :info, :f f, :value nil})]
     {:nemesis         (->Operator db cluster (atom {}))
-     :generator       (gen/stagger interval
+     :generator       (gen/stagger (* 2 interval)
                                    (gen/cycle (map op [:replace-member :remove-member
                                                        :add-member])))
      :final-generator (gen/once (op :restore-members))}))

@@ -4,21 +4,21 @@
   sets up every nemesis: it flushes iptables, compiles C, asks a time server and downloads a
   program."
   (:require [clojure.string :as str]
-            [clojure.tools.logging :refer [warn]]
+            [clojure.tools.logging :refer [info warn]]
             [jepsen.ariadne.chains :as chains]
-            [jepsen.ariadne.clock :as clock]
-            [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.effects :as effects]
             [jepsen.ariadne.failover :as failover]
+            [jepsen.ariadne.faults :as faults]
             [jepsen.ariadne.grudge :as grudge]
-            [jepsen.ariadne.members :as members]
             [jepsen.ariadne.net :as links]
             [jepsen.ariadne.schedule :as schedule]
+            [jepsen.ariadne.standard-package :as standard-package]
             [jepsen.ariadne.statuses :as statuses]
             [jepsen.ariadne.targets :as targets]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
             [jepsen.db :as jdb]
             [jepsen.generator :as gen]
@@ -29,17 +29,8 @@
             [jepsen.store :as store]
             [jepsen.util :as util]))
 
-(def faults coverage/kinds)
+(def faults faults/kinds)
 (def standard [:partition :kill :pause :clock])
-
-(def bands
-  "How charts draw the faults of coverage/plotted."
-  (into #{{:name "offsets", :fs #{:check-clock-offsets}, :start #{}, :stop #{}, :hidden? true}}
-        (for [[kind color] {"partition" "#E9DCA0", "kill" "#E9A4A0", "pause" "#A0B1E9"
-                            "clock" "#A0E9E3", "membership" "#C9B3E6", "packet" "#D1E8A0"
-                            "damage" "#99F2E2"}]
-          {:name kind, :color color
-           :start #{(keyword kind "start")}, :stop #{(keyword kind "stop")}})))
 
 (defn- variant
   "A variant for the schedule. (value keep-quorum?) returns the operation's value. A fault that may
@@ -103,7 +94,7 @@
 (defn- await-signal
   "Polls a process of the current machine until it shows the effect: signals are asynchronous."
   [shows-effect? {:keys [pid state]}]
-  (loop [retries 10]
+  (loop [retries (timeouts/scaled 10)]
     (let [measured {:before state, :after (some-> pid db/process :state)}]
       (if (or (nil? pid) (shows-effect? measured) (zero? retries))
         measured
@@ -129,7 +120,7 @@
       (let [state (observe test)
             draw #(if (= :primaries value) (:leaders state) (combined/db-nodes test nil value))]
         (if-let [nodes (targets/victims state keep-quorum? draw)]
-          (signal! inner test (assoc op :value nodes))
+          (signal! inner test (assoc op :value nodes, :leaders (:leaders state)))
           (assoc op :value :not-now)))))
   (teardown! [_ _]))
 
@@ -247,11 +238,14 @@
          (apply = (map #(get % "applied") states))
          (some chains/leads? states))))
 
+(def ^:private settle-seconds (timeouts/scaled 60))
+
 (defn- settle! [cluster nodes]
-  (let [end (+ (System/nanoTime) 60000000000)]
+  (let [end (+ (System/nanoTime) (* settle-seconds 1000000000))]
     (loop []
       (cond (settled? cluster nodes) true
-            (< end (System/nanoTime)) (do (warn "not all nodes reached one height within 60 s")
+            (< end (System/nanoTime)) (do (warn "not all nodes reached one height within"
+                                                settle-seconds "s")
                                           false)
             :else (do (Thread/sleep 250) (recur))))))
 
@@ -272,6 +266,16 @@
           (assoc op :value (sorted-map))
           (:nodes test)))
 
+(defn- collect-exits [test op]
+  (let [found (when-not (:dummy? (:ssh test))
+                (c/on-nodes test (fn [_ node]
+                                   (try (db/exits node)
+                                        (catch Exception e
+                                          (info e "could not read the exits of" node))))))]
+    (assoc op
+           :exits        (vec (mapcat val found))
+           :unread-exits (vec (sort (remove found (keys found)))))))
+
 (defrecord Collector [cluster damaged-nodes]
   nemesis/Reflection
   (fs [_] #{:settle :collect-chains})
@@ -283,7 +287,7 @@
   (invoke! [_ test {:keys [f] :as op}]
     (case f
       :settle         (assoc op :value (settle! @cluster (remove @damaged-nodes (:nodes test))))
-      :collect-chains (collect! @cluster test op)))
+      :collect-chains (collect-exits test (collect! @cluster test op))))
   (teardown! [this _] ((:stop-polling this))))
 
 (defn collector [cluster damaged-nodes]
@@ -291,9 +295,18 @@
    :generator       nil
    :final-generator (gen/once {:type :info, :f :settle})})
 
-(def collect-chains "The operation that collects the chains." {:type :info, :f :collect-chains})
+(def collect-chains "It collects the chains and the exits." {:type :info, :f :collect-chains})
 
 ;; All together
+
+(defn- packages
+  "The packages of the selected faults, in the order of their healing. Kinds may share a package."
+  [{selected :faults, :as opts}]
+  (let [chosen (sort-by :last? (filter (comp selected :kind) faults/all))]
+    (for [function (distinct (map :package chosen))
+          :let [{:keys [kind starts]} (first (filter #(= function (:package %)) chosen))
+                made ((requiring-resolve function) opts)]]
+      (if starts made (standard-package/adapted kind made)))))
 
 (defn package
   "The nemesis of a test: `faults` is a set, `interval` the mean time in seconds from one fault to
@@ -306,15 +319,7 @@
                     :current-grudge current-grudge
                     :observe        #(assoc (targets/observe @cluster (:nodes %))
                                             :grudge @current-grudge))
-        packages (cond-> []
-                   (:partition faults) (conj (partition-package opts))
-                   (some faults [:kill :pause]) (conj (process-package opts))
-                   (:packet faults) (conj (packet-package opts))
-                   (:damage faults) (conj (damage-package opts))
-                   (:clock faults)  (conj (clock/package cluster opts))
-                   ;; Last, because other faults may prevent a change of the members.
-                   (:membership faults) (conj (members/package (update opts :interval * 2)))
-                   true             (conj (collector cluster damaged-nodes)))
+        packages (conj (vec (packages opts)) (collector cluster damaged-nodes))
         kinds (into {} (map :kinds) packages)
         generators (if (and (= :failover pace) (:partition faults))
                      [(failover/generator opts)

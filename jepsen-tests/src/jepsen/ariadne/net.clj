@@ -3,6 +3,7 @@
   stay. Delay and loss are Jepsen's, by netem."
   (:require [clojure.string :as str]
             [jepsen.ariadne.effects :as effects]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
             [jepsen.control.net :as cn]
             [jepsen.net :as net]
@@ -100,7 +101,8 @@
   (c/on-nodes test (keys grudge)
               (fn [_ node]
                 (let [pings (for [peer (grudge node)]
-                              (str "LC_ALL=C ping -n -c 1 -W 0.1 " (ip cluster peer) " & "))
+                              (str "LC_ALL=C ping -n -c 1 -W " (timeouts/scaled 0.1M) " "
+                                   (ip cluster peer) " & "))
                       output (c/su (c/exec :sh :-c (str (str/join pings) "wait; iptables -w -nvxL "
                                                         chain " || true")))]
                   {:replies (count (ping-replies output))
@@ -114,7 +116,7 @@
   (let [requests 50]
     (c/on-nodes test (keys peer-by-node)
                 (fn [_ node]
-                  (->> (str "LC_ALL=C ping -n -c " requests " -i 0.005 -W 1 "
+                  (->> (str "LC_ALL=C ping -n -c " requests " -i 0.005 -W " (timeouts/scaled 1) " "
                             (ip cluster (peer-by-node node)) " || true")
                        (c/exec :sh :-c)
                        c/su

@@ -3,8 +3,10 @@
   (:require [clojure.java.io :as io]
             [clojure.string :as str]
             [jepsen.ariadne.database :as database]
+            [jepsen.ariadne.faults :as faults]
             [jepsen.ariadne.inventory :as inventory]
             [jepsen.ariadne.nemesis :as nemesis]
+            [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.cli :as cli]))
 
 (def default-inventory "../ansible/inventory.ini")
@@ -64,8 +66,9 @@
 (defn nemesis-option
   "`default` is a collection of faults, or nil."
   [default]
-  (cond-> [nil "--nemesis FAULTS" (str "Comma-separated faults to inject: partition, kill, pause,"
-                                       " clock, membership, packet, damage; or none or all.")
+  (cond-> [nil "--nemesis FAULTS" (str "Comma-separated faults to inject: "
+                                       (str/join ", " (map (comp name :kind) faults/all))
+                                       "; or none or all.")
            :parse-fn faults
            :validate [#(every? nemesis/faults %) (cli/one-of (conj nemesis/faults :none :all))]]
     default (conj :default (set default)
@@ -146,6 +149,8 @@
         {:keys [concurrency nodes nemesis pace]} options
         n (count nodes)]
     (cond-> done
+      timeouts/error
+      (fail timeouts/error)
       (not (apply distinct? nodes))
       (fail (str "a node is named twice: " (str/join ", " nodes)))
       (pos? (mod concurrency n))

@@ -61,10 +61,10 @@
         [from to] (apply max-key (fn [[from to]] (- to from)) (partition 2 1 times))]
     (TimeSpan. from to)))
 
-(defn- test-record [directory test history client-ops]
+(defn- test-record [directory test faults client-ops]
   (TestRecord. (timeline/origin directory test)
                (long (* 1e9 (:time-limit test)))
-               "Jepsen" (vec (:nodes test)) (page-faults/records history) [] [] []
+               "Jepsen" (vec (:nodes test)) faults [] [] []
                (longest-outage (remove :last-read? client-ops) (workload-end test client-ops))
                Exercise/NOT_MEASURED))
 
@@ -107,13 +107,13 @@
         ops (filter (comp integer? :process) history)
         counts (frequencies (map :type ops))
         samples (statuses/stored directory)
-        record (test-record directory test history ops)
+        record #(test-record directory test % ops)
         facts (page-faults/node-facts history samples)]
     (ReportPage/write
       (.toPath file)
       (ReportData. (TestTitle. (:name test) (name (:workload test)) (:concurrency test)
                                (OptionalLong/empty) (str (:version (:tested test))))
-                   record
+                   (record (page-faults/records history))
                    (verdict test history results verdicts)
                    (counterexample results)
                    (TestFacts. (counts :ok 0) (counts :fail 0) (counts :info 0)
@@ -125,6 +125,7 @@
                    (links directory)
                    facts
                    (phases test ops))
-      (timeline/build directory record facts samples results
+      (timeline/build directory (record (page-faults/timeline-records history))
+                      facts samples results
                       (some-> (brief/failure-lead history results) .namedFaults)))
     file))

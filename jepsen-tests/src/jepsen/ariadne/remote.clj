@@ -1,15 +1,22 @@
 (ns jepsen.ariadne.remote
   "Jepsen's SSH with the addresses and ports of the inventory. So the control machine need not
-  resolve the names of the nodes."
-  (:require [jepsen.control :as c]
-            [jepsen.control.core :as core])
-  (:import (java.util.concurrent TimeUnit)
+  resolve the names of the nodes. Files travel over the open connection: Jepsen would run scp, which
+  offers the keys of the user's agent first, and writes to ~/.ssh/known_hosts."
+  (:require [clojure.java.io :as io]
+            [jepsen.ariadne.timeouts :as timeouts]
+            [jepsen.control.core :as core]
+            [jepsen.control.retry :as retry]
+            [jepsen.control.sshj :as sshj]
+            [jepsen.util :as util])
+  (:import (java.nio.file Files)
+           (java.util Base64)
+           (java.util.concurrent TimeUnit)
            (java.util.concurrent.locks ReentrantReadWriteLock)))
 
 ;; The threads of an interrupted test go on running. The gate keeps them off the machines.
 (def ^:private open? (atom true))
 (def ^:private commands "Each running command has the read lock." (ReentrantReadWriteLock.))
-(def ^:private max-command-seconds 30)
+(def ^:private max-command-seconds (timeouts/scaled 30))
 
 (defn gate-open? [] @open?)
 
@@ -31,6 +38,30 @@
        (finally (.unlock (.readLock commands))
                 (when-not @open? @(promise)))))
 
+(defn- execute [remote context action]
+  (let [action (core/wrap-sudo context action)]
+    (core/throw-on-nonzero-exit (assoc (core/execute! remote context action) :action action))))
+
+(defn- upload-files!
+  "Copies files, but no directories. `to` may be a directory."
+  [remote context from to]
+  (doseq [file (map io/file (util/coll from))]
+    (execute remote context
+             {:cmd (str "to=" (core/escape to) "; [ ! -d \"$to\" ] || to=$to/"
+                        (core/escape (.getName file)) "; base64 -d > \"$to\""
+                        (when (.canExecute file) " && chmod +x \"$to\""))
+              :in  (.encodeToString (Base64/getEncoder) (Files/readAllBytes (.toPath file)))})))
+
+(defn- download-files!
+  "The same in the other direction."
+  [remote context from to]
+  (doseq [path (util/coll from)
+          :let [{:keys [out]} (execute remote context {:cmd (str "base64 < " (core/escape path))})]]
+    (io/copy (.decode (Base64/getMimeDecoder) ^String out)
+             (if (.isDirectory (io/file to)) (io/file to (.getName (io/file path))) (io/file to)))))
+
+(def ^:private ssh (retry/remote (sshj/->SSHJRemote sshj/concurrency-limit nil nil nil)))
+
 (defrecord ByInventory [remote machines call]
   core/Remote
   (connect [this {:keys [host] :as spec}]
@@ -40,15 +71,15 @@
                                                  port    (assoc :port port))))))
   (disconnect! [_] (core/disconnect! remote))
   (execute! [_ context action] (call #(core/execute! remote context action)))
-  (upload! [_ context from to opts] (call #(core/upload! remote context from to opts)))
-  (download! [_ context from to opts] (call #(core/download! remote context from to opts))))
+  (upload! [_ context from to _] (call #(upload-files! remote context from to)))
+  (download! [_ context from to _] (call #(download-files! remote context from to))))
 
 (defn remote
   "`machines` is a map of names to machines of the inventory."
   [machines]
-  (->ByInventory c/ssh machines #(%)))
+  (->ByInventory ssh machines #(%)))
 
 (defn gated
   "The remote of a test."
   [machines]
-  (->ByInventory c/ssh machines through-gate))
+  (->ByInventory ssh machines through-gate))

@@ -4,7 +4,8 @@
    [jepsen.ariadne.conversions :as conversions]
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.effects :as effects]
-   [jepsen.ariadne.fault-text :as fault-text]))
+   [jepsen.ariadne.fault-text :as fault-text]
+   [jepsen.ariadne.faults :as faults]))
 
 (defn- isolated-leaders
   "The leaders that a partition cut off from a quorum. Histories before 0.6.0 have no :leaders."
@@ -44,10 +45,22 @@
                         (updated-during? (while-running fault leader faults) history))]
          leader)))
 
-(defn- always-postponed [history]
-  (sort (for [[plan calls] (group-by (comp fault-text/plan first) (coverage/nemesis-calls history))
-              :when (and plan (every? #(= :not-now (:value (second %))) calls))]
+(defn- postponed
+  "The plans that were postponed every time, unless another fault happened to hit such targets."
+  [nodes windows history]
+  (sort (for [[plan calls] (group-by fault-text/plan (coverage/nemesis-calls history))
+              :let [[[request]] calls
+                    same? #(and (= (:f request) (:f %))
+                                (some #{(fault-text/choice request)}
+                                      (faults/ask :choices % nodes)))]
+              :when (and plan
+                         (every? #(= :not-now (:value (second %))) calls)
+                         (not-any? (comp same? :op) windows))]
           plan)))
+
+(defn- unmeasured [windows]
+  (for [{:keys [kind op]} windows :when (faults/unmeasured? op)]
+    (str "whether " (name kind) " had an effect")))
 
 (defn untested
   "A phrase for each such scenario. `requested` is the set of the test's kinds of faults."
@@ -60,4 +73,5 @@
                 ["isolating the leader with its clock set back"])
               (when (and (tested :drift) (not (tested :jump))) ["clock jumps"])
               (when (and (tested :jump) (not (tested :drift))) ["clock drift"])
-              (always-postponed history)))))
+              (postponed nodes faults history)
+              (unmeasured faults)))))

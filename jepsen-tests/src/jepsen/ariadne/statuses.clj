@@ -50,6 +50,16 @@
         :when ballot]
     {:node node, :ballot ballot, :start time, :end (:time (last series))}))
 
+(defn roles
+  "Maps each role to the nodes that had it at their last sample before `nanos`, or at their first."
+  [samples-by-node nanos]
+  (->> (sort (keys samples-by-node))
+       (group-by (fn [node]
+                   (let [samples (samples-by-node node)
+                         {:keys [up? ballot]} (or (last (take-while #(<= (:time %) nanos) samples))
+                                                  (first samples))]
+                     (cond ballot "leader", up? "follower", :else "down"))))))
+
 (defn down-until
   "When a node answered again after a fault that ended at `end`; else the end of its samples."
   [samples end]

@@ -2,11 +2,14 @@
   "Builds the incident timeline of the report page. Needs no Jepsen."
   (:require
    [clojure.java.io :as io]
-   [clojure.string :as str])
+   [clojure.string :as str]
+   [jepsen.ariadne.exits :as exits]
+   [jepsen.ariadne.statuses :as statuses])
   (:import
-   (ariadne.chaos.incident Incident NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
+   (ariadne.chaos.incident Incident Incident$IncidentStep Incident$Nearness NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
    (ariadne.chaos.report NodeFacts$MeasuredOffset)
-   (java.time OffsetDateTime)))
+   (java.time OffsetDateTime)
+   (java.util Optional)))
 
 (defn origin
   "The wall time of the history's second 0. That is after the setup, and only jepsen.log has it."
@@ -32,6 +35,23 @@
         [node [{:keys [line]}]] (group-by :node (:matches (results checker)))]
     (.logged builder node (str line))))
 
+(defn- exit-incidents [results]
+  (for [{:keys [node time] :as exit} (:unexplained (:exits results))]
+    (Incident/ofNode node time (exits/sentence exit) (str "the process " (exits/ending exit)))))
+
+(defn- with-roles
+  "Opens the first incident with a row for each role that the nodes had then."
+  [incidents samples-by-node]
+  (if-let [[opening & others] (seq (.all incidents))]
+    (let [nanos (max 0 (.startNanos (.window opening)))
+          steps (for [[role nodes] (statuses/roles samples-by-node nanos)]
+                  (Incident$IncidentStep. nodes nanos (str "role: " role)
+                                          Incident$Nearness/BACKGROUND))
+          extended (Incident. (.kind opening) (.sentence opening) (.nodes opening) (.onset opening)
+                              (.revealedNanos opening) (into (vec (.proof opening)) steps))]
+      (TestIncidents. (into [extended] others) (.shared incidents) (Optional/of extended)))
+    incidents))
+
 (defn build
   "The timeline of a test with this TestRecord and these NodeFacts. `named` are the faults that the
   verdict names."
@@ -40,8 +60,10 @@
                                   (clock-offsets facts samples-by-node))
         {:keys [incidents]} (meta (:ariadne results))
         failures (.plus (if incidents (.showing incidents (.example incidents)) TestIncidents/NONE)
-                        (vec (logged-incidents builder results)))
+                        (into (vec (logged-incidents builder results)) (exit-incidents results)))
         untimed (when (and (false? (:valid? results)) (empty? (.all failures)))
                   [(Incident/untimed "A checker rejected the test." (.workedNanos record))])]
-    (.build builder (.plus failures (into (vec untimed) (NodeIncidents/outagesOfJepsen record)))
+    (.build builder
+            (-> (.plus failures (into (vec untimed) (NodeIncidents/outagesOfJepsen record)))
+                (with-roles samples-by-node))
             (vec named))))

@@ -58,10 +58,26 @@
 
 (deftest a-pass-names-the-faults-that-had-no-effect-and-a-stronger-test
   (let [ops (after (cut {"n3" #{"n1"}} 0) [:pause {"n1" :paused}]
-                   [:kill {"n1" :killed} {:observed? false}])]
+                   [:kill {"n1" :killed} {:observed? false}])
+        passed {:valid? true, :coverage {:by-fault {:partition {}}}}]
     (is (= [["not tested" "--nemesis clock,damage,kill,membership,packet; power cuts; I/O errors"]
             ["next" "repeat the command with --pace failover"]]
-           (brief/limits {} ops {:valid? true})))
+           (brief/limits {} ops passed)))
     (is (= ["next" "../ariadne crash-test --nodes 3"]
-           (last (brief/limits {:pace :failover} ops {:valid? true}))))
+           (last (brief/limits {:pace :failover} ops passed))))
     (is (nil? (brief/limits {} ops {:valid? :unknown})))))
+
+(deftest only-a-test-without-ssh-is-sent-to-deployed-nodes
+  (are [advice test kind]
+       (= ["next" advice] (last (brief/limits test (after [:kill {"n1" :killed}])
+                                              {:valid? true, :coverage {:by-fault {kind {}}}})))
+       "lein run test, on deployed nodes"               {:cluster-file "a"} :kill
+       "repeat the command with partition in --nemesis" {}                  :kill
+       "repeat the command with a longer --time-limit"  {}                  :partition))
+
+(deftest a-fault-of-a-standard-package-is-named-on-its-nodes
+  (are [text kind node]
+       (= text (second (failure (after [kind nil {:fault {:kind kind, :role :start, :band "b"
+                                                          :lasts? true, :nodes [node]}}]))))
+       "n3 was changed by programs at that time." :hiccup "n3"
+       "No fault was active on n3 at that time."  :hiccup "n1"))

@@ -128,3 +128,13 @@
                                         conclusion)
                                       {:name "t", :start-time "now"} (history) {}))))
       (is (.endsWith ^String @conclusion ending)))))
+
+(deftest the-exit-code-follows-the-verdict
+  (is (= [0 1 2] (map #(core/exit-code {:results {:valid? %}}) [true false :unknown]))))
+
+(deftest only-a-test-without-ssh-needs-no-logs
+  (let [check #(:valid? (checker/check (:logs (ariadne/cluster-checkers []))
+                                       (merge {:nodes ["n1"], :name "t", :start-time "now"} %)
+                                       (history) {}))]
+    (is (= :unknown (check {})))
+    (is (true? (check {:cluster-file "cluster.properties"})))))

@@ -74,5 +74,16 @@
     (is (= {:exit 1, :err "SIGSTOP was not sent: unrecognized option\n"}
            (select-keys (signalled [7 7] "echo unrecognized option; false") [:exit :err])))))
 
+(deftest only-the-kill-of-a-running-process-is-recorded
+  (let [file (java.io.File/createTempFile "exits" "")]
+    (try
+      (doseq [[signal pid journal] [["KILL" 7 "kill 7\n"] ["KILL" 0 ""] ["STOP" 7 ""]]]
+        (spit file "")
+        (with-redefs [deployment/exits-file (str file)]
+          (sh "sh" "-c" (str "systemctl() { echo " pid "; }; "
+                             (deployment/signal-command "a.service" signal))))
+        (is (= journal (slurp file))))
+      (finally (.delete file)))))
+
 (deftest the-test-never-has-the-name-of-the-deployed-cluster
   (is (str/starts-with? (deployment/test-config "cluster=jepsen\n" {} nil) "cluster=jepsen-test")))

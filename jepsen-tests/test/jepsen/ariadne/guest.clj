@@ -28,7 +28,7 @@
 (defn- clocks [test]
   ;; The guest runs no node, so `date` reads its clock.
   (with-redefs [clock/wall-millis (fn [_ _] (parse-long (c/exec :date "+%s%3N")))]
-    (let [nemesis (n/setup! (:nemesis (clock/package cluster {:interval 5})) test)
+    (let [nemesis (n/setup! (:nemesis (clock/package {:cluster cluster, :interval 5})) test)
           await-sync! #(shell (str "timeout 60 sh -c 'until [ -e /run/systemd/timesync/synchronized"
                                    " ]; do sleep 0.5; done'"))]
       (await-sync!)

@@ -25,3 +25,10 @@
 (deftest only-installed-snapshots-are-transfers
   (is (= 1 (:transfers (logs/snapshot-transfers
                          {"n1" ["INFO  wrote snapshot 5:ab" "INFO  installed snapshot 9:cd"]})))))
+
+(deftest a-missing-or-empty-log-is-unknown
+  (are [valid? logs] (= valid? (:valid? (logs/completeness ["n1" "n2"] logs)))
+    true     {"n1" ["started"], "n2" ["started"]}
+    :unknown {"n1" ["started"]}
+    :unknown {"n1" ["started"], "n2" [""]}
+    :unknown {}))

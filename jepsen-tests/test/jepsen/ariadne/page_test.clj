@@ -6,6 +6,7 @@
    [clojure.test :refer [deftest is]]
    [jepsen.ariadne.chains :as chains]
    [jepsen.ariadne.effects :as effects]
+   [jepsen.ariadne.exits :as exits]
    [jepsen.ariadne.histories :as histories]
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page :as page]
@@ -34,11 +35,15 @@
         (doto (io/file directory path) io/make-parents (spit "")))
       (spit (io/file directory "jepsen.log")
             "2026-01-02 02:05:00,000{GMT}\tINFO\tjepsen.core: Relative time begins now\n")
+      (spit (io/file directory statuses/file-name)
+            (str/join (for [sample [{:node "n1", :ballot "a"} {:node "n3"}]]
+                        (prn-str (assoc sample :time 0, :up? true)))))
       (doto (io/file directory "n3/node.log")
         io/make-parents
         (spit "2026-01-02T02:05:03.500Z renews its lease\n"))
       (slurp (page/write! (str directory) test-map ops
-                          {:valid? valid?, :knossos knossos, :ariadne ours}
+                          {:valid? valid?, :knossos knossos, :ariadne ours
+                           :exits (exits/check ops)}
                           (list* {:checker :knossos, :title "Knossos", :valid? (:valid? knossos)}
                                  {:checker :ariadne, :title "Ours", :valid? (:valid? ours)}
                                  other-verdicts)))
@@ -130,10 +135,10 @@
                                 {:time (* seconds 1000000000), :up? up?, :ballot ballot})})
         seconds (partial map #(vector (/ (.startNanos %) 1e9) (/ (.endNanos %) 1e9)))
         restarted (facts [[0 true "a"] [1 true "a"] [3 false] [9 true] [10 true "b"]])]
-    (is (= [[1.0 9.0]] (seconds (.downtimes restarted))))
+    (is (= [[0.0 9.0]] (seconds (.downtimes restarted))))
     (is (= [[0.0 1.0] [10.0 10.0]] (seconds (.leaderships restarted))))
-    (is (= [[1.0 20.0]] (seconds (.downtimes (facts [[0 true] [3 false] [20 false]])))))
-    (is (= [[1.0 2.0]] (seconds (.downtimes (facts [])))))))
+    (is (= [[0.0 20.0]] (seconds (.downtimes (facts [[0 true] [3 false] [20 false]])))))
+    (is (= [[0.0 2.0]] (seconds (.downtimes (facts [])))))))
 
 (deftest a-request-that-outlasts-the-workload-is-an-outage-only-until-its-end
   (let [ops (update (vec (history [:ok :write [7 1]] [:info :write [7 2]])) 3 update :time * 9)]
@@ -154,3 +159,37 @@
     (with-redefs [chains/status (constantly {"wall-millis" "1"})
                   effects/clock-reading (constantly {:offset 445.0, :error error})]
       (is (= offset (:offset (#'statuses/sample nil "n1" (constantly 0))))))))
+
+(defn- exit [seconds status]
+  [:nemesis :collect-chains {}
+   {:exits [{:node "n1", :time (* seconds 1000000000), :status status, :killed? false}]}])
+
+(defn- restart [f]
+  [:nemesis f {"n1" :done} {:fault {:kind :bounce, :role :start, :band "b", :nodes ["n1"]}}])
+
+(deftest every-downtime-is-drawn-with-its-cause
+  (let [samples {"n1" (for [[seconds up?] [[0 true] [2 false] [4 true] [6 false] [8 true]]]
+                        {:time (* seconds 1000000000), :up? up?})}
+        downtimes #(for [down (.downtimes (page-faults/node-facts (apply history %&) samples))]
+                     [(/ (.startNanos down) 1e9) (/ (.endNanos down) 1e9) (.cause down)])]
+    (is (= [[2.0 4.0 "no answer"] [6.0 8.0 "no answer"]] (downtimes)))
+    (is (= [[1.0 4.0 "was ended by SIGKILL"] [6.0 8.0 "no answer"]] (downtimes (exit 1 "KILL"))))
+    (is (= [[1.0 4.0 "bounce"] [6.0 8.0 "no answer"]]
+           (downtimes (restart :bounce) (exit 1 "TERM"))))))
+
+(deftest an-unexplained-exit-leads-the-page-and-its-timeline-opens-with-the-roles
+  (is (nil? (missing (page-of (history [:ok :write [7 1]] (exit 1 3)) false {:valid? true})
+                     "<h1>Invalid</h1>" "n1 exited with code 3 at 1.0 s" "had 1 incident"
+                     "role: leader" "role: follower" "the process exited with code 3"))))
+
+(deftest the-page-shows-a-fault-that-it-does-not-know
+  (is (= [["bounce" "again" "n1" "not measured" ["n1"]]]
+         (for [fault (page-faults/records (history (restart :again)))]
+           [(.kind fault) (.shape fault) (.target fault) (.measured fault) (.lanes fault)])))
+  (is (nil? (missing (page-of (history (restart :bounce) [:ok :write [7 1]]) true {:valid? true})
+                     "whether bounce had an effect"))))
+
+(deftest the-timeline-has-a-fault-from-its-request-until-it-is-healed
+  (let [fault (first (page-faults/timeline-records faults))]
+    (is (= [0 3000000000 "n1, n2 (injected by 1.000 s, healing from 2.000 s)"]
+           [(.startNanos fault) (.endNanos fault) (.target fault)]))))

@@ -5,8 +5,8 @@
             [clojure.string :as str]
             [clojure.test :as test]))
 
-(def without-jepsen '[anomalies brief conversions coverage database deployment effects grudge
-                      inventory logs operations own-checker page scenarios targets])
+(def without-jepsen '[anomalies brief conversions coverage database deployment effects exits
+                      grudge inventory logs operations own-checker page scenarios targets timeouts])
 
 (def with-jepsen
   "All other tests in this folder, so that a new one cannot be forgotten."

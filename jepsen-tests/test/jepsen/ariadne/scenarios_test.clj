@@ -53,3 +53,18 @@
                              (serial [:nemesis :kill :primaries {:value :not-now}]
                                      [:nemesis :kill :one {:value :not-now}]
                                      [:nemesis :kill :one {:value {"n1" :killed}}])))))
+
+(deftest a-postponed-fault-is-not-listed-if-another-hit-such-targets
+  (let [kill (fn [node] [:nemesis :kill :one {:value {node :killed}, :leaders ["n1"]}])
+        postponed (fn [f value] [:nemesis f value {:value :not-now}])
+        cut (fn [grudge observed?] [:nemesis :start-partition [:primaries :symmetric grudge]
+                                    {:observed? observed?}])]
+    (are [untested calls] (= untested (scenarios/untested test-map #{} (apply serial calls)))
+      []                   [(postponed :kill :primaries) (kill "n1")]
+      ["kill (primaries)"] [(postponed :kill :primaries) (kill "n2")]
+      ["pause (primaries)"] [(postponed :pause :primaries) (kill "n1")]
+      [] [(postponed :start-partition [:one :symmetric]) (cut {"n1" #{"n2" "n3"}} true)]
+      ["partition (one)"]
+      [(postponed :start-partition [:one :symmetric]) (cut {"n1" #{"n2"}} true)]
+      ["partition (one)"]
+      [(postponed :start-partition [:one :symmetric]) (cut {"n1" #{"n2" "n3"}} false)])))

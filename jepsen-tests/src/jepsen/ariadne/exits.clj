@@ -1,0 +1,77 @@
+(ns jepsen.ariadne.exits
+  "Compares the exits of the nodes' processes with the faults. Needs no Jepsen.
+
+  On each machine, systemd appends a line to a journal whenever the node's process has ended, and
+  the suite appends one before it kills a process. The last operation of a test has the :exits, each
+  {:node :time :status :killed?}. :status is an exit code or the name of a signal, and :killed? says
+  that the suite killed that very process."
+  (:require
+   [clojure.string :as str]
+   [jepsen.ariadne.coverage :as coverage]
+   [jepsen.ariadne.faults :as faults]
+   [jepsen.ariadne.timeouts :as timeouts]))
+
+(defn parse
+  "The exits in a node's journal. Its times are the machine's uptime, which no clock fault changes.
+  `uptime` is in seconds, and was read at the history's time `nanos`."
+  [node journal uptime nanos]
+  (let [killed (set (map second (re-seq #"(?m)^kill (\w+)$" journal)))]
+    (vec (for [[_ process at status] (re-seq #"(?m)^exit (\w+) ([\d.]+) ?(\S*)$" journal)]
+           {:node    node
+            :time    (- nanos (Math/round (* 1e9 (- uptime (parse-double at)))))
+            ;; A JVM handles SIGTERM, and then exits with 143.
+            :status  (case status "143" "TERM", "" "unknown" (or (parse-long status) status))
+            :killed? (and (= "KILL" status) (contains? killed process))}))))
+
+(def ^:private error-nanos
+  "systemd writes the line after the exit, and the uptime is read through SSH."
+  (timeouts/scaled 500000000))
+
+(defn- explains?
+  "A node may exit on corrupted data at any later time. A standard package may end processes in its
+  own way, but only with a signal, on its nodes, and during one of its operations."
+  [{:keys [op requested start end healed] :as fault} {:keys [node time status]}]
+  (let [during? (fn [from to] (<= (- from error-nanos) time (+ to error-nanos)))]
+    (and (some #{node} (faults/ask :nodes op))
+         (if (:fault op)
+           (and (#{"TERM" "KILL"} status)
+                (or (during? requested start) (and (< end healed) (during? end healed))))
+           (and (= :damage (:kind fault)) (integer? status) (<= requested time))))))
+
+(defn all
+  "The exits of a history in order. One that the suite did not cause has the :fault that explains
+  it, if there is one."
+  [history]
+  (let [windows (reverse (coverage/windows history))]
+    (for [exit (sort-by :time (mapcat :exits history))]
+      (cond-> exit
+        (not (:killed? exit)) (assoc :fault (first (filter #(explains? % exit) windows)))))))
+
+(defn unexplained [history]
+  (remove (some-fn :killed? :fault) (all history)))
+
+(defn ending
+  "How a process ended, as a predicate of a sentence."
+  [{:keys [status]}]
+  (cond (integer? status)    (str "exited with code " status)
+        (= "unknown" status) "failed to start"
+        :else                (str "was ended by SIG" status)))
+
+(defn sentence [{:keys [node time status] :as exit}]
+  (str node " " (ending exit)
+       (String/format java.util.Locale/ROOT " at %.1f s" (object-array [(/ time 1e9)]))
+       ", although no fault ended it."
+       (when (= "KILL" status) " Look for the OOM killer in the kernel's log.")))
+
+(defn check
+  "Invalid if no fault explains an exit, and unknown if a node's journal could not be read. Tests
+  without SSH, and those of releases up to 0.7.0, have no journals."
+  [history]
+  (let [found (map #(dissoc % :killed? :fault) (unexplained history))
+        unread (mapcat :unread-exits history)]
+    (cond (seq found)  {:valid? false, :unexplained (vec found)
+                        :why (str "no fault explains an exit of "
+                                  (str/join ", " (distinct (map :node found))))}
+          (seq unread) {:valid? :unknown
+                        :why (str "could not read the exits of " (str/join ", " unread))}
+          :else        {:valid? true})))
