@@ -85,9 +85,10 @@
 (defn exits
   "The exits of the node on the current machine. Throws if they can't be read."
   [node]
-  (let [text (c/su (c/exec :cat deployment/exits-file "/proc/uptime"))
+  (let [sent (util/relative-time-nanos)
+        text (c/su (c/exec :cat deployment/exits-file "/proc/uptime"))
         [_ uptime] (re-find #"(?m)^([\d.]+) [\d.]+$" text)]
-    (exits/parse node text (parse-double uptime) (util/relative-time-nanos))))
+    (exits/parse node text (parse-double uptime) sent (util/relative-time-nanos))))
 
 (defn leaders
   "The nodes that report that they lead."

@@ -13,25 +13,26 @@
 
 (defn parse
   "The exits in a node's journal. Its times are the machine's uptime, which no clock fault changes.
-  `uptime` is in seconds, and was read at the history's time `nanos`."
-  [node journal uptime nanos]
+  `uptime` is in seconds, and was read between the history's times `sent` and `received`. So an
+  exit's :time may be too late by its :error."
+  [node journal uptime sent received]
   (let [killed (set (map second (re-seq #"(?m)^kill (\w+)$" journal)))]
     (vec (for [[_ process at status] (re-seq #"(?m)^exit (\w+) ([\d.]+) ?(\S*)$" journal)]
            {:node    node
-            :time    (- nanos (Math/round (* 1e9 (- uptime (parse-double at)))))
+            :time    (- received (Math/round (* 1e9 (- uptime (parse-double at)))))
+            :error   (- received sent)
             ;; A JVM handles SIGTERM, and then exits with 143.
             :status  (case status "143" "TERM", "" "unknown" (or (parse-long status) status))
             :killed? (and (= "KILL" status) (contains? killed process))}))))
 
-(def ^:private error-nanos
-  "systemd writes the line after the exit, and the uptime is read through SSH."
-  (timeouts/scaled 500000000))
+(def ^:private tick-nanos "The resolution of the uptime." 10000000)
+(def ^:private lag-nanos "systemd writes the line after the exit." (timeouts/scaled 500000000))
 
 (defn- explains?
   "A node may exit on corrupted data at any later time. A standard package may end processes in its
   own way, but only with a signal, on its nodes, and during one of its operations."
-  [{:keys [op requested start end healed] :as fault} {:keys [node time status]}]
-  (let [during? (fn [from to] (<= (- from error-nanos) time (+ to error-nanos)))]
+  [{:keys [op requested start end healed] :as fault} {:keys [node time error status]}]
+  (let [during? (fn [from to] (<= (- from tick-nanos) time (+ to lag-nanos (or error 0))))]
     (and (some #{node} (faults/ask :nodes op))
          (if (:fault op)
            (and (#{"TERM" "KILL"} status)

@@ -11,14 +11,14 @@
          (map (juxt :time :status :killed?)
               (exits/parse "n1" (str "kill a1\nexit a1 97.50 KILL\nexit b2 98.00 KILL\n"
                                      "kill c3\nexit c3 99.00 3\nexit d4 99.25 143\nexit e5 99.50\n")
-                           100.0 10000000000)))))
+                           100.0 9000000000 10000000000)))))
 
 (defn- verdict
   "The history has an entry every 10 s, from 10 s on."
   [calls [node seconds status killed?]]
   (->> (conj calls [:nemesis :collect-chains {}
                     {:exits [{:node node, :time (long (* 1e9 seconds)), :status status
-                              :killed? killed?}]}])
+                              :killed? killed?, :error 200000000}]}])
        (apply serial)
        (map #(update % :time (fn [i] (* (inc i) 10000000000))))
        exits/check
@@ -49,10 +49,10 @@
                              [:nemesis :up nil {:fault (assoc fault :role :stop)}]]
                             exit))
          true  ["n1" 15 "TERM"]
-         true  ["n1" 20.4 "KILL"]
+         true  ["n1" 20.6 "KILL"]
          true  ["n1" 35 "TERM"]
          false ["n1" 9 "TERM"]
-         false ["n1" 21 "KILL"]
+         false ["n1" 20.8 "KILL"]
          false ["n1" 41 "KILL"]
          false ["n2" 15 "TERM"]
          false ["n1" 15 "SEGV"]
