@@ -74,6 +74,13 @@ ariadne_java_options: -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError
 ariadne_quota_bytes: ""
 ariadne_open_files: 65536
 
+# For slow machines: multiplies the timeouts of SSH, of stopping a node, and of the waits below. The
+# Jepsen suite and the Vagrantfile read the same environment variable.
+ariadne_timeout_scale: "{{ lookup('ansible.builtin.env', 'ARIADNE_TIMEOUT_SCALE') or 1 }}"
+ansible_ssh_timeout: >-  # noqa: var-naming[no-role-prefix]
+  {{ ansible_timeout | default(lookup('ansible.builtin.config', 'DEFAULT_TIMEOUT')) | int
+  * [ariadne_timeout_scale | int, 1] | max }}
+
 # Set by upgrade.yml: before a leader restarts, it lets another node lead.
 ariadne_one_at_a_time: false
 # How many seconds a node may take to become healthy again.

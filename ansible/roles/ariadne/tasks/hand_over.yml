@@ -24,7 +24,7 @@
       ansible.builtin.command:
         cmd: "{{ ariadne_console }} {{ inventory_hostname }} print status"
       register: hand_over_done
-      retries: 5
+      retries: "{{ 5 * ariadne_timeout_scale | int }}"
       delay: 1
       until: hand_over_done.stdout is search('(?m)^leads +0.0.0')
       changed_when: false

@@ -13,7 +13,7 @@
   delegate_to: "{{ ansible_play_hosts_all[0] }}"
   register: healthy_before
   changed_when: false
-  retries: "{{ ariadne_patience_seconds }}"
+  retries: "{{ ariadne_patience_seconds | int * ariadne_timeout_scale | int }}"
   delay: 1
   until: healthy_before.rc == 0
 
@@ -23,7 +23,7 @@
   delegate_to: "{{ ansible_play_hosts_all[0] }}"
   register: healthy_now
   changed_when: false
-  retries: "{{ ariadne_patience_seconds }}"
+  retries: "{{ ariadne_patience_seconds | int * ariadne_timeout_scale | int }}"
   delay: 1
   until: >-
     healthy_now.rc == 0

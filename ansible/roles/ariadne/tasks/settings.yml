@@ -1,5 +1,11 @@
 ---
 # Rejects settings that would take the cluster down, before any change.
+- name: Require a valid scale of the timeouts
+  ansible.builtin.assert:
+    that: ariadne_timeout_scale | string is match('[1-9][0-9]?$')
+    fail_msg: "ARIADNE_TIMEOUT_SCALE={{ ariadne_timeout_scale }}: must be an integer from 1 to 99"
+    quiet: true
+
 - name: Check whether the node uses TLS now
   ansible.builtin.command:
     cmd: grep -qs ^tls.cert= /etc/ariadne/node.properties
