@@ -61,7 +61,7 @@
 (defn sentence [{:keys [node time status] :as exit}]
   (str node " " (ending exit)
        (String/format java.util.Locale/ROOT " at %.1f s" (object-array [(/ time 1e9)]))
-       ", although no fault ended it."
+       ". No fault explains that."
        (when (= "KILL" status) " Look for the OOM killer in the kernel's log.")))
 
 (defn check

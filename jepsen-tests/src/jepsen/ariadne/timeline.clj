@@ -7,7 +7,7 @@
    [jepsen.ariadne.statuses :as statuses])
   (:import
    (ariadne.chaos.incident Incident Incident$IncidentStep Incident$Nearness NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
-   (ariadne.chaos.report NodeFacts$MeasuredOffset)
+   (ariadne.chaos.report NodeFacts$MeasuredOffset ReportFormatter)
    (java.time OffsetDateTime)
    (java.util Optional)))
 
@@ -35,9 +35,13 @@
         [node [{:keys [line]}]] (group-by :node (:matches (results checker)))]
     (.logged builder node (str line))))
 
-(defn- exit-incidents [results]
-  (for [{:keys [node time] :as exit} (:unexplained (:exits results))]
-    (Incident/ofNode node time (exits/sentence exit) (str "the process " (exits/ending exit)))))
+(defn- exit-incidents
+  "An exit's row is at the start of its margin of error, so that it comes before its effects."
+  [results]
+  (for [{:keys [node time error] :as exit} (:unexplained (:exits results))]
+    (Incident/ofNode node (- time (or error 0)) (exits/sentence exit)
+                     (str "the process " (exits/ending exit) ", no later than "
+                          (ReportFormatter/time time 3)))))
 
 (defn- with-roles
   "Opens the first incident with a row for each role that the nodes had then."
