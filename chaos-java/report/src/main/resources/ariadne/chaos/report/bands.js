@@ -59,7 +59,8 @@ const Bands = (() => {
   // Hatch patterns, so that colour is not the only difference.
   function hatches(svg) {
     const defs = svg.append("defs");
-    for (const kind of new Set(["info", ...Data.faults.map(f => f.colour)])) {
+    const colours = [...Data.faults, ...Data.down].map(span => span.colour);
+    for (const kind of new Set(["info", ...colours])) {
       const pattern = defs.append("pattern").attr("id", "hatch-" + kind)
         .attr("width", 5).attr("height", 5).attr("patternUnits", "userSpaceOnUse")
         .attr("patternTransform", `rotate(${kind === "pink" ? -45 : 45})`);
