@@ -36,7 +36,7 @@
     (.logged builder node (str line))))
 
 (defn- exit-incidents
-  "An exit's row is at the start of its margin of error, so that it comes before its effects."
+  "An exit's row is at the start of its margin of error. That omits the delay of systemd's record."
   [results]
   (for [{:keys [node time error] :as exit} (:unexplained (:exits results))]
     (Incident/ofNode node (- time (or error 0)) (exits/sentence exit)
