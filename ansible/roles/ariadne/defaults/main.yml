@@ -78,7 +78,8 @@ ariadne_open_files: 65536
 # Jepsen suite and the Vagrantfile read the same environment variable.
 ariadne_timeout_scale: "{{ lookup('ansible.builtin.env', 'ARIADNE_TIMEOUT_SCALE') or 1 }}"
 ansible_ssh_timeout: >-  # noqa: var-naming[no-role-prefix]
-  {{ ansible_timeout | default(lookup('ansible.builtin.config', 'DEFAULT_TIMEOUT')) | int
+  {{ hostvars[inventory_hostname].ansible_timeout
+  | default(lookup('ansible.builtin.config', 'DEFAULT_TIMEOUT')) | int
   * [ariadne_timeout_scale | int, 1] | max }}
 
 # Set by upgrade.yml: before a leader restarts, it lets another node lead.
