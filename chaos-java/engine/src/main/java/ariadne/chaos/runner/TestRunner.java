@@ -278,8 +278,7 @@ final class TestRunner {
         coverage(ops, nemesis.injected(), workedNanos),
         unsynced,
         LogFileWarnings.of(plan.target().folder().list("log-file"), copiers),
-        hostState(sound, nemesis.begun().stream().anyMatch(it -> it.kind() == FaultKind.POWER))
-            .withLeakingCuts(links.leakingCuts(faults)),
+        hostState(sound, hasCutPower(nemesis)).withLeakingCuts(links.leakingCuts(faults)),
         failure);
   }
 
@@ -307,6 +306,10 @@ final class TestRunner {
           new LinkEffects(
               source.peerTraffic(clock.originNanos()), lab.name().equals(LabKind.PROXY.label()));
     }
+  }
+
+  private static boolean hasCutPower(NemesisRecorder nemesis) {
+    return nemesis.begun().stream().anyMatch(it -> it.kind() == FaultKind.POWER);
   }
 
   private HostState hostState(boolean isSound, boolean cutsPower) {
