@@ -17,6 +17,7 @@ import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class RunningCheck implements AutoCloseable {
   /** The pause grows to this part of the time so far, so a proof waits for that part at most. */
   private static final int PAUSES_PER_ELAPSED = 10;
 
-  /** The checks take at most this part of the time, besides a start in which classes load. */
+  /** The checks use at most this part of a core, besides a start in which classes load. */
   private static final int ELAPSED_PER_CHECKED = 50;
 
   private static final long WARM_UP_NANOS = 500_000_000;
@@ -117,9 +118,9 @@ final class RunningCheck implements AutoCloseable {
       while (!hasMetGoal
           && (!hasAnnounced || plan.stopGoal().isSpecific())
           && !closed.await(pauseNanos(clock.getAsLong(), checkedNanos), TimeUnit.NANOSECONDS)) {
-        long nanos = clock.getAsLong();
-        check(nanos);
-        checkedNanos += clock.getAsLong() - nanos;
+        check(clock.getAsLong());
+        // Elapsed time would include waiting for a core, and suspend the check on a busy machine.
+        checkedNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       }
     } catch (InterruptedException | RuntimeException e) {
       if (closed.getCount() > 0) {
