@@ -1,12 +1,12 @@
 package ariadne.chaos.results;
 
-import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.model.SequentialModel;
 import ariadne.command.BadInput;
