@@ -126,12 +126,9 @@ final class CopyComparison implements AutoCloseable {
       if (own.type() != OpType.OK || !isOwnAnswer(local) || isCancelled.getAsBoolean()) {
         return false;
       }
-      if (!isExpected(own)) { // An indeterminate update may have taken effect meanwhile.
-        Op answer = workload.execute(read, client(asked), clock);
-        if (!keepsClient(answer.type() == OpType.OK)) {
-          return false;
-        }
-        expected.put(read.key(), answer);
+      // An indeterminate update may have taken effect since the cluster's last answer.
+      if (!isExpected(own) && !askCluster(read)) {
+        return false;
       }
       if (isExpected(own)) {
         reads.remove();
@@ -144,6 +141,18 @@ final class CopyComparison implements AutoCloseable {
       }
     }
     return true;
+  }
+
+  /** Tries each node once, because the shard that answered one key may refuse the next. */
+  private boolean askCluster(Op read) throws InterruptedException {
+    for (int i = 0; i < connectors.size() && !isCancelled.getAsBoolean(); i++) {
+      Op answer = workload.execute(read, client(asked), clock);
+      if (keepsClient(answer.type() == OpType.OK)) {
+        expected.put(read.key(), answer);
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isExpected(Op read) {

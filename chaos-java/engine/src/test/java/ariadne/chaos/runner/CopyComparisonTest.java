@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -81,6 +82,26 @@ final class CopyComparisonTest {
       assertThat(results.getFirst().reads()).extracting(Op::key).containsExactly(2L);
     }
     assertThat(nowNanos).isLessThan(21 * SECOND);
+  }
+
+  @Test
+  void shardsThatRefuseOtherKeysHideNoDifference() throws InterruptedException {
+    Database first =
+        new CopyClient(
+            "n1",
+            key -> key.equals("r0") ? read(key) : refusal(),
+            key -> key.equals("r0") ? value("4") : read(key),
+            data);
+    Database second =
+        new CopyClient("n2", key -> key.equals("r0") ? refusal() : read(key), this::read, data);
+    var comparison =
+        new CopyComparison(
+            Workloads.named("register", 1),
+            List.of(() -> first, () -> second),
+            clock,
+            SECOND,
+            () -> false);
+    assertThat(comparison.run(0).state()).isEqualTo(CopyState.DIVERGED);
   }
 
   /** The copy has a lost, a changed or a deleted key, and one kind of request has this outcome. */
