@@ -179,10 +179,17 @@ final class StoreOracle {
           .as("node without requests")
           .containsAll(store.nodes());
     }
+    // Clients that all wait for reads send no write, and that time is no outage of the writes.
+    long lastWriteNanos =
+        history.stream()
+            .filter(op -> op.f().equals("write") && op.timeNanos() <= workedNanos)
+            .mapToLong(Op::timeNanos)
+            .max()
+            .orElse(0);
     assertThat(results.number("longest-silence-nanos"))
         .as("longest outage")
         .isBetween(
-            journal.longestGapNanos("did-write", workedNanos) - SECOND,
+            journal.longestGapNanos("did-write", lastWriteNanos) - SECOND,
             longestGapOfAnyKind() + SECOND);
   }
 
