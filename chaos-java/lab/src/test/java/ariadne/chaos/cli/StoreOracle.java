@@ -101,6 +101,7 @@ final class StoreOracle {
           .isLessThanOrEqualTo(journal.all("leads").size());
     }
     if (store.has(StoreTrait.FAULTS, "none|cut")
+        && store.bug() != StoreBug.UNREADABLE_KEY // Its reads hang, and hold up their clients.
         && !hasStoppedEarly()
         && results.maps("lab-stalls").stream()
             .allMatch(it -> it.number("end-nanos") - it.number("start-nanos") < SECOND / 4)) {
@@ -179,17 +180,10 @@ final class StoreOracle {
           .as("node without requests")
           .containsAll(store.nodes());
     }
-    // Clients that all wait for reads send no write, and that time is no outage of the writes.
-    long lastWriteNanos =
-        history.stream()
-            .filter(op -> op.f().equals("write") && op.timeNanos() <= workedNanos)
-            .mapToLong(Op::timeNanos)
-            .max()
-            .orElse(0);
     assertThat(results.number("longest-silence-nanos"))
         .as("longest outage")
         .isBetween(
-            journal.longestGapNanos("did-write", lastWriteNanos) - SECOND,
+            journal.longestGapNanos("did-write", workedNanos) - SECOND,
             longestGapOfAnyKind() + SECOND);
   }
 
