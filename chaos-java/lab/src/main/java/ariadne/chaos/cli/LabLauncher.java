@@ -215,11 +215,6 @@ final class LabLauncher {
     List<String> options =
         new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
     options.add(ChildJvm.DISTINCT_EXIT_OPTION);
-    String classes = System.getProperty("ariadne.classes");
-    if (classes != null) {
-      // Only the child renews the archive, because this JVM loads few of a test's classes.
-      options.addAll(List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + classes));
-    }
     ProcessBuilder child = jvm(options, arguments);
     return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
   }
