@@ -32,5 +32,5 @@
 - name: Name the health check
   ansible.builtin.set_fact:
     ariadne_health_check: >-
-      /opt/ariadne/{{ release_name }}/bin/ariadne-node status --check --output json
-      --cluster-file /etc/ariadne/cluster.properties
+      {{ ariadne_scaled }} /opt/ariadne/{{ release_name }}/bin/ariadne-node status --check
+      --output json --cluster-file /etc/ariadne/cluster.properties

@@ -113,7 +113,7 @@
 - name: Wait until a replaced node has copied the history
   ansible.builtin.command:
     cmd: >-
-      /opt/ariadne/current/bin/ariadne-node status
+      {{ ariadne_scaled }} /opt/ariadne/current/bin/ariadne-node status
       --wait-history {{ ariadne_history_seconds | int * ariadne_timeout_scale | int }}
       --cluster-file /etc/ariadne/cluster.properties
   register: history_wait

@@ -69,6 +69,8 @@
 # speeds up starts, and its trial run may time out on a slow machine.
 - name: Write the class-data archive
   ansible.builtin.command:
-    cmd: "{{ release_directory }}/{{ release_name }}/bin/ariadne-node write-class-archive"
+    cmd: >-
+      {{ ariadne_scaled }} {{ release_directory }}/{{ release_name }}/bin/ariadne-node
+      write-class-archive
     creates: "{{ release_directory }}/{{ release_name }}/classes.jsa"
   failed_when: false

@@ -35,4 +35,7 @@ ariadne_backup_options: >-
   {{ '--retention-bytes=' ~ ariadne_backup_retention_bytes
   if ariadne_backup_retention_bytes | string | length > 0 else '' }}
 
-ariadne_console: /opt/ariadne/current/bin/ariadne-node console --cluster-file /etc/ariadne/cluster.properties
+ariadne_scaled: env ARIADNE_TIMEOUT_SCALE={{ ariadne_timeout_scale }}
+ariadne_console: >-
+  {{ ariadne_scaled }} /opt/ariadne/current/bin/ariadne-node console
+  --cluster-file /etc/ariadne/cluster.properties

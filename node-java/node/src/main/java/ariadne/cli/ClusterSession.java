@@ -34,6 +34,7 @@ import java.util.function.Function;
  * state.
  */
 final class ClusterSession implements Closeable {
+  private final TimeoutScale scale = TimeoutScale.ofEnvironment();
   private final ClientNetwork network;
   private final AriadneClient client;
   private final ClusterFile cluster;
@@ -60,8 +61,11 @@ final class ClusterSession implements Closeable {
     cluster.members().forEach((name, address) -> endpoints.add(Endpoint.parse(name, address)));
     Collections.rotate(endpoints, -((id - 1) % endpoints.size()));
     this.client =
-        network.client(
-            ClientSettings.standard(cluster.cluster(), endpoints).withName("client-" + id));
+        open(ClientSettings.standard(cluster.cluster(), endpoints).withName("client-" + id));
+  }
+
+  private AriadneClient open(ClientSettings settings) {
+    return network.client(scale.apply(settings));
   }
 
   AriadneClient client() {
@@ -84,7 +88,7 @@ final class ClusterSession implements Closeable {
       throw new BadInput(
           "no node " + node + "; there are: " + String.join(", ", cluster.members().keySet()));
     }
-    return network.client(
+    return open(
         ClientSettings.standard(
                 cluster.cluster(), List.of(Endpoint.parse(node, cluster.members().get(node))))
             .withTimeouts(timeoutMillis, attemptMillis));
@@ -106,8 +110,8 @@ final class ClusterSession implements Closeable {
             members instanceof Outcome.Ok<ClientResponse.MemberList> ok
                 ? List.copyOf(MemberEndpoints.of(ok.value(), nodes).values())
                 : nodes,
-            node -> network.client(settings.apply(node)),
-            node -> network.client(settings.apply(node).withName(ClusterChain.AUDITOR)),
+            node -> open(settings.apply(node)),
+            node -> open(settings.apply(node).withName(ClusterChain.AUDITOR)),
             toleratesAlarms,
             warnings);
     if (!(members instanceof Outcome.Ok)) {
