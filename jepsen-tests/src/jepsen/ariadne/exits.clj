@@ -29,15 +29,15 @@
 (def ^:private lag-nanos "systemd writes the line after the exit." (timeouts/scaled 500000000))
 
 (defn- explains?
-  "A node may exit on corrupted data at any later time. A standard package may end processes in its
-  own way, but only with a signal, on its nodes, and during one of its operations."
+  "A node may exit with an error on corrupted data at any later time. A standard package may end
+  processes in its own way, but only with a signal, on its nodes, and during one of its operations."
   [{:keys [op requested start end healed] :as fault} {:keys [node time error status]}]
   (let [during? (fn [from to] (<= (- from tick-nanos) time (+ to lag-nanos (or error 0))))]
     (and (some #{node} (faults/ask :nodes op))
          (if (:fault op)
            (and (#{"TERM" "KILL"} status)
                 (or (during? requested start) (and (< end healed) (during? end healed))))
-           (and (= :damage (:kind fault)) (integer? status) (<= requested time))))))
+           (and (= :damage (:kind fault)) (#{254 255} status) (<= requested time))))))
 
 (defn all
   "The exits of a history in order. One that the suite did not cause has the :fault that explains

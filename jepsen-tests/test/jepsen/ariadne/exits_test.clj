@@ -36,6 +36,9 @@
   (are [valid? observed? exit]
        (= valid? (verdict [[:nemesis :damage {"n1" "byte 7"} {:observed? observed?}]] exit))
        true  true  ["n1" 99 254]
+       true  true  ["n1" 99 255]
+       false true  ["n1" 99 0]
+       false true  ["n1" 99 3]
        false false ["n1" 99 254]
        false true  ["n1" 9 254]
        false true  ["n2" 99 254]
