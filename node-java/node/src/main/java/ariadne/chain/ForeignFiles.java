@@ -10,9 +10,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -34,6 +36,9 @@ final class ForeignFiles {
 
   /** Later files prove that the last blocks of earlier ones are decided. */
   private final Map<Long, Hash> decided = new HashMap<>();
+
+  /** The files of which a read has failed. Each gets a second attempt. */
+  private final Set<Path> failed = new HashSet<>();
 
   private Path scannedFile;
   private SegmentBlocks scanned;
@@ -153,6 +158,25 @@ final class ForeignFiles {
    */
   void adopt(Path file, long fileBytes) throws IOException, ChainException {
     offers.put(file, Optional.of(HeightSet.EMPTY)); // An unreadable file must not block the rest.
+    List<Block> blocks;
+    try {
+      blocks = readMissing(file, fileBytes);
+    } catch (IOException e) {
+      if (failed.add(file)) {
+        offers.put(file, Optional.empty());
+      }
+      throw e;
+    }
+    if (!blocks.isEmpty()) {
+      requireSameHistory(file, blocks);
+    }
+    offers.put(file, Optional.of(BlockRun.heights(scanned.runs()))); // A failed write is repeated.
+    if (!blocks.isEmpty()) {
+      archive.add(blocks);
+    }
+  }
+
+  private List<Block> readMissing(Path file, long fileBytes) throws IOException, ChainException {
     if (!file.equals(scannedFile)) {
       decided.putAll(archive.hashes(name -> true));
       scanned =
@@ -160,19 +184,11 @@ final class ForeignFiles {
               disk, file, directory.genesis, decided, Long.MAX_VALUE, Long.MAX_VALUE, 0);
       scannedFile = file;
     }
-    HeightSet heights = BlockRun.heights(scanned.runs());
-    HeightSet wanted = heights.intersection(archive.missing()).lastRanges(1);
-    List<Block> blocks =
-        wanted.isEmpty()
-            ? List.of()
-            : scanned.read(disk, file, wanted.last(), wanted.first(), fileBytes);
-    if (!blocks.isEmpty()) {
-      requireSameHistory(file, blocks);
-    }
-    offers.put(file, Optional.of(heights)); // A failed write is repeated.
-    if (!blocks.isEmpty()) {
-      archive.add(blocks);
-    }
+    HeightSet wanted =
+        BlockRun.heights(scanned.runs()).intersection(archive.missing()).lastRanges(1);
+    return wanted.isEmpty()
+        ? List.of()
+        : scanned.read(disk, file, wanted.last(), wanted.first(), fileBytes);
   }
 
   /** The files below a contradiction may touch no known block, so nothing else would stop them. */

@@ -170,6 +170,29 @@ public final class Snapshots {
     }
   }
 
+  /**
+   * Deletes the files of damaged snapshots, which still count as damaged until they are replaced.
+   *
+   * @param needed whether a file is history, and so is kept
+   * @return whether any file was deleted
+   * @throws ChainException when the disk fails
+   */
+  public boolean freeDamaged(LongPredicate needed) throws ChainException {
+    boolean freed = false;
+    for (long height : damagedHeights()) {
+      Path file = SnapshotFile.path(directory, height);
+      try {
+        if (!needed.test(height) && fileSystem.exists(file)) {
+          fileSystem.delete(file);
+          freed = true;
+        }
+      } catch (IOException e) {
+        throw failed("delete", file, e);
+      }
+    }
+    return freed;
+  }
+
   private synchronized boolean unmark(long height) {
     return damaged.remove(height);
   }

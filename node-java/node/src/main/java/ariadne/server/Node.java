@@ -599,7 +599,12 @@ public final class Node implements AutoCloseable {
         case ClientRequest.Attest attest -> onSigningRequest(client, requestId, request);
         case ClientRequest.AskKey key -> onSigningRequest(client, requestId, request);
         case ClientRequest.Blocks blocks -> onChainRequest(client, requestId, request);
-        case ClientRequest.BlocksByHash blocks -> onChainRequest(client, requestId, request);
+        case ClientRequest.BlocksByHash blocks -> {
+          if (blocks.wanted().isEmpty() && serverPort.isNode(client)) {
+            snapshotter.onSnapshotWanted();
+          }
+          onChainRequest(client, requestId, request);
+        }
         case ClientRequest.FetchSnapshot snapshot -> onChainRequest(client, requestId, request);
       }
     }

@@ -69,6 +69,7 @@ final class Snapshotter {
 
   private String obstacle = "";
   private long retryNanos;
+  private boolean isNeededByPeer;
 
   Snapshotter(
       ReplicatedStateMachine stateMachine,
@@ -123,6 +124,14 @@ final class Snapshotter {
     }
   }
 
+  /**
+   * A peer that repairs its log lacks only a snapshot. Without a leader no write makes a newer one
+   * due, and the peer can't fall back to catching up, so both would wait forever.
+   */
+  void onSnapshotWanted() {
+    isNeededByPeer = stateMachine.replica.knownLeader() == 0;
+  }
+
   /** Starts a snapshot when enough was applied since the last one. */
   void turn() throws ChainException {
     stateMachine.thread.check();
@@ -140,8 +149,11 @@ final class Snapshotter {
     if (busy || nowNanos - retryNanos < 0) {
       return;
     }
-    if (!chain.snapshots().damagedHeights().isEmpty() && (error.isEmpty() || !budget.isLow())) {
+    if (!chain.snapshots().damagedHeights().isEmpty() && mayHaveRoom()) {
       replaceDamaged();
+    } else if (isNeededByPeer) {
+      isNeededByPeer = false;
+      startSnapshot();
     } else if (stalledRemoval != null) {
       removeSegments(stalledRemoval);
     } else if (budget.isOutgrown(
@@ -150,6 +162,11 @@ final class Snapshotter {
     } else if (budget.isLow()) {
       reclaimSpace();
     }
+  }
+
+  /** After an attempt that found no room, the damaged files make way for their replacement. */
+  private boolean mayHaveRoom() throws ChainException {
+    return error.isEmpty() || !budget.isLow() || chain.snapshots().freeDamaged(this::isHistory);
   }
 
   /** The state in memory is intact, so a new snapshot replaces any number of damaged ones. */

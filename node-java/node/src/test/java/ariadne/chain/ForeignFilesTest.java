@@ -167,6 +167,17 @@ class ForeignFilesTest {
   }
 
   @Test
+  void oneReadErrorLosesNoBlock() throws Exception {
+    inherit(CLUSTER, chain);
+    HistoryArchive archive = open();
+    archive.refresh(store.logBoundary(), () -> {});
+    disk.unreadableOnce = "foreign-.*/00000003.seg";
+    assertThatThrownBy(() -> adopt(archive)).hasMessageContaining("Input/output error");
+    adopt(archive);
+    assertThat(archive.missing()).isEqualTo(HeightSet.EMPTY);
+  }
+
+  @Test
   void aDamagedBlockIsLeftOut() throws Exception {
     inherit(CLUSTER, chain);
     Path third = DATA.resolve("archive/00000003.seg");

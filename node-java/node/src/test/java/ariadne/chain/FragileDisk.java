@@ -22,6 +22,9 @@ final class FragileDisk extends MemoryFileSystem {
 
   long readBytes;
 
+  /** The next attempt to open a file whose path ends with this pattern fails. */
+  String unreadableOnce;
+
   private final Random random;
 
   /** A disk whose power is never cut. */
@@ -60,6 +63,10 @@ final class FragileDisk extends MemoryFileSystem {
 
   @Override
   public DataFile openForReading(Path path) throws IOException {
+    if (unreadableOnce != null && path.toString().matches(".*" + unreadableOnce)) {
+      unreadableOnce = null;
+      throw new IOException("Input/output error");
+    }
     return new WrappedFile(super.openForReading(path)) {
       @Override
       public void read(ByteBuffer into, long offset) throws IOException {

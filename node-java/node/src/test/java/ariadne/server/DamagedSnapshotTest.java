@@ -8,6 +8,7 @@ import ariadne.chain.ChainStore;
 import ariadne.chain.ChainVerification;
 import ariadne.chain.DirectoryOrigin;
 import ariadne.chain.LocalFileSystem;
+import ariadne.chain.Snapshots;
 import ariadne.client.AriadneClient;
 import ariadne.kv.KeyValue;
 import ariadne.paxos.Hash;
@@ -44,6 +45,10 @@ class DamagedSnapshotTest {
     cluster.limits = NodeLimits.SHORT_LOG;
     cluster.settings.putAll(Map.of("log", log, "snapshot.blocks", "10", "scrub.seconds", "20"));
     cluster.restartAll();
+    putKeys();
+  }
+
+  private void putKeys() throws Exception {
     AriadneClient client = client();
     for (int i = 0; i < KEYS; i++) {
       cluster.ok(client.put(bytes("key" + i), bytes(" ".repeat(25_000))));
@@ -154,6 +159,49 @@ class DamagedSnapshotTest {
     assertThat(chain.snapshots().scrub(chain.snapshots().newest(), () -> {})).isPresent();
     assertThat(RepairBlockServer.find(chain, compacted, 1000).complete()).isFalse();
     assertThat(node().storage().damagedSnapshots()).isOne();
+  }
+
+  @Test
+  void aDamagedSnapshotThatMadeRoomStillCountsUntilItIsReplaced() throws Exception {
+    fill(1, "drop");
+    Path newest = files(data(), ".snap").getFirst();
+    flip(newest);
+    Snapshots snapshots = node().chain.snapshots();
+    snapshots.scrub(snapshots.newest(), () -> {});
+    assertThat(snapshots.freeDamaged(height -> true)).isFalse();
+    assertThat(snapshots.freeDamaged(height -> false)).isTrue();
+    assertThat(newest).doesNotExist();
+    assertThat(node().storage().damagedSnapshots()).isOne();
+    scrubAndReplace();
+    assertThat(isIntact()).isTrue();
+  }
+
+  /** The snapshot of the only intact node ends below the logs of the others. */
+  @Test
+  void anIdleNodeWritesTheSnapshotThatAQuorumLacks() throws Exception {
+    cluster = new MemoryCluster(dir, 3, 1, ServerProcess::format);
+    cluster.limits = NodeLimits.SHORT_LOG;
+    for (String name : List.of("n3", "n2", "n1")) {
+      cluster.settings.putAll(
+          Map.of("log", "drop", "snapshot.blocks", name.equals("n3") ? "1000" : "10"));
+      cluster.stop(name);
+      cluster.start(name, 0);
+    }
+    cluster.leader();
+    putKeys();
+    assertThat(cluster.nodes.get("n3").chain.snapshots().newestHeight())
+        .isLessThan(node().chain.firstHeight() - 1);
+    for (String name : List.of("n1", "n2")) {
+      cluster.stop(name);
+      for (Path file : files(cluster.config(name, 0).data(), ".snap")) {
+        flip(file);
+      }
+      cluster.start(name, 0);
+    }
+    assertThat(cluster.repairs).containsOnlyKeys("n1", "n2");
+    cluster.runUntil("the repairs", cluster.repairs::isEmpty);
+    cluster.settled();
+    assertThat(node().stateMachine.store.keys()).isEqualTo(KEYS);
   }
 
   /** The moved peers wait for this node's confirmation, and it waits for their snapshot. */

@@ -119,7 +119,7 @@ final class NodeInspector implements ConnectionHandler {
     for (long height :
         new TreeSet<>(
             List.of(0L, first - 1, first, (first + tip) / 2, tip, tip + 1, Long.MAX_VALUE))) {
-      if (machine.isServing() && cluster.plan().keepsHistory() && Math.max(1, height) < first) {
+      if (machine.isServing() && cluster.plan().keepsHistory() && isArchived(height)) {
         continue; // The archive is read in the background, which HistoryPhase covers.
       }
       Hash hash = cluster.oracle().hash(Math.min(height, cluster.oracle().height()));
@@ -134,6 +134,12 @@ final class NodeInspector implements ConnectionHandler {
     requests.add(new ClientRequest.FetchSnapshot(tip + 1, 0, 0));
     requests.add(new ClientRequest.Status());
     return requests;
+  }
+
+  /** A repair may truncate the log below blocks that the archive has. */
+  private boolean isArchived(long height) {
+    return Math.max(1, height) < machine.chain().firstHeight()
+        || (height > machine.appliedHeight() && machine.node().history().stored().contains(height));
   }
 
   /** Returns false if the node had no room for another connection. */
