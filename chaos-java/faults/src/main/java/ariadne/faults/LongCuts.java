@@ -3,10 +3,10 @@ package ariadne.faults;
 /**
  * Plans the long isolations of the failover pace, which reach the timeouts of a database.
  *
- * <p>Fixed cuts do not depend on the cluster's reactions: the first isolation is one, and longer
- * ones follow at intervals. Sweeps are additional. Once as many isolations as there are nodes had
- * no visible effect, each node is isolated for longer, because an isolated leader may keep
- * acknowledging writes. Ordinary steps follow, and then a sweep of twice the length.
+ * <p>Every test gets fixed cuts. The first comes after the short isolations have had time to find a
+ * bug, and longer ones follow at intervals. Sweeps are additional. Once as many isolations as there
+ * are nodes had no visible effect, each node is isolated for longer, because an isolated leader may
+ * keep acknowledging writes. Ordinary steps follow, and then a sweep of twice the length.
  */
 final class LongCuts {
   private static final int STEPS_BETWEEN_SWEEPS = 12;
@@ -17,12 +17,16 @@ final class LongCuts {
   /** A fixed cut is followed by the next after this multiple of its length. */
   private static final int FIXED_PERIOD = 9;
 
+  /** The first fixed cut is due by then, and earlier if the test has no room for three of it. */
+  private static final long FIRST_DUE_MILLIS = 40_000;
+
   private final int nodes;
   private final long firstMillis;
   private final long maxMillis;
 
   private long fixedMillis;
   private long fixedDueMillis;
+  private boolean hasCut;
 
   /** The isolations since the last failover or stall. */
   private int misses;
@@ -32,15 +36,18 @@ final class LongCuts {
     this.firstMillis = (2 * timing.activeMinMillis() + timing.activeMaxMillis()) / 3;
     this.maxMillis = maxMillis;
     fixedMillis = Math.min(timing.activeMaxMillis() + FIXED_EXTRA_MILLIS, durationMillis / 3);
+    fixedDueMillis = Math.min(FIRST_DUE_MILLIS, durationMillis - 3 * fixedMillis);
   }
 
-  boolean isFixedCutDue(long nowMillis) {
-    return nowMillis >= fixedDueMillis;
+  /** A cluster that recovers slowly gets the first at once, or the test might end without it. */
+  boolean isFixedCutDue(long nowMillis, long longestIsolationMillis) {
+    return nowMillis >= fixedDueMillis || (!hasCut && longestIsolationMillis > fixedMillis);
   }
 
   /** Returns the length of the fixed cut that starts now, and plans the next one. */
   long startFixedCut(long nowMillis) {
     long lengthMillis = fixedMillis;
+    hasCut = true;
     fixedDueMillis = nowMillis + FIXED_PERIOD * lengthMillis;
     fixedMillis = Math.min(maxMillis, 2 * lengthMillis);
     return lengthMillis;

@@ -32,9 +32,11 @@ final class FailoverPacerTest {
         (from, to) -> 0);
   }
 
-  /** A pacer whose first, long cut is over, and whose next step is due at 10 s. */
+  /** A test so short that it begins with its long cut. The next step is due at 10 s. */
   private static FailoverPacer afterTheLongCut(long seed, String faults) {
-    FailoverPacer pacer = pacer(seed, faults, THREE, false);
+    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse(faults));
+    FailoverPacer pacer =
+        new FailoverPacer(seed, limits, FaultTiming.STANDARD, THREE, 21_000, (from, to) -> 0);
     pacer.onWrite("", 1, 2);
     assertThat(pacer.poll(2_000)).isPresent();
     pacer.began(2_000);
@@ -138,7 +140,7 @@ final class FailoverPacerTest {
         pacer.onData(link.reversed(), 50, 5);
         hits += pacer.poll(2_000).orElseThrow().minority().contains(leader) ? 1 : 0;
       }
-      assertThat(hits).as(leader).isEqualTo(100);
+      assertThat(hits).as(leader).isGreaterThan(70); // Some steps aim at a follower.
     }
   }
 
@@ -394,10 +396,10 @@ final class FailoverPacerTest {
   @CsvSource({"200, 0", "400, 1"})
   void theLatencyOfSlowLinksIsNoStall(long waitMillis, int stalls) {
     FailoverPacer pacer = afterTheLongCut(1, "partition:symmetric,delay:slight");
-    assertThat(pacer.poll(30_000).orElseThrow().delayMillis()).isEqualTo(12);
-    pacer.began(30_000);
-    pacer.onWrite("", 30_001, 30_000 + waitMillis);
-    assertThat(pacer.counts(31_000).stalls()).isEqualTo(stalls);
+    assertThat(pacer.poll(11_000).orElseThrow().delayMillis()).isEqualTo(12);
+    pacer.began(11_000);
+    pacer.onWrite("", 11_001, 11_000 + waitMillis);
+    assertThat(pacer.counts(12_000).stalls()).isEqualTo(stalls);
   }
 
   /** Writes stall after each change, and then the connected writers take turns. */
@@ -433,6 +435,12 @@ final class FailoverPacerTest {
       assertThat(pacer.counts(MINUTE).failovers()).as("seed %d", seed).isZero();
       assertThat(pacer.counts(MINUTE).hungMillis()).as("seed %d", seed).isZero();
     }
+  }
+
+  @Test
+  void shortIsolationsComeBeforeTheLongCut() {
+    FailoverPacer pacer = pacer(1, "partition:symmetric", THREE, false);
+    assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3").getFirst()).isLessThan(3_000);
   }
 
   @ParameterizedTest
