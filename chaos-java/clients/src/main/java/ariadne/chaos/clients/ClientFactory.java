@@ -7,6 +7,7 @@ import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.chaos.workload.RedisDatabase;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Creates the clients of one test, and holds what they share, such as a calibration. */
 public interface ClientFactory {
@@ -21,6 +22,11 @@ public interface ClientFactory {
   /** Whether a client costs no more than a socket, so that a test can have hundreds. */
   default boolean isLightweight() {
     return false;
+  }
+
+  /** The highest default of {@code --rate}, if each request is expensive. */
+  default OptionalInt maxDefaultRate() {
+    return OptionalInt.empty();
   }
 
   /** Downloads what the clients need. It is called while the network can still be reached. */

@@ -4,6 +4,7 @@ import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
  * @param nodeAddresses for each HOST:PORT by which the nodes know each other, where a client
  *     reaches that node
  * @param nodeNames the name of the node for each of its names and addresses
+ * @param environments the environment of a client of each node, by the node's name
  * @param breaks how many connections of any client the lab has broken so far
  * @param remarks gets what the user must know: what was calibrated or assumed, or looks wrong
  */
@@ -28,6 +30,7 @@ public record ClientSite(
     long answerMillis,
     Map<String, String> nodeAddresses,
     Map<String, String> nodeNames,
+    Function<String, Map<String, String>> environments,
     LongSupplier breaks,
     Consumer<String> remarks) {
   /** A site that knows only its own node by name. */
@@ -48,6 +51,7 @@ public record ClientSite(
         answerMillis,
         nodeAddresses,
         Map.of(address, node),
+        any -> environment,
         breaks,
         remarks);
   }

@@ -1,7 +1,6 @@
 package ariadne.chaos.http;
 
 import ariadne.chaos.clients.Secrets;
-import ariadne.chaos.http.RequestTemplate.RequestValues;
 import ariadne.chaos.json.JsonValues;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -10,10 +9,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A complete answer, and the values of the request that it answers. */
-record HttpAnswer(int status, String body, RequestValues request, Map<String, String> headers) {
+/**
+ * A complete answer, and the values of the request that it answers.
+ *
+ * @param isOfCommand whether the body is a command's output, with a {@link CommandStatus}
+ */
+record HttpAnswer(
+    int status,
+    String body,
+    RequestValues request,
+    Map<String, String> headers,
+    boolean isOfCommand) {
   private static final int SHOWN_CHARS = 200;
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
+
+  HttpAnswer(int status, String body, RequestValues request, Map<String, String> headers) {
+    this(status, body, request, headers, false);
+  }
+
+  /** Whether a command failed and said why. Tools fail silently for all kinds of reasons. */
+  boolean isExplainedFailure() {
+    return CommandStatus.isFailure(status) && !body.isBlank();
+  }
 
   boolean isSuccess() {
     return HttpStatus.isSuccess(status);
@@ -36,7 +53,8 @@ record HttpAnswer(int status, String body, RequestValues request, Map<String, St
   /** On one line, for people. */
   String shown() {
     String start = Secrets.mask(body.substring(0, Math.min(body.length(), 20 * SHOWN_CHARS)));
-    String line = SPACES.matcher("HTTP " + status + " " + start).replaceAll(" ").strip();
+    String outcome = isOfCommand ? CommandStatus.shown(status) : "HTTP " + status;
+    String line = SPACES.matcher(outcome + " " + start).replaceAll(" ").strip();
     return line.length() <= SHOWN_CHARS ? line : line.substring(0, SHOWN_CHARS) + "...";
   }
 

@@ -15,19 +15,21 @@ import java.util.regex.Pattern;
  * @param valuePointer where the answer to a read has the value; null to find that out
  * @param success what the answer to a successful update contains; null to find that out
  * @param failure what an error contains, whatever its status; may be null
+ * @param refusal what an error contains if the request had no effect; may be null
  * @param versionAt the header or JSON pointer of a read's version; null if a cas compares values
  */
 record HttpApi(
-    RequestTemplate read,
-    RequestTemplate write,
-    RequestTemplate cas,
-    RequestTemplate delete,
-    RequestTemplate append,
-    RequestTemplate localRead,
+    Request read,
+    Request write,
+    Request cas,
+    Request delete,
+    Request append,
+    Request localRead,
     List<Map.Entry<String, String>> headers,
     String valuePointer,
     Pattern success,
     Pattern failure,
+    Pattern refusal,
     String versionAt) {
   /** The user's Host header; empty if there is none. */
   String host() {
@@ -39,7 +41,21 @@ record HttpApi(
   }
 
   boolean isError(HttpAnswer answer) {
-    return failure != null && failure.matcher(answer.body()).find();
+    return isRefusal(answer) || (failure != null && failure.matcher(answer.body()).find());
+  }
+
+  boolean isRefusal(HttpAnswer answer) {
+    return refusal != null && refusal.matcher(answer.body()).find();
+  }
+
+  boolean hasCommands() {
+    return read instanceof CommandTemplate;
+  }
+
+  /** Whether this kind of request uses up a sequence number. */
+  boolean isNumbered(Request request) {
+    return request.source().contains(RequestValues.SEQUENCE)
+        || headers.stream().anyMatch(header -> header.getValue().contains(RequestValues.SEQUENCE));
   }
 
   /** Whether an answer says that the update was done. {@code --success} replaces the samples. */

@@ -37,8 +37,15 @@ final class HttpCalibration {
   /**
    * @param absent the answer for a key that nobody wrote; null if the status says that
    * @param doubt why a body may be no value in spite of its status; null if nothing suggests that
+   * @param present a read that returned a written value
    */
-  record KeyAnswers(AnswerShape written, ValuePlace place, AnswerShape absent, String doubt) {}
+  record KeyAnswers(
+      AnswerShape written, ValuePlace place, AnswerShape absent, String doubt, HttpAnswer present) {
+    /** Some tools exit with 0 after a failure, and print nothing, or only to standard error. */
+    boolean mayHaveValue(HttpAnswer read) {
+      return !read.isOfCommand() || (read.status() == present.status() && !read.body().isBlank());
+    }
+  }
 
   /**
    * @param createsKeys whether an empty old value matches an absent key
@@ -240,7 +247,7 @@ final class HttpCalibration {
               .formatted(present.shown(), written.request().value(), shape.shown()),
           false);
     }
-    return new KeyAnswers(keys.value.written, found.get(), shape, null);
+    return new KeyAnswers(keys.value.written, found.get(), shape, null, present);
   }
 
   private DeleteAnswers learnDeletes(HttpTransport node, String key, Consumer<String> remarks)
@@ -268,6 +275,10 @@ final class HttpCalibration {
 
   private KeyAnswers learnKeys(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
+    if (!api.hasCommands()) {
+      RequestTemplate.unknownPlaceholder(api.read().source() + api.write().source())
+          .ifPresent(remarks);
+    }
     while (writes.size() < SAMPLES) {
       // Creates a key, then overwrites it.
       writes.add(onAnyNode(node, keyPrefix + "-w" + writes.size() / 2, this::confirmWrite));
@@ -295,7 +306,7 @@ final class HttpCalibration {
                 + message.shown()
                 + "; mark errors by --failure REGEX"
             : null;
-    KeyAnswers learned = new KeyAnswers(new AnswerShape(writes), place, absent, doubt);
+    KeyAnswers learned = new KeyAnswers(new AnswerShape(writes), place, absent, doubt, present);
     remarks.accept(
         "calibrated: a write succeeds with %s; a value is %s; an absent key gives %s"
             .formatted(learned.written.shown(), place.shown(), absentReads.getLast().shown()));
@@ -309,7 +320,13 @@ final class HttpCalibration {
   private HttpAnswer confirmAbsence(HttpTransport node, String key, String value)
       throws NoHttpAnswer, InterruptedException {
     HttpAnswer read = node.read(key);
-    if (!mayMeanAbsent(read) || place.in(read).equals(Optional.of(value))) {
+    if (CommandStatus.isFailure(read.status()) && read.body().isBlank()) {
+      throw new NoHttpAnswer(
+          "a read of an absent key gives only "
+              + read.shown()
+              + ", as an error might; let the command print a message for an absent key",
+          false);
+    } else if (!mayMeanAbsent(read) || place.in(read).equals(Optional.of(value))) {
       throw notYet(read);
     } else if (!saysAbsent(read)) {
       requireSuccess(node.write(key, value));
@@ -346,6 +363,7 @@ final class HttpCalibration {
   /** Some stores report an absent key as an error. Only its text tells it from other errors. */
   private static boolean mayMeanAbsent(HttpAnswer answer) {
     return HttpStatus.answersRead(answer.status())
+        || answer.isExplainedFailure()
         || (Set.of(400, 410, 500).contains(answer.status()) && !answer.body().isBlank());
   }
 
@@ -494,7 +512,9 @@ final class HttpCalibration {
     // Stores use other statuses, such as 400 and 500, for all kinds of errors.
     List<HttpAnswer> definite =
         mismatches.stream()
-            .filter(it -> it.isSuccess() || HttpStatus.isConflict(it.status()))
+            .filter(
+                it ->
+                    it.isSuccess() || HttpStatus.isConflict(it.status()) || it.isExplainedFailure())
             .toList();
     return new CasAnswers(swapped, new AnswerShape(definite), createsKeys, null);
   }

@@ -3,10 +3,14 @@ package ariadne.chaos.http;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.workload.Database;
+import java.util.OptionalInt;
 
-/** The HTTP clients of a test. They share one calibration, and their connections. */
+/** The HTTP or command clients of a test. They share one calibration, and their connections. */
 final class HttpClients implements ClientFactory {
   private static final long ANSWER_MILLIS = 1_500;
+
+  /** A typical CLI needs 20 to 50 ms of CPU time to start, so this takes about one core. */
+  private static final int COMMAND_RATE = 25;
 
   private final HttpApi api;
   private final HttpPool pool;
@@ -25,12 +29,17 @@ final class HttpClients implements ClientFactory {
 
   @Override
   public long answerMillis() {
-    return ANSWER_MILLIS;
+    return api.hasCommands() ? ClientFactory.super.answerMillis() : ANSWER_MILLIS;
   }
 
   @Override
   public boolean isLightweight() {
-    return true;
+    return !api.hasCommands();
+  }
+
+  @Override
+  public OptionalInt maxDefaultRate() {
+    return api.hasCommands() ? OptionalInt.of(COMMAND_RATE) : OptionalInt.empty();
   }
 
   @Override

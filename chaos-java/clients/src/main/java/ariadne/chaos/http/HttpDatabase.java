@@ -70,7 +70,7 @@ final class HttpDatabase implements Database {
           lastRead = answer;
           if (calibration.isAbsent(known, answer)) {
             return new Reply(ReplyStatus.OK, null, "");
-          } else if (!answer.isSuccess() || api.isError(answer)) {
+          } else if (!answer.isSuccess() || api.isError(answer) || !known.mayHaveValue(answer)) {
             return error(answer, true);
           }
           doubt =
@@ -208,7 +208,9 @@ final class HttpDatabase implements Database {
                   .formatted(
                       isRead ? "read" : "update", rawAnswer, isRead ? "" : " (see --success)"));
     }
-    return ErrorReplies.ofHttp(isRead, answer.status(), rawAnswer);
+    return api.isRefusal(answer)
+        ? ErrorReplies.refusal(rawAnswer)
+        : ErrorReplies.ofHttp(isRead, answer.status(), rawAnswer);
   }
 
   private HttpAnswer noted(HttpAnswer answer) {

@@ -12,27 +12,35 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** The options of {@code --client http}. */
+/** The options of {@code --client http} and {@code --client command}. */
 public final class HttpOptions implements ClientKind {
+  /** The value of {@code --client} with which each request is a command. */
+  public static final String COMMAND = "command";
+
   /** A test can't be repeated without these headers. */
   private static final Set<String> NO_SECRET = Set.of("content-type", "accept", "host");
 
   @Option(
       names = "--read",
       paramLabel = "REQUEST",
-      description = "The request that reads a key (default: GET /{key}).")
+      description =
+          "The request that reads a key (default: GET /{key}). With --client command, each request"
+              + " is a command, such as 'kvctl --server $LAB_ADDRESS get {key}'.")
   private String read;
 
   @Option(
       names = "--write",
       paramLabel = "REQUEST",
-      description = "The request that writes a key (default: PUT /{key} {value}).")
+      description =
+          "The request that writes a key (default: PUT /{key} {value}). Any request may have"
+              + " {lab:client} and {lab:seq}, a client's id and sequence number.")
   private String write;
 
   @Option(
@@ -98,6 +106,13 @@ public final class HttpOptions implements ClientKind {
   private String failure;
 
   @Option(
+      names = "--refusal",
+      paramLabel = "REGEX",
+      description =
+          "What an error contains only if the update had no effect, such as 'not the leader'.")
+  private String refusal;
+
+  @Option(
       names = "--version-at",
       paramLabel = "PLACE",
       description =
@@ -142,7 +157,7 @@ public final class HttpOptions implements ClientKind {
 
   @Override
   public boolean isNamedBy(String client) {
-    return client.equals(label());
+    return client.equals(label()) || client.equals(COMMAND);
   }
 
   @Override
@@ -151,9 +166,19 @@ public final class HttpOptions implements ClientKind {
     BadInput.require(
         version == null || version.matches("/.*|[\\w-]+"),
         "--version-at takes a header such as ETag, or a JSON pointer such as /0/ModifyIndex");
-    String writeText = context.setting(write, "write", "PUT /{key} {value}");
+    boolean runsCommands = client.equals(COMMAND);
+    Function<String, Request> parser =
+        runsCommands
+            ? text -> CommandTemplate.parse(text, context.files().apply(Path.of(".")))
+            : RequestTemplate::parse;
+    String readText = context.setting(read, "read", runsCommands ? null : "GET /{key}");
+    String writeText = context.setting(write, "write", runsCommands ? null : "PUT /{key} {value}");
+    BadInput.require(
+        readText != null && writeText != null,
+        "--client command needs --read and --write, as in --read 'kvctl --server $LAB_ADDRESS get"
+            + " {key}'");
     String casText = context.setting(cas, "cas", version == null ? "" : writeText);
-    RequestTemplate casRequest = casText.isEmpty() ? null : RequestTemplate.parse(casText);
+    Request casRequest = casText.isEmpty() ? null : parser.apply(casText);
     BadInput.require(
         version != null || casRequest == null || !casRequest.hasVersion(),
         "--cas has {version}; say by --version-at where a read has it");
@@ -162,37 +187,62 @@ public final class HttpOptions implements ClientKind {
         pointer == null || pointer.isEmpty() || pointer.startsWith("/"),
         "--value-at " + pointer + ": a JSON pointer begins with a slash, as in /data/value");
     List<String> given = headers.isEmpty() ? hidden(context.setting(null, "header", "")) : headers;
-    RequestTemplate writeRequest = RequestTemplate.parse(writeText);
-    // On any other path, DELETE might remove more than one key.
-    boolean namesKey = writeRequest.path().matches("[^?#{]*\\{key}");
-    String deleteRequest =
-        context.setting(delete, "delete", namesKey ? "DELETE " + writeRequest.path() : "none");
-
-    return new HttpClients(
+    Request writeRequest = parser.apply(writeText);
+    String deleteText = context.setting(delete, "delete", usualDelete(writeRequest));
+    HttpApi api =
         new HttpApi(
-            RequestTemplate.parse(context.setting(read, "read", "GET /{key}")),
+            parser.apply(readText),
             writeRequest,
             casRequest,
-            optional("--delete", deleteRequest, "key"),
-            optional("--append", context.setting(append, "append", "none"), "key", "value"),
-            optional("--local-read", context.setting(localRead, "local-read", "none"), "key"),
+            optional("--delete", deleteText, parser, "key"),
+            optional("--append", context.setting(append, "append", "none"), parser, "key", "value"),
+            optional(
+                "--local-read", context.setting(localRead, "local-read", "none"), parser, "key"),
             given.stream().map(HttpOptions::header).toList(),
             pointer,
             pattern("--success", context.setting(success, "success", null)),
             pattern("--failure", context.setting(failure, "failure", null)),
-            version),
-        new HttpPool(tls(context)));
+            pattern("--refusal", context.setting(refusal, "refusal", null)),
+            version);
+    TlsFiles tls = tls(context);
+    if (runsCommands) {
+      checkCommands(api, tls);
+    }
+    return new HttpClients(api, new HttpPool(tls));
+  }
+
+  /** On any other path, DELETE might remove more than one key. */
+  private static String usualDelete(Request write) {
+    return write instanceof RequestTemplate http && http.path().matches("[^?#{]*\\{key}")
+        ? "DELETE " + http.path()
+        : "none";
+  }
+
+  private static void checkCommands(HttpApi api, TlsFiles tls) {
+    BadInput.require(
+        api.headers().isEmpty() && tls == null,
+        "--header and --tls-ca belong to --client http; give a command its own options");
+    BadInput.require(
+        api.read().source().contains("{key")
+            && api.write().source().contains("{key")
+            && api.write().source().contains("{value"),
+        "--read takes a command with {key}, and --write one with {key} and {value}");
+    BadInput.require(
+        api.versionAt() == null
+            || (api.versionAt().startsWith("/") && api.cas() != null && api.cas().hasVersion()),
+        "with --client command, --version-at takes a JSON pointer, and needs {version} in --cas");
   }
 
   /** Parses a request that must have these placeholders. Returns null for "none". */
-  private static RequestTemplate optional(String option, String text, String... placeholders) {
+  private static Request optional(
+      String option, String text, Function<String, Request> parser, String... placeholders) {
     if (text.equals("none")) {
       return null;
     }
     BadInput.require(
         Stream.of(placeholders).allMatch(name -> text.contains("{" + name)),
         option + " takes a request with {" + String.join("} and {", placeholders) + "}, or none");
-    return RequestTemplate.parse(text);
+    return parser.apply(text);
   }
 
   /** Null for plain HTTP. */

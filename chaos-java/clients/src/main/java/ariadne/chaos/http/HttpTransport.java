@@ -3,25 +3,32 @@ package ariadne.chaos.http;
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpLink.WireResponse;
-import ariadne.chaos.http.RequestTemplate.RequestValues;
 import ariadne.chaos.workload.Database.Exchange;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
-/** Sends the requests of one client, and follows redirects between the nodes of the test. */
+/** Sends the requests of one client, or runs them. It follows redirects between the test's nodes. */
 final class HttpTransport {
   /** Far more than any value of a workload. */
   static final int MAX_ANSWER_MB = 4;
 
+  static final String TOO_LONG = "an answer is longer than the limit of " + MAX_ANSWER_MB + " MB";
+
   private static final int MAX_REDIRECTS = 5;
+
+  /** A store may remember the clients of an earlier test. The ids fit a signed 32-bit integer. */
+  private static final AtomicLong LAST_CLIENT =
+      new AtomicLong(ThreadLocalRandom.current().nextLong(1_000_000_000, 2_000_000_000));
 
   private final HttpApi api;
   private final HttpPool pool;
@@ -32,6 +39,8 @@ final class HttpTransport {
   private Supplier<Exchange> lastExchange = () -> null;
 
   private String responder;
+  private long client = LAST_CLIENT.incrementAndGet();
+  private long sequence;
 
   HttpTransport(HttpApi api, HttpPool pool, ClientSite site) {
     this(api, pool, site, site.address());
@@ -99,12 +108,45 @@ final class HttpTransport {
   }
 
   private HttpAnswer send(
+      Request request, RequestValues given, Map<String, String> condition, boolean isRead)
+      throws NoHttpAnswer, InterruptedException {
+    boolean isNumbered = api.isNumbered(request);
+    RequestValues values = given.numbered(client, isNumbered ? ++sequence : 0);
+    responder = null;
+    HttpAnswer answer = null;
+    try {
+      answer =
+          switch (request) {
+            case RequestTemplate template -> sendHttp(template, values, condition, isRead);
+            case CommandTemplate command ->
+                CommandRun.run(command, values, environment(), site.answerMillis());
+          };
+      HttpAnswer received = answer;
+      lastExchange = () -> new Exchange(request.text(values), received.shown());
+      return answer;
+    } catch (NoHttpAnswer e) {
+      lastExchange = () -> new Exchange(request.text(values), e.getMessage());
+      throw e;
+    } finally {
+      // Otherwise a store could see a gap in the numbers, or two open requests of one client.
+      if (isNumbered && (answer == null || !answer.isSuccess() || api.isError(answer))) {
+        client = LAST_CLIENT.incrementAndGet();
+        sequence = 0;
+      }
+    }
+  }
+
+  private Map<String, String> environment() {
+    return nodeAddress.equals(site.address())
+        ? site.environment()
+        : site.environments().apply(site.nodeNames().get(nodeAddress));
+  }
+
+  private HttpAnswer sendHttp(
       RequestTemplate template, RequestValues values, Map<String, String> condition, boolean isRead)
       throws NoHttpAnswer, InterruptedException {
     long deadlineNanos = System.nanoTime() + site.answerMillis() * 1_000_000;
-    responder = null;
     URI uri = URI.create(pool.scheme() + "://" + nodeAddress + template.path(values));
-    try {
       for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
         long breaks = site.breaks().getAsLong();
         ClassicHttpRequest request = request(uri, template, values);
@@ -118,21 +160,14 @@ final class HttpTransport {
         if (mayBeCutOff(response, isRead, site.breaks().getAsLong() != breaks)) {
           throw new NoHttpAnswer("the connection was closed before the end of the answer", true);
         }
-        HttpAnswer answer =
-            new HttpAnswer(
+        responder = site.nodeNames().get(uri.getRawAuthority());
+        return new HttpAnswer(
                 response.status(),
                 new String(response.body(), StandardCharsets.UTF_8),
                 values,
                 response.headers());
-        lastExchange = () -> new Exchange(template.text(values), answer.shown());
-        responder = site.nodeNames().get(uri.getRawAuthority());
-        return answer;
       }
       throw new NoHttpAnswer("more than " + MAX_REDIRECTS + " redirects", false);
-    } catch (NoHttpAnswer e) {
-      lastExchange = () -> new Exchange(template.text(values), e.getMessage());
-      throw e;
-    }
   }
 
   /** An old server ends its answer by closing the connection. So does a kill, or a fault. */
@@ -186,7 +221,9 @@ final class HttpTransport {
     request.addHeader("User-Agent", "ariadne");
     template.contentType().ifPresent(type -> request.addHeader("Content-Type", type));
     api.headers().forEach(header -> request.removeHeaders(header.getKey()));
-    api.headers().forEach(header -> request.addHeader(header.getKey(), header.getValue()));
+    for (Map.Entry<String, String> header : api.headers()) {
+      request.addHeader(header.getKey(), values.fill(header.getValue(), RequestValues.ID, it -> it));
+    }
     return request;
   }
 
@@ -200,9 +237,8 @@ final class HttpTransport {
             idle != null ? idle : pool.open(uri, api.host(), site.environment(), deadlineNanos);
         WireResponse response = link.exchange(request, (MAX_ANSWER_MB << 20) + 1, deadlineNanos);
         if (response.body().length > MAX_ANSWER_MB << 20) {
-          String reason = "an answer is longer than the limit of " + MAX_ANSWER_MB + " MB";
-          site.remarks().accept(reason + "; its outcome is unknown");
-          throw new NoHttpAnswer(reason, true);
+          site.remarks().accept(TOO_LONG + "; its outcome is unknown");
+          throw new NoHttpAnswer(TOO_LONG, true);
         }
         pool.release(uri, link);
         return response;

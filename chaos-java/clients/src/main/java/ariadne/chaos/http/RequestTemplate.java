@@ -1,46 +1,20 @@
 package ariadne.chaos.http;
 
+import static ariadne.chaos.http.RequestValues.PLACEHOLDER;
+
 import ariadne.chaos.json.JsonValues;
 import ariadne.command.BadInput;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * One kind of request: method, path and body, in which {@code {key}}, {@code {old}} and {@code
- * {value}} stand for what the workload chose. {@code {version}} is that of the old value. The
- * suffix {@code :base64} encodes any of them.
- */
-record RequestTemplate(String method, String path, String body) {
+/** One kind of HTTP request. */
+record RequestTemplate(String method, String path, String body) implements Request {
   private static final Pattern FORM = Pattern.compile("[\\w.-]+=[^\\s]*");
-  private static final Pattern PLACEHOLDER =
-      Pattern.compile("\\{(key|old|value|version)(:base64)?}");
-
-  /** What fills a template. Those that a request does not have are empty. */
-  record RequestValues(String key, String old, String value, String version) {
-    RequestValues(String key, String old, String value) {
-      this(key, old, value, "");
-    }
-
-    private String of(MatchResult placeholder) {
-      String text =
-          switch (placeholder.group(1)) {
-            case "key" -> key;
-            case "old" -> old;
-            case "value" -> value;
-            default -> version.isEmpty() ? "0" : version;
-          };
-      return placeholder.group(2) == null
-          ? text
-          : Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-    }
-  }
+  private static final Pattern BRACED = Pattern.compile("\\{(lab:)?[\\w-]+}");
 
   /**
    * Reads {@code METHOD /PATH [BODY]}.
@@ -53,14 +27,31 @@ record RequestTemplate(String method, String path, String body) {
         || !words[0].matches("[A-Z]+")
         || words[0].equals("CONNECT")
         || !words[1].startsWith("/")) {
-      throw new BadInput("\"" + text + "\" is not METHOD /PATH [BODY], as in PUT /{key} {value}");
+      throw new BadInput(
+          "\""
+              + text
+              + "\" is not METHOD /PATH [BODY], as in PUT /{key} {value}; a command needs"
+              + " --client command");
     }
     try {
       var unused = URI.create("http://localhost" + PLACEHOLDER.matcher(words[1]).replaceAll("x"));
     } catch (IllegalArgumentException e) {
-      throw new BadInput("\"" + text + "\": its path has a character that must be percent-encoded");
+      throw new BadInput(
+          "\""
+              + text
+              + "\": its path has a character that must be percent-encoded"
+              + unknownPlaceholder(words[1]).map(advice -> "; " + advice).orElse(""));
     }
     return new RequestTemplate(words[0], words[1], words.length == 3 ? words[2] : "");
+  }
+
+  /** Advice about a word in braces that looks like a placeholder, but is none. */
+  static Optional<String> unknownPlaceholder(String text) {
+    Matcher found = BRACED.matcher(PLACEHOLDER.matcher(text).replaceAll(""));
+    return found.find()
+        ? Optional.of(
+            found.group() + " is no placeholder; a request's id is {lab:client} and {lab:seq}")
+        : Optional.empty();
   }
 
   /** The type that fits the body; empty without one. */
@@ -75,8 +66,9 @@ record RequestTemplate(String method, String path, String body) {
             : isForm() ? "application/x-www-form-urlencoded" : "text/plain");
   }
 
-  boolean hasVersion() {
-    return (path + body).contains("{version");
+  @Override
+  public String source() {
+    return (method + " " + path + " " + body).strip();
   }
 
   private boolean isForm() {
@@ -84,22 +76,11 @@ record RequestTemplate(String method, String path, String body) {
   }
 
   String path(RequestValues values) {
-    return filled(path, values, RequestTemplate::encoded);
+    return values.fill(path, PLACEHOLDER, RequestTemplate::encoded);
   }
 
   String body(RequestValues values) {
-    return filled(body, values, isForm() ? RequestTemplate::encoded : text -> text);
-  }
-
-  /** For people. */
-  String text(RequestValues values) {
-    return filled(method + " " + path + " " + body, values, text -> text).strip();
-  }
-
-  private static String filled(String text, RequestValues values, UnaryOperator<String> encoding) {
-    return PLACEHOLDER
-        .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(encoding.apply(values.of(found))));
+    return values.fill(body, PLACEHOLDER, isForm() ? RequestTemplate::encoded : text -> text);
   }
 
   private static String encoded(String text) {

@@ -90,8 +90,8 @@ public final class ErrorReplies {
     return UNKNOWN_COMMAND.matcher(redisError).matches();
   }
 
-  /** The reply to an update that a user's client reports as rejected. The reason may be null. */
-  static Reply refusal(String reason) {
+  /** The reply to an update that the user declares as rejected. The reason may be null. */
+  public static Reply refusal(String reason) {
     return reply(false, true, reason);
   }
 

@@ -1,12 +1,12 @@
 package ariadne.chaos.workload;
 
+import ariadne.chaos.clients.ClientProcesses;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.command.BadInput;
-import ariadne.command.ProcessTrees;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,21 +44,11 @@ public final class ProgramDatabase implements Database {
   /** How long the lab waits for an answer unless it is told otherwise. */
   public static final long ANSWER_MILLIS = 2_500;
 
-  /** All that run: one that waits for its node would outlive the lab. */
-  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
-
   private static final Set<String> READS = Set.of("members", "count", "poll", "watch", "revision");
   private static final JsonFactory JSON = new JsonFactory();
 
   /** Put at the end of the output. No line can be equal to it. */
   private static final String END = "\n";
-
-  /** Guarded by {@link #RUNNING}. Workers go on while the JVM exits, and must start nothing. */
-  private static boolean isExiting;
-
-  static {
-    Runtime.getRuntime().addShutdownHook(new Thread(ProgramDatabase::endAll));
-  }
 
   private final String command;
   private final Map<String, String> environment;
@@ -260,13 +249,7 @@ public final class ProgramDatabase implements Database {
         new ProcessBuilder(List.of("/bin/sh", "-c", "trap '' INT; " + command));
     builder.environment().putAll(environment);
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    synchronized (RUNNING) {
-      if (isExiting) {
-        throw new IOException("the lab is exiting");
-      }
-      process = builder.start();
-      RUNNING.add(process);
-    }
+    process = ClientProcesses.start(builder);
     input = process.outputWriter(StandardCharsets.UTF_8);
     BlockingQueue<String> received = new LinkedBlockingQueue<>();
     lines = received;
@@ -410,16 +393,8 @@ public final class ProgramDatabase implements Database {
   @Override
   public void close() {
     if (process != null) {
-      ProcessTrees.kill(process);
-      RUNNING.remove(process);
+      ClientProcesses.end(process);
       process = null;
     }
-  }
-
-  private static void endAll() {
-    synchronized (RUNNING) {
-      isExiting = true;
-    }
-    RUNNING.forEach(ProcessTrees::kill);
   }
 }

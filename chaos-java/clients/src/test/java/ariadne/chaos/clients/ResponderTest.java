@@ -25,6 +25,7 @@ final class ResponderTest {
         20_000,
         Map.of(other, other),
         Map.of(own, "n1", other, "n2", "n2", "n2"),
+        node -> Map.of(),
         () -> 0,
         remark -> {});
   }

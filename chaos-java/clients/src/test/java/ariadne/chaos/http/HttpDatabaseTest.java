@@ -285,7 +285,7 @@ final class HttpDatabaseTest {
               .limit(random.nextInt(9))
               .collect(Collectors.joining());
       HttpAnswer answer =
-          new HttpAnswer(200, body, new RequestTemplate.RequestValues("k", "", "1"), Map.of());
+          new HttpAnswer(200, body, new RequestValues("k", "", "1"), Map.of());
       assertThat(
               new AnswerShape(List.of(answer))
                   .fits(new HttpAnswer(201, body + " ", answer.request(), Map.of())))
@@ -383,9 +383,35 @@ final class HttpDatabaseTest {
   void placeholdersMayBeEncodedInBase64() {
     RequestTemplate template =
         RequestTemplate.parse("POST /{key:base64} {\"v\":\"{value:base64}\"}");
-    var values = new RequestTemplate.RequestValues("r1", "", "5");
+    var values = new RequestValues("r1", "", "5");
     assertThat(template.path(values) + template.body(values)).isEqualTo("/cjE%3D{\"v\":\"NQ==\"}");
     assertThat(template.contentType()).contains("application/json");
+  }
+
+  @Test
+  void idsAreFilledInPathsAndHeaders() throws InterruptedException {
+    Database client =
+        calibrated(
+            "--write=PUT /{key}?n={lab:seq} {value}", "--header=Authorization: {lab:client} {key}");
+    client.put("k", "1");
+    String first = store.request;
+    assertThat(first).matches("PUT /k\\?n=\\d+ 1, .*, \\d{10} \\{key}");
+    client.put("k", "1");
+    assertThat(store.request).isNotEqualTo(first).endsWith(first.substring(first.indexOf(" 1,")));
+  }
+
+  @Test
+  void anUnknownPlaceholderGetsAdvice() throws InterruptedException {
+    calibrated("--read=GET /{key} {id}");
+    assertThat(store.remarks).anyMatch(it -> it.matches("\\{id} is no placeholder.*lab:seq.*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"503 not the leader, FAILED", "503 leader lost, INDETERMINATE"})
+  void aRefusalMayBeDeclared(String answer, ReplyStatus status) throws InterruptedException {
+    Database client = calibrated("--refusal=not the leader");
+    store.always = answer;
+    assertThat(client.put("k", "1").status()).isEqualTo(status);
   }
 
   @Test

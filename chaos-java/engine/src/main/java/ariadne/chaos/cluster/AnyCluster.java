@@ -102,6 +102,7 @@ public final class AnyCluster implements ClusterUnderTest {
         program.answerMillis(),
         addresses,
         names,
+        this::environment,
         breaks(node) < 0 ? () -> 0 : () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
         this::remark);
   }

@@ -35,7 +35,7 @@ public final class FailoverDefaults {
   }
 
   public static int rate(Target target) {
-    return target.program().hasCostlyClients() ? PROCESS_RATE : RATE;
+    return target.program().defaultRate(target.program().hasCostlyClients() ? PROCESS_RATE : RATE);
   }
 
   /** The default faults. Remote machines get clock steps and slowdowns only on request. */

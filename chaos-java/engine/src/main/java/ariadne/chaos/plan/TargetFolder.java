@@ -42,7 +42,7 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   private static final List<String> PROPERTIES =
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
-                  + " failure version-at tls-ca tls-cert tls-key start-order log-file ports"
+                  + " failure refusal version-at tls-ca tls-cert tls-key start-order log-file ports"
                   + " keep-stdin append append-order local-read"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
@@ -57,10 +57,11 @@ public record TargetFolder(Path path, Map<String, String> properties) {
   /** Those of them that may hold a #. */
   private static final Set<String> ANY_TEXT =
       Set.of(
-          "arguments client read write cas delete append local-read header success failure crash"
+          ("arguments client read write cas delete append local-read header success failure crash"
+                  + " refusal")
               .split(" "));
 
-  private static final Set<String> PATTERNS = Set.of("success", "failure", "crash");
+  private static final Set<String> PATTERNS = Set.of("success", "failure", "refusal", "crash");
 
   private static final String EVENT = "event[.][a-z][a-z0-9-]*";
   private static final List<String> DECLARABLE = List.of("leave", "join", "recover");

@@ -232,7 +232,7 @@ public record TestSpec(
         "--nodes",
         nodes);
     addIf(
-        rate != DEFAULT_RATE || hasOtherDefaults,
+        rate != target.program().defaultRate(DEFAULT_RATE) || hasOtherDefaults,
         words,
         "--rate",
         rate == (long) rate ? "" + (long) rate : rate);

@@ -110,4 +110,14 @@ public record TestedProgram(
   public boolean hasCostlyClients() {
     return clients != null && !clients.isLightweight();
   }
+
+  /** Whether each request is so expensive that the lab never chooses a high rate by itself. */
+  public boolean hasCostlyRequests() {
+    return clients != null && clients.maxDefaultRate().isPresent();
+  }
+
+  /** The default of {@code --rate}, given that for other clients. */
+  public int defaultRate(int usual) {
+    return hasCostlyRequests() ? Math.min(usual, clients.maxDefaultRate().getAsInt()) : usual;
+  }
 }

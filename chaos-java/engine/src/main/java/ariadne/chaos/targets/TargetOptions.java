@@ -112,10 +112,10 @@ public final class TargetOptions {
       paramLabel = "KIND",
       converter = HiddenPasswords.class,
       description =
-          "How the lab talks to the database: http (the default), redis, a URL such as"
-              + " 'jdbc:postgresql://$LAB_ADDRESS/db', or the command of a client that speaks JSON"
-              + " lines on stdin and stdout. A jdbc: URL without --start tests a database that is"
-              + " already running, or embedded.")
+          "How the lab talks to the database: http (the default), redis, command (each request"
+              + " runs a CLI), a URL such as 'jdbc:postgresql://$LAB_ADDRESS/db', or a program that"
+              + " speaks JSON lines on stdin and stdout. A jdbc: URL without --start tests a"
+              + " database that is already running, or embedded.")
   private String client;
 
   /** Replaces the passwords in a URL by references to them. */
@@ -355,6 +355,7 @@ public final class TargetOptions {
     }
     boolean hasOwnClient =
         javaStore != null
+            || client().equals(HttpOptions.COMMAND)
             || !(http.isNamedBy(client()) || jdbc.isNamedBy(client()) || client().equals("redis"));
     return new NodeIo(
         list == null ? LocalhostPorts.NONE : LocalhostPorts.parse(list),
@@ -502,6 +503,11 @@ public final class TargetOptions {
       all.put("PATH", System.getenv("PATH") + File.pathSeparator + KnownTargets.programs());
     }
     all.putAll(environment);
+    if (folder.path() != null) { // The module of the bundled clients.
+      String own = all.getOrDefault("PYTHONPATH", System.getenv().getOrDefault("PYTHONPATH", ""));
+      Path modules = KnownTargets.programs().resolve("python");
+      all.put("PYTHONPATH", (own.isEmpty() ? "" : own + File.pathSeparator) + modules);
+    }
     return all;
   }
 

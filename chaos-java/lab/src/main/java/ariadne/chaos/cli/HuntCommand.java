@@ -398,7 +398,9 @@ public final class HuntCommand implements Subcommand {
     return new Hunt.HuntVariety(
         failover.map(TestSpec::nemeses).orElse(List.of()),
         !isMaelstrom,
-        !isMaelstrom && !options(plan.target().folder()).isGiven("--rate"));
+        !isMaelstrom
+            && !plan.program().hasCostlyRequests()
+            && !options(plan.target().folder()).isGiven("--rate"));
   }
 
   private static boolean applies(FaultKind kind, TestSpec test) {

@@ -412,6 +412,8 @@ public final class TestOptions {
     try {
       if (isFailover) {
         useFailoverLoad(tested, namesWorkload);
+      } else if (tested.program().hasCostlyRequests()) {
+        set("--rate", () -> rate = tested.program().defaultRate(TestSpec.DEFAULT_RATE));
       }
       return SpecRules.checked(build(hosts, tested));
     } catch (IllegalArgumentException e) {

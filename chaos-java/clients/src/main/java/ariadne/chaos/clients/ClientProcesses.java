@@ -1,0 +1,58 @@
+package ariadne.chaos.clients;
+
+import ariadne.command.ProcessTrees;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/** The processes of all clients. They end with the JVM: one that waits for a node would stay. */
+public final class ClientProcesses {
+  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+  private static final ReadWriteLock LOCK = new ReentrantReadWriteLock();
+
+  /** Guarded by {@link #LOCK}. Workers go on while the JVM exits, and must start nothing. */
+  private static boolean isExiting;
+
+  static {
+    Runtime.getRuntime().addShutdownHook(new Thread(ClientProcesses::endAll));
+  }
+
+  private ClientProcesses() {}
+
+  /** Starts a process, which the caller must pass to {@link #end}. */
+  public static Process start(ProcessBuilder builder) throws IOException {
+    LOCK.readLock().lock();
+    try {
+      if (isExiting) {
+        throw new IOException("the lab is exiting");
+      }
+      Process process = builder.start();
+      RUNNING.add(process);
+      return process;
+    } finally {
+      LOCK.readLock().unlock();
+    }
+  }
+
+  /** Kills the process with its descendants, if it still runs. Does not wait. */
+  public static void end(Process process) {
+    if (process.isAlive()) {
+      ProcessTrees.kill(process);
+    } else {
+      process.destroy(); // Closes its pipes.
+    }
+    RUNNING.remove(process);
+  }
+
+  private static void endAll() {
+    LOCK.writeLock().lock();
+    try {
+      isExiting = true;
+    } finally {
+      LOCK.writeLock().unlock();
+    }
+    RUNNING.forEach(ProcessTrees::kill);
+  }
+}
