@@ -25,7 +25,7 @@
       <resource>
         <directory>../databases</directory>
         <targetPath>databases</targetPath>
-        <excludes><exclude>pom.xml</exclude><exclude>src/**</exclude><exclude>target/**</exclude></excludes>
+        <excludes><exclude>pom.xml</exclude><exclude>src/**</exclude><exclude>target/**</exclude><exclude>**/__pycache__/**</exclude></excludes>
       </resource>
     </resources>
   </build>

@@ -3,23 +3,25 @@
 
 Protobuf and its JSON form omit every field that has its default value. No database is needed.
 """
+import base64
 import contextlib
 import io
 import json
 import os
 import runpy
+import struct
 import subprocess
 import sys
 import threading
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 from unittest import mock
 
 DATABASES = Path(__file__).resolve().parents[3]
 sys.dont_write_bytecode = True
-sys.path.append(str(DATABASES / "etcd"))
+sys.path += [str(DATABASES / "etcd"), str(DATABASES / "python")]
 from watch_stream import WatchStream, decode, field  # noqa: E402
 
 Json = dict[str, Any]
@@ -47,9 +49,9 @@ class EtcdClientTest(unittest.TestCase):
                 self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n" % length + body)
 
         with ThreadingHTTPServer(("127.0.0.1", 0), Gateway) as server, subprocess.Popen(
-                [sys.executable, DATABASES / "etcd/client"], text=True,
+                [sys.executable, "-B", DATABASES / "etcd/client"], text=True,
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                env={**os.environ, "TIMEOUT": "30",
+                env={**os.environ, "TIMEOUT": "30", "PYTHONPATH": str(DATABASES / "python"),
                      "LAB_ADDRESS": f"127.0.0.1:{server.server_port}"}) as client:
             assert client.stdin and client.stdout
             threading.Thread(target=server.handle_request, daemon=True).start()
@@ -61,13 +63,6 @@ class EtcdClientTest(unittest.TestCase):
                 if json.loads(line) != {"ok": []}:
                     break
             return json.loads(line)
-
-    def test_an_empty_value_is_read(self) -> None:
-        self.assertEqual({"ok": ""}, self.ask({"f": "read", "key": "w"}, {"kvs": [EMPTY]}))
-
-    def test_a_value_that_is_not_utf8_is_read(self) -> None:
-        self.assertEqual(
-            {"ok": "\\xb1"}, self.ask({"f": "read", "key": "w"}, {"kvs": [{"value": "sQ=="}]}))
 
     def test_a_transaction_reads_a_value_that_is_not_json(self) -> None:
         self.assertEqual({"ok": [["r", 1, "\\xb1"]]}, self.ask(
@@ -118,11 +113,140 @@ class WatchStreamTest(unittest.TestCase):
             stream.messages)
 
 
+def http(status: int, body: bytes) -> bytes:
+    return b"HTTP/1.1 %d x\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body)
+
+
+def framed(size: int, order: Literal["big", "little"], *messages: bytes) -> bytes:
+    return b"".join(len(each).to_bytes(size, order) + each for each in messages)
+
+
+def etcd(value: "bytes | None", deleted: bool) -> bytes:
+    pair = {**EMPTY, "value": base64.b64encode(value).decode()} if value else EMPTY
+    return http(200, json.dumps({"header": {}} if value is None else {"kvs": [pair]}).encode())
+
+
+def galera(value: "bytes | None", deleted: bool) -> bytes:
+    rows = [] if value is None else [framed(1, "little", value)]
+    return framed(4, "little", b"\n", b"\0\0", b"\1", b"\3def", b"\xfe", *rows, b"\xfe")
+
+
+def mongodb(value: "bytes | None", deleted: bool) -> bytes:
+    encode = load("mongodb")["encode"]
+    filler = "?" * len(value or b"")
+    found = {"ok": 1, "isWritablePrimary": True,
+             "cursor": {"firstBatch": [] if value is None else [{"v": filler}]}}
+    body = bytes(5) + encode(found).replace(filler.encode() + b"\0\0", (value or b"") + b"\0\0")
+    return struct.pack("<4i", len(body) + 16, 1, 1, 2013) + body
+
+
+def nats(value: "bytes | None", deleted: bool) -> bytes:
+    head = b"NATS/1.0%s\r\n\r\n" % (
+        b"\r\nKV-Operation: DEL" if deleted else b" 404" if value is None else b"")
+    data = head + (value or b"")
+    return b"HMSG a 1 %d %d\r\n%s\r\n" % (len(head), len(data), data)
+
+
+def nats_leader(value: "bytes | None", deleted: bool) -> bytes:
+    stored = {"seq": 2, "data": base64.b64encode(value or b"").decode(),
+              "hdrs": base64.b64encode(b"KV-Operation: DEL" if deleted else b"").decode()}
+    absent = {"error": {"err_code": 10037, "description": "no message found"}}
+    data = json.dumps(absent if value is None and not deleted else {"message": stored}).encode()
+    return b"MSG a 1 %d\r\n%s\r\n" % (len(data), data)
+
+
+def redis(value: "bytes | None", deleted: bool) -> bytes:
+    return b"$-1\r\n" if value is None else b"$%d\r\n%s\r\n" % (len(value), value)
+
+
+def seaweedfs(value: "bytes | None", deleted: bool) -> bytes:
+    return http(404, b"") if value is None else http(200, value)
+
+
+def zookeeper(value: "bytes | None", deleted: bool) -> bytes:
+    head = struct.pack(">iqi", 0, 0, -101 if value is None else 0)
+    return framed(4, "big", b"session", head + framed(4, "big", value or b"") + bytes(68))
+
+
+class EveryClientTest(unittest.TestCase):
+    """Runs each client's whole loop on prepared bytes, or on a mock of its library."""
+
+    VALUES = [(b"", False, ""), (None, False, None), (None, True, None),
+              (b"\xb17", False, "\\xb17")]
+    WIRES = {"etcd": etcd, "galera": galera, "mongodb": mongodb, "nats": nats,
+             "nats leader": nats_leader, "redis": redis, "seaweedfs": seaweedfs,
+             "zookeeper": zookeeper}
+
+    def answer(self, database: str, operation: Json, wire: bytes = b"", **modules: Any) -> Any:
+        def connect(address: Any, *_: Any, **__: Any) -> mock.Mock:
+            sentinel = b"*2\r\n$1\r\na\r\n$1\r\n1\r\n"
+            data = sentinel if address[1] == 26379 else wire
+            return mock.Mock(**{"makefile.return_value": io.BytesIO(data)})
+
+        variables = {"LAB_ADDRESS": "a:1", "LAB_IP": "a", "LAB_IPS": "a", "LAB_CACHE": "/none",
+                     "READS": database.partition(" ")[2] or "any"}
+        output = io.StringIO()
+        with mock.patch("socket.create_connection", connect), \
+                mock.patch.dict(os.environ, variables), mock.patch.dict(sys.modules, modules), \
+                mock.patch("sys.stdin", [json.dumps(operation)]), \
+                contextlib.redirect_stdout(output):
+            runpy.run_path(str(DATABASES / database.split()[0] / "client"))
+        return json.loads(output.getvalue().splitlines()[1])
+
+    def test_each_python_client_is_tested(self) -> None:
+        clients = {client.parent.name for client in DATABASES.glob("*/client")
+                   if "python" in client.read_text().splitlines()[0]}
+        self.assertLessEqual(clients, {*self.WIRES, "kafka", "rabbitmq"})
+
+    def test_reads(self) -> None:
+        for database, wire in self.WIRES.items():
+            for value, deleted, expected in self.VALUES:
+                with self.subTest(database=database, value=value, deleted=deleted):
+                    answer = self.answer(database, {"f": "read", "key": "k"}, wire(value, deleted))
+                    self.assertEqual(expected, answer.get("ok", answer))
+
+    def test_a_lost_response_fails_a_read_and_leaves_a_write_open(self) -> None:
+        for database, wire in self.WIRES.items():
+            greeting = {"galera": 11, "zookeeper": 11}.get(database, 0)
+            if database != "mongodb":  # Its client first asks for the primary.
+                data = wire(b"1", False)[:greeting]
+                for f, outcome in ("read", "fail"), ("write", "unknown"):
+                    with self.subTest(database=database, f=f):
+                        operation = {"f": f, "key": "k", "value": "1"}
+                        self.assertIn(outcome, self.answer(database, operation, data))
+
+    def test_clients_that_seek_a_node_name_it(self) -> None:
+        for database, node in ("galera", "a:1"), ("mongodb", "a:27017"), ("redis", "a:1"):
+            wire = self.WIRES[database](b"1", False)
+            self.assertEqual(node, self.answer(database, {"f": "read", "key": "k"}, wire)["node"])
+
+    def test_kafka(self) -> None:
+        for value, deleted, expected in self.VALUES:
+            library = mock.MagicMock(KafkaError=LookupError)
+            consumer = library.KafkaConsumer()
+            consumer.end_offsets().__getitem__.return_value = 1
+            consumer.position.side_effect = [1, 0, 1]  # The first poll is the client's warm-up.
+            records = [mock.Mock(key=b"k", value=value, offset=0)] * (deleted or value is not None)
+            consumer.poll().get.return_value = records
+            modules = dict.fromkeys(["checksums", "kafka", "kafka.admin", "kafka.errors"], library)
+            self.assertEqual(
+                {"ok": [[0, expected or ""]] if records else []},
+                self.answer("kafka", {"f": "poll", "key": "k", "value": "0"}, **modules))
+
+    def test_rabbitmq(self) -> None:
+        for value, _, expected in self.VALUES:
+            pika = mock.Mock(**{"exceptions.AMQPError": LookupError})
+            method = None if value is None else mock.Mock()
+            pika.BlockingConnection().channel().basic_get.return_value = method, None, value
+            self.assertEqual(
+                {"ok": expected}, self.answer("rabbitmq", {"f": "dequeue", "key": "k"}, pika=pika))
+
+
 class AbsentAccountTest(unittest.TestCase):
     def test_galera(self) -> None:
         client = load("galera")
         for rows in ([[], ["10"]], [["10"], []]):
-            with self.assertRaisesRegex(client["NotCommitted"], NO_ACCOUNT["fail"]):
+            with self.assertRaisesRegex(client["Rejected"], NO_ACCOUNT["fail"]):
                 client["transfer"](mock.Mock(**{"query.side_effect": rows}), TRANSFER)
 
     def test_mongodb(self) -> None:
@@ -138,10 +262,6 @@ class CorruptValueTest(unittest.TestCase):
             for line in client.read_text().splitlines():
                 if "b64encode" not in line:
                     self.assertNotRegex(line, r'\.decode\(\)|"utf-8"\)', client)
-
-    def test_redis(self) -> None:
-        connection = mock.Mock(input=io.BytesIO(b"$2\r\n\xb17\r\n"))
-        self.assertEqual("\\xb17", load("redis")["Redis"].answer(connection))
 
     def test_galera(self) -> None:
         read = load("galera")["read"]

@@ -30,9 +30,9 @@ class CutResponsesTest(unittest.TestCase):
     def check(self, command: str, body: bytes, value: str = "12") -> None:
         response = b"HTTP/1.1 200 OK\r\nServer: s\r\nContent-Length: %d\r\n\r\n" % len(body) + body
         with socket.create_server(("127.0.0.1", 0)) as server, subprocess.Popen(
-                [sys.executable, *command.split()], cwd=CHAOS, text=True,
+                [sys.executable, "-B", *command.split()], cwd=CHAOS, text=True,
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                env={**os.environ, "no_proxy": "*",
+                env={**os.environ, "no_proxy": "*", "PYTHONPATH": "databases/python",
                      "LAB_ADDRESS": f"127.0.0.1:{server.getsockname()[1]}"}) as client:
             assert client.stdin and client.stdout
             server.settimeout(30)

@@ -313,7 +313,8 @@ def passes(folder: Path) -> bool:
 def main(names: list[str]) -> int:
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ariadne"
     cache.mkdir(parents=True, exist_ok=True)
-    os.environ.update(LAB_CACHE=str(cache), PATH=f"{os.environ['PATH']}:/usr/sbin:{DATABASES}")
+    os.environ.update(LAB_CACHE=str(cache), PATH=f"{os.environ['PATH']}:/usr/sbin:{DATABASES}",
+                      PYTHONPATH=str(DATABASES / "python"), PYTHONDONTWRITEBYTECODE="yes")
     # The client of ariadne is that of etcd. DyingServerTest covers the built-in clients.
     names = names or sorted(
         {client.parent.name for client in DATABASES.glob("*/client")} - {"ariadne"})
