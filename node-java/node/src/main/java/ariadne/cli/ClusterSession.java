@@ -13,6 +13,7 @@ import ariadne.command.Main;
 import ariadne.port.PeerAuthentication;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
+import ariadne.settings.TimeoutScale;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
@@ -34,7 +35,7 @@ import java.util.function.Function;
  * state.
  */
 final class ClusterSession implements Closeable {
-  private final TimeoutScale scale = TimeoutScale.ofEnvironment();
+  private final int scale = TimeoutScale.ofEnvironment().factor();
   private final ClientNetwork network;
   private final AriadneClient client;
   private final ClusterFile cluster;
@@ -65,7 +66,9 @@ final class ClusterSession implements Closeable {
   }
 
   private AriadneClient open(ClientSettings settings) {
-    return network.client(scale.apply(settings));
+    return network.client(
+        settings.withTimeouts(
+            scale * settings.operationTimeoutMillis(), scale * settings.attemptTimeoutMillis()));
   }
 
   AriadneClient client() {

@@ -9,12 +9,16 @@ import java.util.function.LongSupplier;
  * The only class that reads the time. A lab can change both clocks through a file: it shifts the
  * wall clock by the offset and runs both clocks at the rate. Safety never depends on them.
  *
+ * <p>With a {@link TimeoutScale}, the monotonic clock runs that many times slower. This lengthens
+ * all timers of a node alike, and keeps their proportions.
+ *
  * <p>The file has one line, {@code offsetMillis=48000 rate=1.03}, and is replaced by a rename.
  */
 public class NodeClock implements Clock {
   private static final long POLL_NANOS = 20_000_000;
 
   private final Path file;
+  private final int scale;
   private String line = "";
   private final LongSupplier realNanos;
   private final LongSupplier realWallMillis;
@@ -34,11 +38,13 @@ public class NodeClock implements Clock {
    * @param labClock the file that changes the clocks, or null
    */
   public NodeClock(Path labClock) {
-    this(labClock, System::nanoTime, System::currentTimeMillis);
+    this(labClock, TimeoutScale.ofEnvironment(), System::nanoTime, System::currentTimeMillis);
   }
 
   /** For tests: based on other clocks than the machine's. */
-  NodeClock(Path labClock, LongSupplier realNanos, LongSupplier realWallMillis) {
+  NodeClock(
+      Path labClock, TimeoutScale scale, LongSupplier realNanos, LongSupplier realWallMillis) {
+    this.scale = scale.factor();
     this.file = labClock;
     this.realNanos = realNanos;
     this.realWallMillis = realWallMillis;
@@ -49,7 +55,7 @@ public class NodeClock implements Clock {
 
   @Override
   public final long nanoTime() {
-    return file == null ? realNanos.getAsLong() : labNanos();
+    return (file == null ? realNanos.getAsLong() : labNanos()) / scale;
   }
 
   private synchronized long labNanos() {
@@ -73,7 +79,7 @@ public class NodeClock implements Clock {
   /** A slow clock gets no longer timeout, because its rate may change during the wait. */
   @Override
   public final synchronized long timeoutMillis(long millis) {
-    return rate > 1 ? (long) Math.ceil(millis / rate) : millis;
+    return scale * (rate > 1 ? (long) Math.ceil(millis / rate) : millis);
   }
 
   private void readLabClock(long real) {

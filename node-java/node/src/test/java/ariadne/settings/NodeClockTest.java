@@ -18,7 +18,11 @@ class NodeClockTest {
 
   private final class TestClock extends NodeClock {
     TestClock(Path file) {
-      super(file, () -> nanos, () -> nanos / MILLI);
+      this(file, 1);
+    }
+
+    TestClock(Path file, int scale) {
+      super(file, new TimeoutScale(scale), () -> nanos, () -> nanos / MILLI);
     }
   }
 
@@ -33,6 +37,18 @@ class NodeClockTest {
     NodeClock clock = new TestClock(null);
     assertThat(clock.nanoTime()).isEqualTo(nanos);
     assertThat(clock.wallMillis()).isEqualTo(nanos / MILLI);
+  }
+
+  @Test
+  void aScaleSlowsTheTimersButNotTheWallClock() throws Exception {
+    writeClockFile("offsetMillis=0 rate=2");
+    NodeClock clock = new TestClock(dir.resolve("clock"), 5);
+    long monotonic = clock.nanoTime();
+    long wall = clock.wallMillis();
+    nanos += 1000 * MILLI;
+    assertThat(clock.nanoTime() - monotonic).isEqualTo(400 * MILLI);
+    assertThat(clock.wallMillis() - wall).isEqualTo(2000);
+    assertThat(clock.timeoutMillis(400)).isEqualTo(1000);
   }
 
   @Test

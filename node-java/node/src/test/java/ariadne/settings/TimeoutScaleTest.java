@@ -1,24 +1,18 @@
-package ariadne.cli;
+package ariadne.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ariadne.client.ClientSettings;
 import ariadne.command.BadInput;
-import ariadne.transport.Endpoint;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TimeoutScaleTest {
   @ParameterizedTest
-  @CsvSource({"'', 1500, 700", "1, 1500, 700", "5, 7500, 3500", "99, 148500, 69300"})
-  void multipliesBothTimeouts(String text, long operationMillis, long attemptMillis) {
-    ClientSettings settings =
-        ClientSettings.standard("c", List.of(Endpoint.parse("n1", "127.0.0.1:1")));
-    assertThat(TimeoutScale.parse(text).apply(settings.withTimeouts(1500, 700)))
-        .isEqualTo(settings.withTimeouts(operationMillis, attemptMillis));
+  @CsvSource({"'', 1", "1, 1", "5, 5", "99, 99"})
+  void acceptsSmallIntegers(String text, int factor) {
+    assertThat(TimeoutScale.parse(text).factor()).isEqualTo(factor);
   }
 
   @ParameterizedTest

@@ -1,14 +1,13 @@
-package ariadne.cli;
+package ariadne.settings;
 
-import ariadne.client.ClientSettings;
 import ariadne.command.BadInput;
 
-/** The factor by which a command waits longer for nodes. The playbooks and Jepsen read it too. */
-record TimeoutScale(int factor) {
+/** The factor of all timeouts on a slow machine. The playbooks and Jepsen read it too. */
+public record TimeoutScale(int factor) {
   private static final String VARIABLE = "ARIADNE_TIMEOUT_SCALE";
 
   /** Throws {@link BadInput} if the variable is invalid. */
-  static TimeoutScale ofEnvironment() {
+  public static TimeoutScale ofEnvironment() {
     return parse(System.getenv().getOrDefault(VARIABLE, ""));
   }
 
@@ -17,10 +16,5 @@ record TimeoutScale(int factor) {
       throw new BadInput(VARIABLE + "=" + text + ": must be an integer from 1 to 99");
     }
     return new TimeoutScale(text.isEmpty() ? 1 : Integer.parseInt(text));
-  }
-
-  ClientSettings apply(ClientSettings settings) {
-    return settings.withTimeouts(
-        factor * settings.operationTimeoutMillis(), factor * settings.attemptTimeoutMillis());
   }
 }
