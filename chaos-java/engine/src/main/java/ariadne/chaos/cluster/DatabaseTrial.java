@@ -4,7 +4,6 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.lab.LabSettings;
-import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
@@ -156,27 +155,21 @@ public final class DatabaseTrial {
     if (lab instanceof SetupAdvisor advisor) {
       advisor.adviseEarly(text -> output.print("waiting", text));
     }
+    StartAdvice advice = new StartAdvice(lab, program);
     int seconds = startSeconds == null ? patience.listenSeconds() : startSeconds;
     try {
       lab.startAll(seconds * 1000L, program.startOrder());
     } catch (LabException e) {
-      throw lab.nodes().stream().anyMatch(node -> hasExited(lab, node))
-          ? new LabException(e.getMessage() + stdinHint(lab), e)
-          : e;
+      throw new LabException(e.getMessage() + advice.stdinHint(), e);
     }
-    if (lab instanceof SetupAdvisor advisor) {
-      advisor.setupWarnings().forEach(text -> output.warn(text));
-    }
-  }
-
-  private static boolean hasExited(Lab lab, String node) {
-    return !lab.isRunning(node) && !lab.runs(node).isEmpty();
+    advice.missingOptions().forEach(output::warn);
   }
 
   /** Describes the first node that has exited. */
   private Optional<String> exit(Lab lab) {
+    StartAdvice advice = new StartAdvice(lab, program);
     return lab.nodes().stream()
-        .filter(node -> hasExited(lab, node))
+        .filter(advice::hasExited)
         .findFirst()
         .map(
             node ->
@@ -185,19 +178,7 @@ public final class DatabaseTrial {
                     + AnyCluster.quote("it", lab.logExcerpt(node))
                     + "; see "
                     + lab.logExcerpt(node).file()
-                    + stdinHint(lab));
-  }
-
-  private String stdinHint(Lab lab) {
-    // The shell exits with 126 or 127 if it cannot run the program at all.
-    boolean neverRan =
-        lab.nodes().stream()
-            .flatMap(node -> lab.runs(node).stream())
-            .flatMap(run -> run.exitCode().stream())
-            .anyMatch(code -> code == 126 || code == 127);
-    return neverRan || program.io().keepsStdin() || program.start().isEmpty()
-        ? ""
-        : "; its " + NodeIo.STDIN_ADVICE;
+                    + advice.stdinHint());
   }
 
   /**

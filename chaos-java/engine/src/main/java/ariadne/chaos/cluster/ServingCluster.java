@@ -60,6 +60,7 @@ public final class ServingCluster {
    * @throws BadInput if the user's own program does not, after the end of its log
    */
   public void start(TestClock clock) throws IOException, InterruptedException {
+    StartAdvice advice = new StartAdvice(lab, plan.program());
     try {
       lab.startAll(plan.startSeconds() * 1000L, plan.program().startOrder());
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.startSeconds());
@@ -73,6 +74,10 @@ public final class ServingCluster {
       workloads = chooseFrom(plan.workloads());
       hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
       calibrate(clock, deadlineNanos);
+      advice.silentAfterTrace(probed).forEach(output::warn);
+      if (!plan.program().io().ports().isEmpty()) { // A store may pass without ever replicating.
+        advice.missingOptions().forEach(output::warn);
+      }
       cluster.prepareClients();
     } catch (LabException e) {
       if (plan.isOwnDatabase()) {
@@ -88,7 +93,8 @@ public final class ServingCluster {
       lines
           .subList(Math.max(0, lines.size() - MAX_LOG_LINES), lines.size())
           .forEach(line -> output.out().println(FindingText.plain(line)));
-      throw new BadInput(e.getMessage());
+      advice.afterFailure().forEach(output::warn);
+      throw new BadInput(e.getMessage() + advice.stdinHint());
     }
   }
 

@@ -3,6 +3,7 @@ package ariadne.chaos.logs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,6 +112,20 @@ public final class LogReason {
   /** The worst error of a program that has not exited. Empty if it logged none. */
   public static String ofFailure(Collection<String> log, LongPredicate isNeighbour) {
     return text(new LogReason(log, isNeighbour).failure());
+  }
+
+  /** The message of the last stack trace. */
+  public static Optional<String> ofLastTrace(Collection<String> log) {
+    List<LogTrace> traces = new ArrayList<>();
+    LogReader reader = new LogReader(line -> {}, traces::add);
+    long number = 0;
+    for (String line : log) {
+      reader.accept(number++, line);
+    }
+    reader.finish();
+    return traces.reversed().stream()
+        .findFirst()
+        .map(trace -> text(new LogEntry(LogSeverity.ERROR, trace.message())));
   }
 
   /** Whether the program has reported that it, or one of its threads, cannot continue. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code try} on a program that was written for three terminals. */
+/** Runs {@code try} and {@code test} on a program that was written for three terminals. */
 @Tag("slow")
 final class FixedPortsTest {
   private static final String PORTS = "8001+9001,8002+9002,8003+9003";
@@ -28,7 +28,18 @@ final class FixedPortsTest {
   }
 
   private String tried(int exitCode, String mode, String... options) throws Exception {
-    List<String> words = new ArrayList<>(List.of("try", START + mode));
+    return run(exitCode, List.of("try", START + mode), options);
+  }
+
+  private String tested(int exitCode, String mode, String... options) throws Exception {
+    return run(
+        exitCode,
+        List.of("test", START + mode, "--nemesis=none", "--time-limit=2", "--store=" + directory),
+        options);
+  }
+
+  private String run(int exitCode, List<String> command, String... options) throws Exception {
+    List<String> words = new ArrayList<>(command);
     words.addAll(List.of(options));
     ProcessBuilder builder = LabLauncher.child(words).redirectErrorStream(true);
     builder.command().add(1, "-Djava.io.tmpdir=" + directory);
@@ -52,6 +63,19 @@ final class FixedPortsTest {
     // Without its peer ports, n1 acknowledges a write that never reaches n3, which serves reads.
     assertThat(tried(1, "spin redirect", "--ports=8001,8002,8003"))
         .contains("--ports " + PORTS, "--keep-stdin", "HTTP 404 WRONG");
+  }
+
+  @Test
+  void aTestGivesTheSameAdvice() throws Exception {
+    assertThat(tested(254, "console", "--ports=" + PORTS)).contains("--keep-stdin");
+    assertThat(tested(1, "", "--ports=8001,8002,8003")).contains("--ports " + PORTS);
+  }
+
+  @Test
+  void aNodeThatIsSilentAfterAStackTraceGetsAWarning() throws Exception {
+    assertThat(tested(2, "deaf redirect", "--ports=" + PORTS, "--rate=1", "--concurrency=3"))
+        .contains("n2 does not answer before any fault, and logged a stack trace: \"IndexError")
+        .doesNotContain("n1 does not answer before");
   }
 
   @Test

@@ -1,4 +1,4 @@
-"""terminal_store.py N [console] [spin] [redirect] [udp]: node N of three, on fixed ports.
+"""terminal_store.py N [console] [spin] [redirect] [udp] [deaf]: node N of three, on fixed ports.
 
 Clients use HTTP on localhost:800N, and peers use localhost:900N. A write is copied to the peers by
 TCP, and is acknowledged even if they can't be reached.
@@ -48,7 +48,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.reply(200)
 
 
-if "udp" in sys.argv:
+if "deaf" in sys.argv and ME == 2:  # The thread that should accept connections dies.
+    listener = socket.create_server(("localhost", 8002))
+    threading.Thread(target=lambda: sys.argv[99]).start()
+elif "udp" in sys.argv:
     datagrams = socket.socket(type=socket.SOCK_DGRAM)
     datagrams.bind(("", 8000 + ME))
 else:
