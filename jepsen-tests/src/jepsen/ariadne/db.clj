@@ -100,7 +100,7 @@
 
 (defn- await-leader! [cluster nodes]
   (util/await-fn (fn [] (or (seq (leaders cluster nodes))
-                            (throw (ex-info "no node is the leader" {}))))
+                            (throw (ex-info "no node is the leader; see each node's node.log" {}))))
                  {:timeout (* 1000 setup-seconds), :log-message "Waiting for a leader"
                   :log-interval 5000}))
 
@@ -124,7 +124,8 @@
     (systemctl :start unit)
     (when (= node (jepsen/primary test))
       (await-leader! @cluster (:nodes test)))
-    (jepsen/synchronize test setup-seconds))
+    ;; Longer than the wait for a leader, whose error says more than that of a barrier.
+    (jepsen/synchronize test (* 2 setup-seconds)))
 
   (teardown! [_ test node] (machines/release! test node))
 
