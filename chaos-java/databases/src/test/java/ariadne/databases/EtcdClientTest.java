@@ -44,9 +44,12 @@ final class EtcdClientTest {
           exchange.close();
         });
     gateway.start();
-    Map<String, String> node = Map.of("LAB_ADDRESS", "127.0.0.1:" + gateway.getAddress().getPort(), "PYTHONPATH", "python");
+    Map<String, String> node =
+        Map.of(
+            "LAB_ADDRESS", "127.0.0.1:" + gateway.getAddress().getPort(), "PYTHONPATH", "python");
     try (ProgramDatabase client =
-        new ProgramDatabase("/usr/bin/python3 -B etcd/client", node, directory.resolve("log"), "n1")) {
+        new ProgramDatabase(
+            "/usr/bin/python3 -B etcd/client", node, directory.resolve("log"), "n1")) {
       assertThat(client.get("r1").status()).isEqualTo(ReplyStatus.FAILED);
       assertThat(
               List.of(

@@ -27,7 +27,13 @@ final class NatsClientTest {
       Thread.ofVirtual()
           .start(() -> answer(server, "MSG a 1 2|{}|MSG a 2 ack 1|7|" + confirmation));
       Map<String, String> node =
-          Map.of("LAB_ADDRESS", "127.0.0.1:" + server.getLocalPort(), "LAB_IPS", "127.0.0.1", "PYTHONPATH", "python");
+          Map.of(
+              "LAB_ADDRESS",
+              "127.0.0.1:" + server.getLocalPort(),
+              "LAB_IPS",
+              "127.0.0.1",
+              "PYTHONPATH",
+              "python");
       try (ProgramDatabase client =
           new ProgramDatabase(
               "/usr/bin/python3 -B nats/client", node, directory.resolve("log"), "n1")) {

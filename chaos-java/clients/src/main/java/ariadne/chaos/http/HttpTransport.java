@@ -17,7 +17,9 @@ import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
-/** Sends the requests of one client, or runs them. It follows redirects between the test's nodes. */
+/**
+ * Sends the requests of one client, or runs them. It follows redirects between the test's nodes.
+ */
 final class HttpTransport {
   /** Far more than any value of a workload. */
   static final int MAX_ANSWER_MB = 4;
@@ -147,27 +149,27 @@ final class HttpTransport {
       throws NoHttpAnswer, InterruptedException {
     long deadlineNanos = System.nanoTime() + site.answerMillis() * 1_000_000;
     URI uri = URI.create(pool.scheme() + "://" + nodeAddress + template.path(values));
-      for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-        long breaks = site.breaks().getAsLong();
-        ClassicHttpRequest request = request(uri, template, values);
-        condition.forEach(request::setHeader);
-        WireResponse response = exchange(uri, request, isRead, deadlineNanos);
-        String location = response.headers().get("Location");
-        if (location != null && HttpStatus.redirects(response.status(), isRead)) {
-          uri = redirected(uri, location);
-          continue;
-        }
-        if (mayBeCutOff(response, isRead, site.breaks().getAsLong() != breaks)) {
-          throw new NoHttpAnswer("the connection was closed before the end of the answer", true);
-        }
-        responder = site.nodeNames().get(uri.getRawAuthority());
-        return new HttpAnswer(
-                response.status(),
-                new String(response.body(), StandardCharsets.UTF_8),
-                values,
-                response.headers());
+    for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+      long breaks = site.breaks().getAsLong();
+      ClassicHttpRequest request = request(uri, template, values);
+      condition.forEach(request::setHeader);
+      WireResponse response = exchange(uri, request, isRead, deadlineNanos);
+      String location = response.headers().get("Location");
+      if (location != null && HttpStatus.redirects(response.status(), isRead)) {
+        uri = redirected(uri, location);
+        continue;
       }
-      throw new NoHttpAnswer("more than " + MAX_REDIRECTS + " redirects", false);
+      if (mayBeCutOff(response, isRead, site.breaks().getAsLong() != breaks)) {
+        throw new NoHttpAnswer("the connection was closed before the end of the answer", true);
+      }
+      responder = site.nodeNames().get(uri.getRawAuthority());
+      return new HttpAnswer(
+          response.status(),
+          new String(response.body(), StandardCharsets.UTF_8),
+          values,
+          response.headers());
+    }
+    throw new NoHttpAnswer("more than " + MAX_REDIRECTS + " redirects", false);
   }
 
   /** An old server ends its answer by closing the connection. So does a kill, or a fault. */
@@ -222,7 +224,8 @@ final class HttpTransport {
     template.contentType().ifPresent(type -> request.addHeader("Content-Type", type));
     api.headers().forEach(header -> request.removeHeaders(header.getKey()));
     for (Map.Entry<String, String> header : api.headers()) {
-      request.addHeader(header.getKey(), values.fill(header.getValue(), RequestValues.ID, it -> it));
+      request.addHeader(
+          header.getKey(), values.fill(header.getValue(), RequestValues.ID, it -> it));
     }
     return request;
   }

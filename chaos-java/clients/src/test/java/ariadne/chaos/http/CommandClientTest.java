@@ -109,7 +109,11 @@ class CommandClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"not the leader, 1, FAILED", "not the leader, 0, FAILED", "timeout, 1, INDETERMINATE"})
+  @CsvSource({
+    "not the leader, 1, FAILED",
+    "not the leader, 0, FAILED",
+    "timeout, 1, INDETERMINATE"
+  })
   void onlyADeclaredRefusalHasFailed(String error, int code, ReplyStatus status) throws Exception {
     Database client = calibrated("--refusal", "not the leader");
     fault("echo " + error + "; exit " + code);

@@ -284,8 +284,7 @@ final class HttpDatabaseTest {
           Stream.generate(() -> parts.get(random.nextInt(parts.size())))
               .limit(random.nextInt(9))
               .collect(Collectors.joining());
-      HttpAnswer answer =
-          new HttpAnswer(200, body, new RequestValues("k", "", "1"), Map.of());
+      HttpAnswer answer = new HttpAnswer(200, body, new RequestValues("k", "", "1"), Map.of());
       assertThat(
               new AnswerShape(List.of(answer))
                   .fits(new HttpAnswer(201, body + " ", answer.request(), Map.of())))
