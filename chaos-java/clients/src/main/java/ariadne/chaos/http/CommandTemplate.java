@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
  * @param directory the command's working directory
  */
 record CommandTemplate(String source, String script, List<MatchResult> placeholders, Path directory)
-    implements Request {
+    implements RequestKind {
   private static final String VARIABLE = "ARIADNE_ARGUMENT_";
 
   /** Throws {@link BadInput} if the command is empty, or leaves a quote open. */

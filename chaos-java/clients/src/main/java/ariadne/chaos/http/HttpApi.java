@@ -19,12 +19,12 @@ import java.util.regex.Pattern;
  * @param versionAt the header or JSON pointer of a read's version; null if a cas compares values
  */
 record HttpApi(
-    Request read,
-    Request write,
-    Request cas,
-    Request delete,
-    Request append,
-    Request localRead,
+    RequestKind read,
+    RequestKind write,
+    RequestKind cas,
+    RequestKind delete,
+    RequestKind append,
+    RequestKind localRead,
     List<Map.Entry<String, String>> headers,
     String valuePointer,
     Pattern success,
@@ -53,7 +53,7 @@ record HttpApi(
   }
 
   /** Whether this kind of request uses up a sequence number. */
-  boolean isNumbered(Request request) {
+  boolean isNumbered(RequestKind request) {
     return request.source().contains(RequestValues.SEQUENCE)
         || headers.stream().anyMatch(header -> header.getValue().contains(RequestValues.SEQUENCE));
   }

@@ -167,7 +167,7 @@ public final class HttpOptions implements ClientKind {
         version == null || version.matches("/.*|[\\w-]+"),
         "--version-at takes a header such as ETag, or a JSON pointer such as /0/ModifyIndex");
     boolean runsCommands = client.equals(COMMAND);
-    Function<String, Request> parser =
+    Function<String, RequestKind> parser =
         runsCommands
             ? text -> CommandTemplate.parse(text, context.files().apply(Path.of(".")))
             : RequestTemplate::parse;
@@ -178,7 +178,7 @@ public final class HttpOptions implements ClientKind {
         "--client command needs --read and --write, as in --read 'kvctl --server $LAB_ADDRESS get"
             + " {key}'");
     String casText = context.setting(cas, "cas", version == null ? "" : writeText);
-    Request casRequest = casText.isEmpty() ? null : parser.apply(casText);
+    RequestKind casRequest = casText.isEmpty() ? null : parser.apply(casText);
     BadInput.require(
         version != null || casRequest == null || !casRequest.hasVersion(),
         "--cas has {version}; say by --version-at where a read has it");
@@ -187,7 +187,7 @@ public final class HttpOptions implements ClientKind {
         pointer == null || pointer.isEmpty() || pointer.startsWith("/"),
         "--value-at " + pointer + ": a JSON pointer begins with a slash, as in /data/value");
     List<String> given = headers.isEmpty() ? hidden(context.setting(null, "header", "")) : headers;
-    Request writeRequest = parser.apply(writeText);
+    RequestKind writeRequest = parser.apply(writeText);
     String deleteText = context.setting(delete, "delete", usualDelete(writeRequest));
     HttpApi api =
         new HttpApi(
@@ -212,7 +212,7 @@ public final class HttpOptions implements ClientKind {
   }
 
   /** On any other path, DELETE might remove more than one key. */
-  private static String usualDelete(Request write) {
+  private static String usualDelete(RequestKind write) {
     return write instanceof RequestTemplate http && http.path().matches("[^?#{]*\\{key}")
         ? "DELETE " + http.path()
         : "none";
@@ -234,8 +234,8 @@ public final class HttpOptions implements ClientKind {
   }
 
   /** Parses a request that must have these placeholders. Returns null for "none". */
-  private static Request optional(
-      String option, String text, Function<String, Request> parser, String... placeholders) {
+  private static RequestKind optional(
+      String option, String text, Function<String, RequestKind> parser, String... placeholders) {
     if (text.equals("none")) {
       return null;
     }

@@ -110,7 +110,7 @@ final class HttpTransport {
   }
 
   private HttpAnswer send(
-      Request request, RequestValues given, Map<String, String> condition, boolean isRead)
+      RequestKind request, RequestValues given, Map<String, String> condition, boolean isRead)
       throws NoHttpAnswer, InterruptedException {
     boolean isNumbered = api.isNumbered(request);
     RequestValues values = given.numbered(client, isNumbered ? ++sequence : 0);

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One kind of HTTP request. */
-record RequestTemplate(String method, String path, String body) implements Request {
+record RequestTemplate(String method, String path, String body) implements RequestKind {
   private static final Pattern FORM = Pattern.compile("[\\w.-]+=[^\\s]*");
   private static final Pattern BRACED = Pattern.compile("\\{(lab:)?[\\w-]+}");
 

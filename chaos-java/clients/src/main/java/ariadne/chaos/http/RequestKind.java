@@ -1,7 +1,7 @@
 package ariadne.chaos.http;
 
 /** One kind of request, with the placeholders of {@link RequestValues}. */
-sealed interface Request permits RequestTemplate, CommandTemplate {
+sealed interface RequestKind permits RequestTemplate, CommandTemplate {
   /** The request as the user wrote it. */
   String source();
 
