@@ -183,7 +183,7 @@ public final class FailoverPacer {
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
       isDuel = false;
-    } else if (hasRecovered && longCuts.isFixedCutDue(nowMillis, longestMillis)) {
+    } else if (hasRecovered && longCuts.isFixedCutDue(nowMillis, longestMillis, failoverMillis())) {
       step = draw.plainIsolation();
       holdMillis = longCuts.startFixedCut(nowMillis);
       isDuel = false;

@@ -20,7 +20,11 @@ final class LongCuts {
   /** The first fixed cut is due by then, and earlier if the test has no room for three of it. */
   private static final long FIRST_DUE_MILLIS = 40_000;
 
+  /** A series of interrupted elections, the cut and the last recovery fit into so many. */
+  private static final int RESERVED_FAILOVERS = 10;
+
   private final int nodes;
+  private final long durationMillis;
   private final long firstMillis;
   private final long maxMillis;
 
@@ -33,6 +37,7 @@ final class LongCuts {
 
   LongCuts(int nodes, FaultTiming timing, long maxMillis, long durationMillis) {
     this.nodes = nodes;
+    this.durationMillis = durationMillis;
     this.firstMillis = (2 * timing.activeMinMillis() + timing.activeMaxMillis()) / 3;
     this.maxMillis = maxMillis;
     fixedMillis = Math.min(timing.activeMaxMillis() + FIXED_EXTRA_MILLIS, durationMillis / 3);
@@ -40,8 +45,11 @@ final class LongCuts {
   }
 
   /** A cluster that recovers slowly gets the first at once, or the test might end without it. */
-  boolean isFixedCutDue(long nowMillis, long longestIsolationMillis) {
-    return nowMillis >= fixedDueMillis || (!hasCut && longestIsolationMillis > fixedMillis);
+  boolean isFixedCutDue(long nowMillis, long longestIsolationMillis, long failoverMillis) {
+    boolean isSlow =
+        longestIsolationMillis > fixedMillis
+            || nowMillis + RESERVED_FAILOVERS * failoverMillis >= durationMillis;
+    return nowMillis >= fixedDueMillis || (!hasCut && isSlow);
   }
 
   /** Returns the length of the fixed cut that starts now, and plans the next one. */

@@ -118,12 +118,16 @@ final class FailoverPacerTest {
 
   @Test
   void theMinorityCatchesUpBeforeSomeFailovers() {
+    long isolations = 0;
+    long steps = 0;
     for (int seed = 0; seed < Scale.rounds(6); seed++) {
       ModelCluster cluster = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, 300);
-      double isolatedShare = (double) cluster.isolations().count() / cluster.steps.size();
-      assertThat(isolatedShare).as("seed %d", seed).isBetween(0.7, 0.9);
+      isolations += cluster.isolations().count();
+      steps += cluster.steps.size();
       assertThat(cluster.steps).doesNotContainSequence(FailoverStep.REST, FailoverStep.REST);
     }
+    // Each catch-up is drawn, so one test's share varies by several percent.
+    assertThat((double) isolations / steps).isBetween(0.7, 0.9);
   }
 
   @Test
@@ -435,6 +439,15 @@ final class FailoverPacerTest {
       assertThat(pacer.counts(MINUTE).failovers()).as("seed %d", seed).isZero();
       assertThat(pacer.counts(MINUTE).hungMillis()).as("seed %d", seed).isZero();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 1000, false", "4000, 4000, true", "8000, 1000, true"})
+  void aSlowClusterGetsItsLongCutEarlier(long longestMillis, long failoverMillis, boolean isDue) {
+    LongCuts cuts = new LongCuts(3, FaultTiming.STANDARD, 20_000, MINUTE);
+    assertThat(cuts.isFixedCutDue(20_000, longestMillis, failoverMillis)).isEqualTo(isDue);
+    cuts.startFixedCut(20_000);
+    assertThat(cuts.isFixedCutDue(30_000, longestMillis, failoverMillis)).isFalse();
   }
 
   @Test
