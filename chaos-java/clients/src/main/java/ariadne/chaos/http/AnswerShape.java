@@ -27,6 +27,10 @@ final class AnswerShape {
 
   private static final Pattern QUOTED_BASE64 = Pattern.compile("(?<=\")[A-Za-z\\d+/]{2,}+=*(?=\")");
 
+  /** A short number that is no part of a word, a time or an address, such as a quoted status. */
+  private static final Pattern CODE =
+      Pattern.compile("(?<!\\w|\\d[:./-])\\d{1,3}(?!\\w|[:./-]\\d)");
+
   private static final String MISSING = "missing";
 
   private final List<HttpAnswer> samples;
@@ -50,9 +54,26 @@ final class AnswerShape {
     }
     Map<String, String> features = features(answer);
     return seen.keySet().containsAll(features.keySet())
+        && (!CommandStatus.isFailure(answer.status()) || isSameError(answer, features))
         && seen.entrySet().stream()
             .allMatch(
                 field -> allows(field.getValue(), features.getOrDefault(field.getKey(), MISSING)));
+  }
+
+  /** A command may have one exit code for all errors, so only the text tells them apart. */
+  private boolean isSameError(HttpAnswer answer, Map<String, String> features) {
+    Set<String> common = codes(samples.getFirst());
+    samples.forEach(sample -> common.retainAll(codes(sample)));
+    return codes(answer).containsAll(common)
+        && (!features.containsKey("") || seen.get("").contains(features.get("")));
+  }
+
+  private static Set<String> codes(HttpAnswer answer) {
+    Set<String> codes = new HashSet<>();
+    CODE.matcher(answer.body().replace(answer.request().key(), "key"))
+        .results()
+        .forEach(code -> codes.add(code.group()));
+    return codes;
   }
 
   private boolean allows(Set<String> values, String feature) {

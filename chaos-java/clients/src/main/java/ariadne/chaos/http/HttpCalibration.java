@@ -296,7 +296,7 @@ final class HttpCalibration {
           present,
           "a key that nobody wrote is answered like one with a value ("
               + absent.shown()
-              + "); the lab can't tell them apart, so it needs --client COMMAND");
+              + "); the lab can't tell them apart, so it needs --client PROGRAM");
     }
     puzzles = 0;
     noteMessage(absentReads.getLast());
@@ -399,7 +399,7 @@ final class HttpCalibration {
               + (api.valuePointer() == null ? "it is nowhere in" : "--value-at does not find it in")
               + " the answer to a read ("
               + read.shown()
-              + "); check --read, --write and --value-at, or use --client COMMAND");
+              + "); check --read, --write and --value-at, or use --client PROGRAM");
     }
     throw new NoHttpAnswer(
         "the value " + value + " was written, but a read gives " + read.shown(), false);

@@ -123,6 +123,21 @@ class CommandClientTest {
     assertThat(client.get("k").status()).isEqualTo(ReplyStatus.FAILED);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "returned error: 404, returned error: 503, OK",
+    "$(date +%T.%N) $2 error 404, $(date +%T.%N) $2 error 503, OK",
+    "no key (request $(wc -l <ids | tr 0-9 a-j)), connection refused, FAILED"
+  })
+  void anErrorWithTheExitCodeOfAnAbsentKeyIsAnError(
+      String absent, String error, ReplyStatus whenAbsent) throws Exception {
+    Files.writeString(dir.resolve("absent"), "echo \"" + absent + "\" >&2; exit 22");
+    Database client = calibrated();
+    assertThat(client.get("other").status()).isEqualTo(whenAbsent);
+    fault("echo \"" + error + "\" >&2; exit 22");
+    assertThat(client.get("k").status()).isEqualTo(ReplyStatus.FAILED);
+  }
+
   @Test
   void aSilentFailureNeverMeansAnAbsentKey() throws Exception {
     Files.writeString(dir.resolve("absent"), "exit 1");

@@ -50,7 +50,7 @@ final class SetupAdvice {
     }
     String udp =
         sockets.stream().allMatch(BoundSocket::isUdp) && !program.io().allowsUdp()
-            ? "; it uses only UDP, which needs a client of your own: --client COMMAND"
+            ? "; it uses only UDP, which needs a client of your own: --client PROGRAM"
             : "";
     boolean hasList = !program.io().ports().isEmpty();
     if (!udp.isEmpty()

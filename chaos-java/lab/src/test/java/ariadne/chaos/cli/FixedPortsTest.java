@@ -81,7 +81,7 @@ final class FixedPortsTest {
   @Test
   void aUdpServerListensOnlyForAClientProgram() throws Exception {
     assertThat(tried(254, "udp", "--ports=8001", "--start-seconds=2"))
-        .contains("only UDP", "--client COMMAND");
+        .contains("only UDP", "--client PROGRAM");
     String client =
         "echo '{\"ready\":true}'; while read -r _; do echo '{\"unsupported\":true}'; done";
     assertThat(tried(1, "udp", "--port=8001", "--client=" + client)).contains("workloads none");
