@@ -28,24 +28,25 @@ final class FixedPortsTest {
   }
 
   private String tried(int exitCode, String mode, String... options) throws Exception {
-    return run(exitCode, List.of("try", START + mode), options);
+    return run(List.of(exitCode), List.of("try", START + mode), options);
   }
 
-  private String tested(int exitCode, String mode, String... options) throws Exception {
+  private String tested(List<Integer> codes, String mode, String... options) throws Exception {
     return run(
-        exitCode,
+        codes,
         List.of("test", START + mode, "--nemesis=none", "--time-limit=2", "--store=" + directory),
         options);
   }
 
-  private String run(int exitCode, List<String> command, String... options) throws Exception {
+  private String run(List<Integer> codes, List<String> command, String... options)
+      throws Exception {
     List<String> words = new ArrayList<>(command);
     words.addAll(List.of(options));
     ProcessBuilder builder = LabLauncher.child(words).redirectErrorStream(true);
     builder.command().add(1, "-Djava.io.tmpdir=" + directory);
     Process process = builder.command(NetworkNamespaces.command(builder.command(), false)).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+    assertThat(process.waitFor()).as(output).isIn(codes);
     return output.replaceAll("\\s+", " ");
   }
 
@@ -67,13 +68,14 @@ final class FixedPortsTest {
 
   @Test
   void aTestGivesTheSameAdvice() throws Exception {
-    assertThat(tested(254, "console", "--ports=" + PORTS)).contains("--keep-stdin");
-    assertThat(tested(1, "", "--ports=8001,8002,8003")).contains("--ports " + PORTS);
+    assertThat(tested(List.of(254), "console", "--ports=" + PORTS)).contains("--keep-stdin");
+    assertThat(tested(List.of(1), "", "--ports=8001,8002,8003")).contains("--ports " + PORTS);
   }
 
   @Test
   void aNodeThatIsSilentAfterAStackTraceGetsAWarning() throws Exception {
-    assertThat(tested(2, "deaf redirect", "--ports=" + PORTS, "--rate=1", "--concurrency=3"))
+    // The node counts as a standby, so the verdict depends on the few operations of the others.
+    assertThat(tested(List.of(0, 1, 2), "deaf redirect", "--ports=" + PORTS, "--rate=5"))
         .contains("n2 does not answer before any fault, and logged a stack trace: \"IndexError")
         .doesNotContain("n1 does not answer before");
   }
