@@ -24,7 +24,7 @@ public interface ClientFactory {
     return false;
   }
 
-  /** The highest default of {@code --rate}, if each request is expensive. */
+  /** The highest default rate of operations, if each request is expensive. */
   default OptionalInt maxDefaultRate() {
     return OptionalInt.empty();
   }

@@ -1,7 +1,7 @@
 package ariadne.chaos.http;
 
-import ariadne.chaos.clients.ClientProcesses;
 import ariadne.chaos.workload.BadAnswer;
+import ariadne.chaos.workload.ClientProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

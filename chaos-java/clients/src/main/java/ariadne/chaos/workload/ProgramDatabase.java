@@ -1,6 +1,5 @@
 package ariadne.chaos.workload;
 
-import ariadne.chaos.clients.ClientProcesses;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;

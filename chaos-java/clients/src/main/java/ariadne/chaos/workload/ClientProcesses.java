@@ -1,4 +1,4 @@
-package ariadne.chaos.clients;
+package ariadne.chaos.workload;
 
 import ariadne.command.ProcessTrees;
 import java.io.IOException;
