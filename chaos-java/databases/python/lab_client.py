@@ -35,9 +35,10 @@ def number(value: str) -> int | str:
 @contextlib.contextmanager
 def before_update(*errors: type[Exception]) -> Iterator[None]:
     """Turns these errors and OSError into Rejected, in steps that cannot have an effect yet."""
+    expected: tuple[type[Exception], ...] = (OSError, *errors)
     try:
         yield
-    except (OSError, *errors) as error:
+    except expected as error:
         raise Rejected(describe(error)) from error
 
 
@@ -60,6 +61,7 @@ def serve(
 
     node: the name or HOST:PORT of the connection's node, if that may not be the client's own.
     """
+    expected: tuple[type[Exception], ...] = (Rejected, OSError, *errors)
     connection: Connection | None = None
     print('{"ready":true}', flush=True)
     for line in sys.stdin:
@@ -71,7 +73,7 @@ def serve(
             answer = execute(connection, operation)
             if node:
                 answer = {**answer, "node": node(connection)}
-        except (Rejected, OSError, *errors) as error:
+        except expected as error:
             has_failed = isinstance(error, Rejected) or operation["f"] in READS
             connection, answer = None, {"fail" if has_failed else "unknown": describe(error)}
         print(json.dumps(answer, default=repr), flush=True)

@@ -136,7 +136,8 @@ def mongodb(value: "bytes | None", deleted: bool) -> bytes:
     filler = "?" * len(value or b"")
     found = {"ok": 1, "isWritablePrimary": True,
              "cursor": {"firstBatch": [] if value is None else [{"v": filler}]}}
-    body = bytes(5) + encode(found).replace(filler.encode() + b"\0\0", (value or b"") + b"\0\0")
+    document: bytes = encode(found)
+    body = bytes(5) + document.replace(filler.encode() + b"\0\0", (value or b"") + b"\0\0")
     return struct.pack("<4i", len(body) + 16, 1, 1, 2013) + body
 
 
