@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Draws sequences that are aimed at one node: weaken it, disturb its recovery, restart it, and make
@@ -53,7 +54,24 @@ public final class AimedDraw {
     this.choices = choices;
     this.nodes = nodes;
     this.cues = cues;
-    this.victim = oneOf(nodes);
+    List<String> weakened = candidates(choice -> WEAKENING.contains(choice.kind()));
+    this.victim = oneOf(weakened.isEmpty() ? candidates(choice -> true) : weakened);
+  }
+
+  /** The nodes that some of the selected choices may hit; all if there is no choice at all. */
+  private List<String> candidates(Predicate<NemesisChoice> isSelected) {
+    return nodes.stream()
+        .filter(
+            node ->
+                choices.isEmpty()
+                    || choices.stream()
+                        .filter(isSelected)
+                        .anyMatch(it -> !shapesOn(node, it).isEmpty()))
+        .toList();
+  }
+
+  private static List<NemesisChoice.FaultShape> shapesOn(String node, NemesisChoice choice) {
+    return choice.shapes().stream().filter(shape -> shape.mayHit(node)).toList();
   }
 
   /** Fills the time with sequences. Call it once. */
@@ -111,7 +129,11 @@ public final class AimedDraw {
 
   private Optional<FaultKind> chosen(Set<FaultKind> kinds) {
     List<FaultKind> both =
-        choices.stream().map(NemesisChoice::kind).filter(kinds::contains).toList();
+        choices.stream()
+            .filter(choice -> !shapesOn(victim, choice).isEmpty())
+            .map(NemesisChoice::kind)
+            .filter(kinds::contains)
+            .toList();
     return both.isEmpty() ? Optional.empty() : Optional.of(oneOf(both));
   }
 
@@ -121,9 +143,10 @@ public final class AimedDraw {
 
   private Optional<WrittenFault> onVictim(FaultKind kind, long startMillis, long lengthMillis) {
     return choices.stream()
-        .filter(choice -> choice.kind() == kind)
+        .filter(choice -> choice.kind() == kind && !shapesOn(victim, choice).isEmpty())
         .findFirst()
-        .map(choice -> kind.traits().draw(oneOf(choice.shapes()), nodes, List.of(), random))
+        .map(
+            choice -> kind.traits().draw(oneOf(shapesOn(victim, choice)), nodes, List.of(), random))
         .map(fault -> FaultParser.parse(fault.text(), node -> victim).text())
         .map(
             text ->

@@ -64,7 +64,8 @@ final class ClockTraits extends FaultTraits {
   @Override
   Fault draw(
       NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
-    return NamedOption.of(ClockShape.class, "clock shape", shape.name()).draw(nodes, random);
+    return NamedOption.of(ClockShape.class, "clock shape", shape.name())
+        .draw(shape.among(nodes), random);
   }
 
   @Override

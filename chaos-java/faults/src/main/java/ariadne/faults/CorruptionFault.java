@@ -104,7 +104,8 @@ public record CorruptionFault(
     @Override
     Fault draw(
         NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
-      List<String> mayBeHit = nodes.subList(nodes.size() - mostNodes(nodes.size()), nodes.size());
+      List<String> role = shape.among(nodes);
+      List<String> mayBeHit = role.subList(role.size() - mostNodes(role.size()), role.size());
       return new CorruptionFault(
           shape.name(),
           FaultTargets.ONE.draw(mayBeHit, leaders, random),

@@ -22,21 +22,18 @@ public record EventDraw(
    * @param lengthMillis how long it lasts once its event has come
    */
   public AwaitedFault draw(Random random, long startMillis, long endMillis, long lengthMillis) {
-    String node = oneOf(nodes, random);
+    String anyNode = oneOf(nodes, random);
     NemesisChoice choice = oneOf(choices, random);
+    NemesisChoice.FaultShape shape = oneOf(choice.shapes(), random);
+    String node = shape.mayHit(anyNode) ? anyNode : oneOf(shape.aim(), random);
     FaultTraits traits = choice.kind().traits();
     boolean hitsOthers = traits.needsOthers();
-    Fault fault =
-        traits.draw(
-            oneOf(choice.shapes(), random),
-            hitsOthers ? nodes : List.of(node),
-            List.of(node),
-            random);
+    Fault fault = traits.draw(shape, hitsOthers ? nodes : List.of(node), List.of(node), random);
     String text =
         hitsOthers ? fault.text() : FaultParser.parse(fault.text(), word -> AwaitedFault.IT).text();
     return new AwaitedFault(
         0,
-        event(hitsOthers ? node : FaultEvent.ANY, random),
+        event(hitsOthers || !shape.aim().isEmpty() ? node : FaultEvent.ANY, random),
         startMillis,
         endMillis,
         true,

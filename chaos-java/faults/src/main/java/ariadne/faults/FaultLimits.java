@@ -1,5 +1,6 @@
 package ariadne.faults;
 
+import ariadne.faults.NodeRoles.NodeRole;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,14 @@ import java.util.Set;
  * The numbers of nodes that the faults of a test may affect at any moment.
  *
  * @param choices whose shapes limit their kinds; empty for a written schedule
+ * @param roles each of which must keep a majority too, if one is spared
  */
-public record FaultLimits(int nodes, boolean sparesMajority, List<NemesisChoice> choices) {
+public record FaultLimits(
+    int nodes, boolean sparesMajority, List<NemesisChoice> choices, List<NodeRole> roles) {
+  public FaultLimits(int nodes, boolean sparesMajority, List<NemesisChoice> choices) {
+    this(nodes, sparesMajority, choices, List.of());
+  }
+
   /** No limits. */
   public static FaultLimits none(int nodes) {
     return new FaultLimits(nodes, false, List.of());
@@ -46,6 +53,12 @@ public record FaultLimits(int nodes, boolean sparesMajority, List<NemesisChoice>
     hit.addAll(affected.getOrDefault(fault.kind(), Set.of()));
     int ofKind = hit.size();
     affected.values().forEach(hit::addAll);
-    return ofKind <= maxDown(fault.kind()) && (!sparesMajority || hit.size() <= minority());
+    return ofKind <= maxDown(fault.kind()) && (!sparesMajority || isMinority(hit));
+  }
+
+  private boolean isMinority(Set<String> hit) {
+    return hit.size() <= minority()
+        && roles.stream()
+            .allMatch(it -> it.nodes().stream().filter(hit::contains).count() <= it.minority());
   }
 }

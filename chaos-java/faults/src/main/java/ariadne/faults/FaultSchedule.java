@@ -87,6 +87,18 @@ public record FaultSchedule(
       FaultTiming timing,
       List<String> nodes,
       long durationMillis) {
+    return of(seed, pace, choices, timing, NodeRoles.ofEqual(nodes), durationMillis);
+  }
+
+  /** The same for nodes with roles, each of which needs its majority. */
+  public static FaultSchedule of(
+      long seed,
+      FaultPace pace,
+      List<NemesisChoice> choices,
+      FaultTiming timing,
+      NodeRoles roles,
+      long durationMillis) {
+    List<String> nodes = roles.nodes();
     if (pace == FaultPace.AIMED) {
       return new AimedDraw(seed, choices, nodes, kind -> List.of()).draw(timing, durationMillis);
     } else if (pace == FaultPace.SERIAL) {
@@ -94,13 +106,13 @@ public record FaultSchedule(
     } else if (pace == FaultPace.FAILOVER) {
       List<NemesisChoice> others =
           choices.stream().filter(choice -> !FailoverDraw.times(choice)).toList();
-      return new FaultSchedule(ScheduleDraw.draw(seed, others, timing, nodes, durationMillis));
+      return new FaultSchedule(ScheduleDraw.draw(seed, others, timing, roles, durationMillis));
     }
     FaultTiming paced =
         pace.cutsOften(choices)
             ? timing.ofPower()
             : pace == FaultPace.DENSE ? timing.ofHunt() : timing;
-    return new FaultSchedule(ScheduleDraw.draw(seed, choices, paced, nodes, durationMillis));
+    return new FaultSchedule(ScheduleDraw.draw(seed, choices, paced, roles, durationMillis));
   }
 
   /**

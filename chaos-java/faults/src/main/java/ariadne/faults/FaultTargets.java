@@ -36,9 +36,11 @@ public enum FaultTargets implements NamedOption {
   /** The nodes that a shape names; one if it names something else. */
   static List<String> draw(
       NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
-    return NamedOption.labels(FaultTargets.class).contains(shape.name())
-        ? NamedOption.of(FaultTargets.class, "shape", shape.name()).draw(nodes, leaders, random)
-        : ONE.draw(nodes, leaders, random);
+    FaultTargets targets =
+        NamedOption.labels(FaultTargets.class).contains(shape.name())
+            ? NamedOption.of(FaultTargets.class, "shape", shape.name())
+            : ONE;
+    return targets.draw(shape.among(nodes), leaders, random);
   }
 
   /** The leaders, or one node at random if none is known. */

@@ -181,7 +181,7 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
       List<String> hit = FaultTargets.draw(shape, nodes, leaders, random);
       if (kind() == FaultKind.LEAD && leaders.containsAll(hit)) { // That would change nothing.
         hit =
-            nodes.stream()
+            shape.among(nodes).stream()
                 .filter(it -> !leaders.contains(it))
                 .findFirst()
                 .map(List::of)

@@ -1,27 +1,35 @@
 package ariadne.faults;
 
+import ariadne.faults.NodeRoles.NodeRole;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 
 /** Whether enough nodes are left to serve while faults last. */
 public final class Majority {
   private Majority() {}
 
-  /** Whether a majority of the nodes run and can all reach each other, in both directions. */
-  public static boolean isConnected(Collection<String> nodes, Collection<Fault> faults) {
-    return hasQuorum(nodes.size() / 2 + 1, nodes, faults, false);
+  /** Whether a majority of each role runs, and all these nodes can reach each other. */
+  public static boolean isConnected(NodeRoles roles, Collection<Fault> faults) {
+    return hasQuorum(NodeRole::majority, roles, faults, false);
   }
 
   /**
-   * Whether so many nodes run and can all reach each other, in both directions.
+   * Whether so many nodes of each role run, and all of them can reach each other in both
+   * directions.
    *
    * @param withoutLoss whether a link that loses packets counts as cut
    */
   public static boolean hasQuorum(
-      int size, Collection<String> nodes, Collection<Fault> faults, boolean withoutLoss) {
-    Set<String> running = new TreeSet<>(nodes);
+      ToIntFunction<NodeRole> size,
+      NodeRoles roles,
+      Collection<Fault> faults,
+      boolean withoutLoss) {
+    List<String> running = new ArrayList<>(roles.nodes());
     Grudge grudge = new Grudge(new TreeSet<>());
     for (Fault fault : faults) {
       if (fault.kind().traits().stopsNodes()) {
@@ -32,18 +40,28 @@ public final class Majority {
         grudge = grudge.plus(loss.links());
       }
     }
-    return hasGroup(size, List.copyOf(running), grudge);
+    List<NodeRole> seats = new ArrayList<>();
+    roles.all().forEach(role -> seats.addAll(Collections.nCopies(size.applyAsInt(role), role)));
+    return canFill(seats, running, grudge);
   }
 
-  /** Whether so many of these nodes can all reach each other. */
-  private static boolean hasGroup(int size, List<String> nodes, Grudge grudge) {
-    if (size <= 1 || nodes.size() < size || grudge.cuts().isEmpty()) {
-      return nodes.size() >= size;
+  /**
+   * Whether each seat can get a node of its role, so that all these nodes reach each other.
+   *
+   * @param nodes in the same order of roles as the seats
+   */
+  private static boolean canFill(List<NodeRole> seats, List<String> nodes, Grudge grudge) {
+    if (seats.isEmpty()) {
+      return true;
     }
-    for (int i = 0; i + size <= nodes.size(); i++) {
-      Set<String> reached = grudge.visibleFrom(nodes.get(i), nodes.subList(i + 1, nodes.size()));
-      if (hasGroup(size - 1, List.copyOf(reached), grudge)) {
-        return true;
+    for (int i = 0; i + seats.size() <= nodes.size(); i++) {
+      if (seats.getFirst().nodes().contains(nodes.get(i))) {
+        List<String> later = nodes.subList(i + 1, nodes.size());
+        Set<String> visible = grudge.visibleFrom(nodes.get(i), later);
+        List<String> reached = later.stream().filter(visible::contains).toList();
+        if (canFill(seats.subList(1, seats.size()), reached, grudge)) {
+          return true;
+        }
       }
     }
     return false;

@@ -18,10 +18,28 @@ public record NemesisChoice(FaultKind kind, List<FaultShape> shapes) {
    *
    * @param name of a {@link PartitionShape}, of {@link FaultTargets} or of a {@link ClockShape}
    * @param direction symmetric for everything but partitions
+   * @param aim the nodes of the role that it hits; empty if it may hit any nodes
    */
-  public record FaultShape(String name, CutDirection direction) {
+  public record FaultShape(String name, CutDirection direction, List<String> aim) {
+    public FaultShape(String name, CutDirection direction) {
+      this(name, direction, List.of());
+    }
+
     FaultShape(String name) {
       this(name, CutDirection.SYMMETRIC);
+    }
+
+    FaultShape aimedAt(List<String> nodes) {
+      return new FaultShape(name, direction, nodes);
+    }
+
+    boolean mayHit(String node) {
+      return aim.isEmpty() || aim.contains(node);
+    }
+
+    /** Those of the nodes that it may hit. */
+    List<String> among(List<String> nodes) {
+      return nodes.stream().filter(this::mayHit).toList();
     }
   }
 

@@ -49,13 +49,28 @@ public record PartitionFault(
       List<String> nodes,
       List<String> leaders,
       Random random) {
+    return draw(shape, direction, nodes, nodes, leaders, random);
+  }
+
+  /**
+   * The same within a role. A shape that isolates some of its nodes cuts them off from all others.
+   * Any other shape cuts only links within the role.
+   */
+  static PartitionFault draw(
+      PartitionShape shape,
+      CutDirection direction,
+      List<String> role,
+      List<String> nodes,
+      List<String> leaders,
+      Random random) {
     if (!direction.suits(shape)) {
       throw new IllegalArgumentException(shape.label() + " cannot be " + direction.label());
     }
-    if (nodes.size() == 2 && shape != PartitionShape.ONE) {
-      return draw(PartitionShape.ONE, direction, nodes, leaders, random);
+    boolean findsLeader = shape == PartitionShape.PRIMARIES && nodes.size() > 2;
+    if (role.size() <= 2 && shape != PartitionShape.ONE && !findsLeader) {
+      return draw(PartitionShape.ONE, direction, role, nodes, leaders, random);
     }
-    List<String> shuffled = new ArrayList<>(nodes);
+    List<String> shuffled = new ArrayList<>(role);
     Collections.shuffle(shuffled, random);
     String name =
         direction == CutDirection.SYMMETRIC
@@ -64,8 +79,8 @@ public record PartitionFault(
     if (shape.isolates()) {
       List<String> isolated =
           switch (shape) {
-            case MAJORITY -> shuffled.subList(0, (nodes.size() - 1) / 2);
-            case PRIMARIES -> FaultTargets.leadersOrOne(nodes, leaders, random);
+            case MAJORITY -> shuffled.subList(0, (role.size() - 1) / 2);
+            case PRIMARIES -> FaultTargets.leadersOrOne(role, leaders, random);
             default -> shuffled.subList(0, 1);
           };
       List<String> sorted = isolated.stream().sorted().toList();

@@ -72,6 +72,7 @@ final class PartitionTraits extends FaultTraits {
     return PartitionFault.draw(
         NamedOption.of(PartitionShape.class, "partition shape", shape.name()),
         shape.direction(),
+        shape.among(nodes),
         nodes,
         leaders,
         random);

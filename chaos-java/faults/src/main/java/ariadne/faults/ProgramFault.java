@@ -114,7 +114,9 @@ public record ProgramFault(String shape, List<String> nodes, String program) imp
     Fault draw(
         NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
       return new ProgramFault(
-          FaultTargets.ONE.label(), FaultTargets.ONE.draw(nodes, leaders, random), shape.name());
+          FaultTargets.ONE.label(),
+          FaultTargets.ONE.draw(shape.among(nodes), leaders, random),
+          shape.name());
     }
 
     @Override

@@ -26,6 +26,7 @@ final class ScheduleDraw {
   /** The nodes need so long before the first fault, and between two of a kind. */
   private static final long LEAST_WAIT_MILLIS = 700;
 
+  private final NodeRoles roles;
   private final List<String> nodes;
   private final FaultTiming timing;
   private final long durationMillis;
@@ -82,8 +83,9 @@ final class ScheduleDraw {
     }
   }
 
-  private ScheduleDraw(List<String> nodes, FaultTiming timing, long durationMillis) {
-    this.nodes = nodes;
+  private ScheduleDraw(NodeRoles roles, FaultTiming timing, long durationMillis) {
+    this.roles = roles;
+    this.nodes = roles.nodes();
     this.timing = timing;
     this.durationMillis = durationMillis;
   }
@@ -96,14 +98,14 @@ final class ScheduleDraw {
       long seed,
       List<NemesisChoice> choices,
       FaultTiming timing,
-      List<String> nodes,
+      NodeRoles roles,
       long durationMillis) {
     List<ScheduledFault> best = List.of();
     long most = -1;
     FaultTiming next = timing;
     do {
       List<ScheduledFault> faults =
-          new ScheduleDraw(nodes, next, durationMillis).draw(seed, choices);
+          new ScheduleDraw(roles, next, durationMillis).draw(seed, choices);
       long kinds = faults.stream().map(ScheduledFault::kind).distinct().count();
       if (kinds > most) {
         most = kinds;
@@ -214,7 +216,7 @@ final class ScheduleDraw {
     List<HitNodes> left = new ArrayList<>(hits);
     left.sort(Comparator.comparingLong(HitNodes::endMillis));
     long time = now;
-    while (!Majority.isConnected(nodes, left.stream().map(HitNodes::fault).toList())) {
+    while (!Majority.isConnected(roles, left.stream().map(HitNodes::fault).toList())) {
       time = left.removeFirst().endMillis();
     }
     return time;

@@ -72,7 +72,7 @@ class FaultScheduleTest {
           active.add(fault.getValue());
         }
       }
-      connected.add(Majority.isConnected(nodes, active));
+      connected.add(Majority.isConnected(NodeRoles.ofEqual(nodes), active));
     }
     return connected;
   }

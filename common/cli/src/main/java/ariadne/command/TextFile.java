@@ -12,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Properties;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -104,7 +104,7 @@ public final class TextFile {
         file,
         what,
         wholeValues,
-        Set.of(),
+        name -> false,
         name -> {},
         text -> System.err.println("ariadne: warning: " + text));
   }
@@ -120,7 +120,7 @@ public final class TextFile {
       Path file,
       String what,
       BiPredicate<String, String> wholeValues,
-      Set<String> patterns,
+      Predicate<String> patterns,
       Consumer<String> repeated,
       Consumer<String> warnings) {
     Properties properties = new Properties();
@@ -146,7 +146,8 @@ public final class TextFile {
     properties.replaceAll(
         (name, value) -> {
           String text =
-              (patterns.contains(name) ? escaped.getOrDefault(name, value) : value).toString();
+              (patterns.test(name.toString()) ? escaped.getOrDefault(name, value) : value)
+                  .toString();
           Matcher comment = TRAILING_COMMENT.matcher(text);
           if (!comment.find()) {
             return text;

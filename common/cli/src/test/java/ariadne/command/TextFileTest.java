@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,7 +106,7 @@ final class TextFileTest {
       List<String> repeated = new ArrayList<>();
       assertThat(
               TextFile.properties(
-                  file, "file", (name, value) -> true, Set.of("p"), repeated::add, text -> {}))
+                  file, "file", (name, value) -> true, "p"::equals, repeated::add, text -> {}))
           .isEqualTo(Map.of("p", forms[1], "q", forms[2]));
       assertThat(repeated).containsExactly("p");
     }

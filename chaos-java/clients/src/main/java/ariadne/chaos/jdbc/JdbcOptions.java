@@ -16,7 +16,7 @@ public final class JdbcOptions implements ClientKind {
   public static final String SCHEME = "jdbc:";
 
   private static final Pattern NODE_ADDRESS =
-      Pattern.compile("\\$\\{?LAB_(ADDRESS|IPS?|LISTEN)\\b");
+      Pattern.compile("\\$\\{?LAB_(ADDRESS|IP|IPS(_\\w+)?|LISTEN)\\b");
 
   @Option(
       names = "--driver",

@@ -174,7 +174,7 @@ final class DatabaseNode {
   }
 
   private NodeRequest availability() {
-    return !database.program().ready().isEmpty() && cluster instanceof AnyCluster programs
+    return !database.program().ready("").isEmpty() && cluster instanceof AnyCluster programs
         ? it -> programs.askReady(name)
         : it -> it.get(CrashWorkload.PROBE_KEY);
   }

@@ -40,6 +40,7 @@ public final class ExerciseMeter {
           "final-receive",
           "final-get");
 
+  private final long windowNanos;
   private final long workedNanos;
 
   /** Windows in which an operation was answered. */
@@ -59,14 +60,16 @@ public final class ExerciseMeter {
   private ExerciseMeter(
       List<Op> ops, List<NemesisEvent> faults, QuorumTimes quorum, LabDelays delays) {
     this.workedNanos = quorum.workedNanos();
+    // A node that forwards needs twice the measured latency, and half a window counts as prompt.
+    this.windowNanos = quorum.scale().window(WINDOW_NANOS, 5);
     IntStream.range(0, windows())
-        .filter(i -> delays.dominate(i * WINDOW_NANOS, (i + 1) * WINDOW_NANOS))
+        .filter(i -> delays.dominate(i * windowNanos, (i + 1) * windowNanos))
         .forEach(stalled::set);
     faults.forEach(fault -> unmet.add(fault.startNanos()));
     add(ops);
     silences =
         new SilenceMeter(
-            WINDOW_NANOS,
+            windowNanos,
             workedNanos,
             asked,
             windowsOutside(quorum.withoutQuorum()),
@@ -125,7 +128,7 @@ public final class ExerciseMeter {
   }
 
   private int window(long timeNanos) {
-    return (int) (timeNanos / WINDOW_NANOS);
+    return (int) (timeNanos / windowNanos);
   }
 
   private void add(List<Op> ops) {

@@ -15,6 +15,7 @@ import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.ExcusedCuts;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.Judge;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -77,7 +79,7 @@ public record JudgedTest(
                 recorded.chains(),
                 recorded.test().samples(),
                 plan.level()),
-            plan.contract().mayLose().windows(recorded.faults(), recorded.test().nodes().size()),
+            ExcusedCuts.of(plan.contract(), recorded.faults(), recorded.test().nodes()).windows(),
             workload.model(),
             plan.level());
 
@@ -171,9 +173,10 @@ public record JudgedTest(
       Contract contract, List<String> nodes, Path directory) {
     List<LoggedCrash> crashes = new ArrayList<>();
     for (String node : nodes) {
-      if (contract.crash().isPresent()) {
+      Optional<Pattern> crash = contract.ofNode(node).crash();
+      if (crash.isPresent()) {
         LogSection.whole(NodeLog.of(directory, node).file())
-            .firstMatch(contract.crash().orElseThrow())
+            .firstMatch(crash.orElseThrow())
             .ifPresent(line -> crashes.add(new LoggedCrash(node, line)));
       }
     }

@@ -8,6 +8,7 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.verdict.ExcusedCuts;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
@@ -135,7 +136,7 @@ public final class PrefixJudge {
           new InjectedFault(
               kind, nodes, nanos - FAULT_DELAY_NANOS, Long.MAX_VALUE / 2, "", "", List.of()));
     }
-    TestAnalyzer.Analysis analysis = check(plan.contract().mayLose().windows(all, nodes.size()));
+    TestAnalyzer.Analysis analysis = check(ExcusedCuts.of(plan.contract(), all, nodes).windows());
     return new Evidence(
         nodes,
         all,
@@ -161,6 +162,6 @@ public final class PrefixJudge {
         && exit.run().lastWorkedNanos().isEmpty()
         && finding.type() != FindingType.FATAL_SIGNAL
         && (plannedKinds.contains(FaultKind.CORRUPTION)
-            || (plannedKinds.contains(FaultKind.POWER) && plan.contract().mayLose().seconds() > 0));
+            || (plannedKinds.contains(FaultKind.POWER) && plan.contract().mayLoseWrites()));
   }
 }

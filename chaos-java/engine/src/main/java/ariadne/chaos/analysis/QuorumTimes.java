@@ -2,11 +2,14 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.nemesis.NemesisEvent;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.Contract;
 import ariadne.faults.Fault;
 import ariadne.faults.KillFault;
 import ariadne.faults.Majority;
+import ariadne.faults.NodeRoles;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,10 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 
 /**
- * The times at which a test had no quorum. A quorum is as many nodes as the contract declares, or
- * else a majority, that run and can all reach each other.
+ * The times at which a test had no quorum. A quorum is as many nodes of each role as the contract
+ * declares, or else a majority, that run and can all reach each other.
  */
 public final class QuorumTimes {
   /** The time that {@code --served} gives the nodes to recover from a fault or an exit. */
@@ -26,9 +30,9 @@ public final class QuorumTimes {
 
   private record Disruption(Fault fault, long startNanos, long endNanos) {}
 
-  private final List<String> nodes;
-  private final int majority;
-  private final int quorum;
+  private final NodeRoles roles;
+  private final Map<NodeRole, Integer> quorums = new HashMap<>();
+  private final TimeScale scale;
   private final long workedNanos;
   private final List<Disruption> disruptions = new ArrayList<>();
 
@@ -40,10 +44,14 @@ public final class QuorumTimes {
       Contract contract,
       List<NemesisEvent> faults,
       List<NodeRun> runs,
-      long workedNanos) {
-    this.nodes = nodes;
-    this.majority = nodes.size() / 2 + 1;
-    this.quorum = Math.min(nodes.size(), contract.quorum(nodes.size()).orElse(majority));
+      long workedNanos,
+      TimeScale scale) {
+    this.roles = contract.roles(nodes);
+    for (NodeRole role : roles.all()) {
+      int size = role.nodes().size();
+      quorums.put(role, Math.min(size, contract.of(role).quorum(size).orElse(role.majority())));
+    }
+    this.scale = scale;
     this.workedNanos = Math.max(1, workedNanos);
     for (NemesisEvent event : faults) {
       disruptions.add(
@@ -69,22 +77,26 @@ public final class QuorumTimes {
     return workedNanos;
   }
 
+  TimeScale scale() {
+    return scale;
+  }
+
   List<TimeSpan> withoutQuorum() {
-    return without(quorum, false);
+    return without(quorums::get, false);
   }
 
   /** For the stored {@code :majority-share}, which does not depend on the contract. */
   List<TimeSpan> withoutMajority() {
-    return without(majority, false);
+    return without(NodeRole::majority, false);
   }
 
   /** The times that {@code --served} does not judge. */
   List<TimeSpan> excused() {
-    return without(quorum, true);
+    return without(quorums::get, true);
   }
 
-  private List<TimeSpan> without(int size, boolean isLenient) {
-    long graceNanos = isLenient ? GRACE_NANOS : 0;
+  private List<TimeSpan> without(ToIntFunction<NodeRole> size, boolean isLenient) {
+    long graceNanos = isLenient ? scale.window(GRACE_NANOS, 4) : 0;
     TreeSet<Long> changes = new TreeSet<>(List.of(0L, workedNanos));
     disruptions.forEach(it -> changes.addAll(List.of(it.startNanos(), it.endNanos() + graceNanos)));
     Queue<Disruption> later = new ArrayDeque<>(disruptions);
@@ -96,7 +108,7 @@ public final class QuorumTimes {
       }
       active.removeIf(it -> it.endNanos() + graceNanos <= from);
       if (!Majority.hasQuorum(
-          size, nodes, active.stream().map(Disruption::fault).toList(), isLenient)) {
+          size, roles, active.stream().map(Disruption::fault).toList(), isLenient)) {
         spans.add(new TimeSpan(from, changes.higher(from)));
       }
     }

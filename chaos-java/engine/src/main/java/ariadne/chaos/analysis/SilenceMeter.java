@@ -25,6 +25,7 @@ final class SilenceMeter {
   private static final long LONG_NANOS = 5_000_000_000L;
 
   private final long windowNanos;
+  private final long longNanos;
   private final long workedNanos;
   private final BitSet asked;
   private final BitSet withQuorum;
@@ -114,7 +115,7 @@ final class SilenceMeter {
     private boolean isServerResponsive(long timeNanos) {
       // After a long time, only an answer to some other request shows that it is still alive.
       return server != null
-          && timeNanos - lastAnswerNanos.getOrDefault(server, 0L) < LONG_NANOS
+          && timeNanos - lastAnswerNanos.getOrDefault(server, 0L) < longNanos
           && lastFailureNanos.getOrDefault(server, -1L) <= answeredNanos
           && open.values().stream()
               .noneMatch(it -> server.equals(it.node()) && isLate(it.timeNanos(), timeNanos));
@@ -133,7 +134,7 @@ final class SilenceMeter {
               observedNanos(sinceNanos, timeNanos),
               nanos(withQuorum, from, untilWindow));
       longest = outage.lengthNanos() > longest.lengthNanos() ? outage : longest;
-      if (nanos(judged, from, untilWindow) >= LONG_NANOS
+      if (nanos(judged, from, untilWindow) >= longNanos
           && outage.majorityNanos() > worst.majorityNanos()) {
         worst = outage;
       }
@@ -153,6 +154,7 @@ final class SilenceMeter {
       BitSet judged,
       LabDelays delays) {
     this.windowNanos = windowNanos;
+    this.longNanos = Math.max(LONG_NANOS, 2 * windowNanos);
     this.workedNanos = workedNanos;
     this.asked = asked;
     this.withQuorum = withQuorum;

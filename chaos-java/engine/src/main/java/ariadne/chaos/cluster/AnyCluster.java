@@ -9,6 +9,7 @@ import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.verdict.FindingText;
@@ -48,6 +49,8 @@ public final class AnyCluster implements ClusterUnderTest {
 
   private final Lab lab;
   private final TestedProgram program;
+  private final List<String> clientNodes;
+  private final AdaptiveTimeout timeout;
   private final int concurrency;
   private final ClusterListener eventListener;
   private final Map<Long, Database> firstClients = new ConcurrentHashMap<>();
@@ -69,15 +72,22 @@ public final class AnyCluster implements ClusterUnderTest {
       Lab lab, TestedProgram program, int concurrency, ClusterListener eventListener) {
     this.lab = lab;
     this.program = program;
+    this.clientNodes = lab.roles().clientNodes();
+    this.timeout =
+        new AdaptiveTimeout(program.answerMillis(), program.adaptsTimeout(), clientNodes.size());
     this.concurrency = concurrency;
     this.eventListener = eventListener;
   }
 
-  /** Process p is a client of node p mod n, and stays there, so that a stale node is noticed. */
+  AdaptiveTimeout timeout() {
+    return timeout;
+  }
+
+  /** Process p stays with number p mod n of the n nodes for clients, so a stale node is noticed. */
   @Override
   public Database open(long process) {
     Database first = firstClients.remove(process);
-    return first != null ? first : connect(lab.nodes().get((int) (process % lab.nodes().size())));
+    return first != null ? first : connect(clientNodes.get((int) (process % clientNodes.size())));
   }
 
   /** Creates a client of a node. */
@@ -99,7 +109,7 @@ public final class AnyCluster implements ClusterUnderTest {
         lab.clientAddress(node),
         environment(node),
         directory(node),
-        program.answerMillis(),
+        timeout.millis(),
         addresses,
         names,
         this::environment,
@@ -156,6 +166,7 @@ public final class AnyCluster implements ClusterUnderTest {
         new ServingCheck(
             lab,
             this::connect,
+            timeout,
             eventListener,
             System::nanoTime,
             () -> TimeUnit.MILLISECONDS.sleep(POLL_MILLIS),
@@ -170,8 +181,8 @@ public final class AnyCluster implements ClusterUnderTest {
   void setUp(long seconds) throws InterruptedException {
     program.clients().beginCluster();
     if (!program.setup().isEmpty()) {
-      Path log = directory(lab.nodes().getFirst()).resolve("setup.log");
-      int exitCode = run(program.setup(), lab.nodes().getFirst(), log, seconds);
+      Path log = directory(clientNodes.getFirst()).resolve("setup.log");
+      int exitCode = run(program.setup(), clientNodes.getFirst(), log, seconds);
       if (exitCode != 0) {
         throw new LabException(
             (exitCode < 0
@@ -234,24 +245,37 @@ public final class AnyCluster implements ClusterUnderTest {
     startClients();
   }
 
-  /** {@inheritDoc} The program {@code ready} replaces all others. */
   @Override
   public List<NodeProbe> probes(List<TrialOperation> served) {
-    check.close();
-    return program.ready().isEmpty()
-        ? NodeProbe.writeAndRead(served.stream().filter(check::hasServed).toList())
-        : List.of(new NodeProbe("readiness check", (node, client) -> askReady(node)));
+    return NodeProbe.writeAndRead(served.stream().filter(check::hasServed).toList());
+  }
+
+  @Override
+  public Optional<NodeProbe> readiness(String node) {
+    return Optional.of(new NodeProbe("readiness check", (name, client) -> askReady(name)))
+        .filter(it -> !readyCommand(node).isEmpty());
+  }
+
+  private String readyCommand(String node) {
+    return program.ready(lab.roles().of(node).name());
+  }
+
+  @Override
+  public Optional<TimeScale> measure(List<NodeProbe> probes) throws InterruptedException {
+    try (ServingCheck finished = check) {
+      return Optional.of(finished.measure(probes));
+    }
   }
 
   @Override
   public BaselineSource baselineSource() {
-    return program.ready().isEmpty() ? BaselineSource.PROBES : BaselineSource.READINESS;
+    return BaselineSource.PROBES;
   }
 
   /** Runs the program {@code ready}. */
   public Database.Reply askReady(String node) throws InterruptedException {
     Path log = directory(node).resolve("ready.log");
-    int exitCode = run(program.ready(), node, log, READY_SECONDS);
+    int exitCode = run(readyCommand(node), node, log, READY_SECONDS);
     if (exitCode == 0) {
       return new Database.Reply(ReplyStatus.OK, null, "");
     }
@@ -327,7 +351,7 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   private Path primariesLog() {
-    return directory(lab.nodes().getFirst()).resolve("primaries.log");
+    return directory(clientNodes.getFirst()).resolve("primaries.log");
   }
 
   /** Runs the program that names them. If it fails, the last answer counts. */
@@ -335,7 +359,7 @@ public final class AnyCluster implements ClusterUnderTest {
   public List<String> askLeaders() throws InterruptedException {
     Path output = primariesLog();
     if (program.primaries().isEmpty()
-        || run(program.primaries(), lab.nodes().getFirst(), output, LEADERS_SECONDS) != 0) {
+        || run(program.primaries(), clientNodes.getFirst(), output, LEADERS_SECONDS) != 0) {
       return leaders;
     }
     try {

@@ -11,6 +11,7 @@ import ariadne.checker.history.OpType;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Finds out what each node does before any fault. Its recovery is later measured against that. */
@@ -35,11 +36,15 @@ final class Calibration {
   /**
    * Probes the nodes until each does the last probe, or has shown that it will not.
    *
-   * @param hasStandbys whether a node may fail that probe for good
+   * @param mayBeStandby whether a node may fail that probe for good
    * @throws LabException if a node exits, or fails a probe that it must do until the deadline
    */
   static List<NodeObservation> byProbes(
-      Lab lab, NodeProber prober, TestClock clock, long deadlineNanos, boolean hasStandbys)
+      Lab lab,
+      NodeProber prober,
+      TestClock clock,
+      long deadlineNanos,
+      Predicate<String> mayBeStandby)
       throws InterruptedException {
     long sinceNanos = clock.getAsLong();
     for (int tries = 1; ; tries++) {
@@ -47,25 +52,36 @@ final class Calibration {
       for (NodeObservation node : nodes) {
         if (!node.running()) {
           throw new LabException(
-              node.node() + " exited before any fault" + lab.logExcerpt(node.node()).quoted(": "));
+              lab.roles().label(node.node())
+                  + " exited before any fault"
+                  + lab.logExcerpt(node.node()).quoted(": "));
         }
       }
       List<NodeObservation> pending = nodes.stream().filter(node -> !doesLastProbe(node)).toList();
+      List<NodeObservation> late =
+          pending.stream().filter(node -> !mayBeStandby.test(node.node())).toList();
+      List<NodeObservation> asked =
+          nodes.stream().filter(node -> mayBeStandby.test(node.node())).toList();
       long now = clock.getAsLong();
+      boolean hasStandbys = late.isEmpty();
       boolean areStandbys =
           hasStandbys
-              && now - sinceNanos >= standbyNanos(nodes)
+              && now - sinceNanos >= standbyNanos(asked)
               && pending.stream().noneMatch(node -> node.activity().isBusy());
       if (pending.isEmpty()
           ? tries >= MIN_TRIES
           : areStandbys || hasStandbys && now >= deadlineNanos) {
         return nodes;
       } else if (!pending.isEmpty() && now >= deadlineNanos) {
-        NodeObservation node = pending.getFirst();
+        NodeObservation node = late.getFirst();
         String answer =
             node.answers().isEmpty() ? "it does not listen" : node.answers().getLast().text();
         throw new LabException(
-            node.node() + " is not ready in time: " + answer + "; see " + lab.logFile(node.node()));
+            lab.roles().label(node.node())
+                + " is not ready in time: "
+                + answer
+                + "; see "
+                + lab.logFile(node.node()));
       }
       clock.waitUntil(now + (pending.isEmpty() ? 0 : Math.min(tries, 5) * PAUSE_NANOS));
     }

@@ -3,6 +3,7 @@ package ariadne.chaos.cluster;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.workload.Database;
@@ -52,14 +53,22 @@ public interface ClusterUnderTest extends AutoCloseable {
     return NodeProbe.writeAndRead(served.stream().filter(TrialOperation::isForEachNode).toList());
   }
 
+  /** A check that replaces all other probes of this node, and that it must pass before faults. */
+  default Optional<NodeProbe> readiness(String node) {
+    return Optional.empty();
+  }
+
+  /** Measures the latency of these probes, and adapts the timeout. Empty if it can't. Blocks. */
+  default Optional<TimeScale> measure(List<NodeProbe> probes) throws InterruptedException {
+    return Optional.empty();
+  }
+
   /** How the lab learns what the nodes do without faults. */
   enum BaselineSource {
     /** Every node is known to do every probe. */
     KNOWN,
     /** The lab probes them. A node may turn out to be a standby. */
     PROBES,
-    /** The lab waits until every node does every probe. */
-    READINESS,
     /** From the operations of the clients before the first fault. */
     HISTORY
   }

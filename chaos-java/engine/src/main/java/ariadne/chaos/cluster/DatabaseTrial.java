@@ -113,10 +113,11 @@ public final class DatabaseTrial {
       start(lab, patience);
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
+      List<String> asked = lab.roles().clientNodes();
       ReplicationCheck replication =
-          new ReplicationCheck(lab.nodes(), cluster::connect, new RoundClock(), mayLagSeconds);
+          new ReplicationCheck(asked, cluster::connect, new RoundClock(), mayLagSeconds);
       int node = 0;
-      Database client = cluster.connect(lab.nodes().getFirst());
+      Database client = cluster.connect(asked.getFirst());
       try {
         for (TrialOperation operation : Workloads.trials()) {
           if (unsupported.contains(operation.function())) {
@@ -124,7 +125,8 @@ public final class DatabaseTrial {
           }
           // The nodes may need some time at first, and another shard may own the key.
           for (int tries = 1;
-              !ask(operation, client) && (usable.isEmpty() || tries < nodes);
+              !ask(operation, client, cluster.timeout())
+                  && (usable.isEmpty() || tries < asked.size());
               tries++) {
             Optional<String> exit = exit(lab);
             if (usable.isEmpty() && exit.isPresent()) {
@@ -134,11 +136,13 @@ public final class DatabaseTrial {
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             client.close();
-            node = (node + 1) % nodes;
-            client = cluster.connect(lab.nodes().get(node));
+            node = (node + 1) % asked.size();
+            client = cluster.connect(asked.get(node));
           }
           if (usable.contains(operation)) {
-            replication.after(operation).ifPresent(text -> output.warn(text));
+            replication
+                .after(operation, cluster.timeout().millis())
+                .ifPresent(text -> output.warn(text));
           }
         }
       } finally {
@@ -173,7 +177,7 @@ public final class DatabaseTrial {
         .findFirst()
         .map(
             node ->
-                node
+                lab.roles().label(node)
                     + " exited after it began to listen"
                     + AnyCluster.quote("it", lab.logExcerpt(node))
                     + "; see "
@@ -186,10 +190,13 @@ public final class DatabaseTrial {
    *
    * @return false if the database refused or was not reached
    */
-  private boolean ask(TrialOperation operation, Database client) throws InterruptedException {
+  private boolean ask(TrialOperation operation, Database client, AdaptiveTimeout timeout)
+      throws InterruptedException {
     Database.Reply reply;
     try {
+      long sentNanos = System.nanoTime();
       reply = operation.ask(client);
+      timeout.afterTrial(ServingCheck.isFailure(reply), System.nanoTime() - sentNanos);
     } catch (BadInput e) {
       client.close(); // Its other answers would be taken for those of the next operations.
       problems++;

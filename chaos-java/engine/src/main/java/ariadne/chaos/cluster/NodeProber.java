@@ -33,7 +33,7 @@ public final class NodeProber implements AutoCloseable {
   private static final long ACTIVITY_NANOS = 3_000_000_000L;
 
   private final Lab lab;
-  private final List<NodeProbe> probes;
+  private final Function<String, List<NodeProbe>> probes;
   private final Function<String, Database> connector;
   private final LongSupplier clock;
   private final long answerNanos;
@@ -53,12 +53,13 @@ public final class NodeProber implements AutoCloseable {
   private record EffortSample(long nanos, NodeEffort effort) {}
 
   /**
+   * @param probes those of each node
    * @param connector creates a client of a node
    * @param answerMillis after which clients give up
    */
   NodeProber(
       Lab lab,
-      List<NodeProbe> probes,
+      Function<String, List<NodeProbe>> probes,
       Function<String, Database> connector,
       LongSupplier clock,
       long answerMillis) {
@@ -139,7 +140,8 @@ public final class NodeProber implements AutoCloseable {
 
   private List<ProbeAnswer> ask(String node) throws InterruptedException {
     List<ProbeAnswer> answers = new ArrayList<>();
-    for (NodeProbe probe : Stream.concat(probes.stream(), added.stream()).toList()) {
+    List<NodeProbe> ofKeys = lab.roles().of(node).hasClients() ? added : List.of();
+    for (NodeProbe probe : Stream.concat(probes.apply(node).stream(), ofKeys.stream()).toList()) {
       answers.add(ask(node, probe));
     }
     if (answers.stream().allMatch(answer -> answer.outcome() == ProbeOutcome.DONE)) {

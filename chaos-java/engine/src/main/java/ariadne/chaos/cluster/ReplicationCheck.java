@@ -24,7 +24,7 @@ final class ReplicationCheck {
   private final List<String> nodes;
   private final Function<String, Database> connector;
   private final TestClock clock;
-  private final long timeoutSeconds;
+  private final double mayLagSeconds;
   private boolean hasRun;
 
   ReplicationCheck(
@@ -35,25 +35,30 @@ final class ReplicationCheck {
     this.nodes = nodes;
     this.connector = connector;
     this.clock = clock;
-    timeoutSeconds = Math.max(TIMEOUT_SECONDS, (long) Math.ceil(mayLagSeconds));
+    this.mayLagSeconds = mayLagSeconds;
   }
 
   /**
    * If this is the first read that a node has answered, repeats it on all nodes. Blocks until they
    * show the write or the time is up.
    *
+   * @param answerMillis the timeout of an operation, which has grown if the database is slow
    * @return a warning about the nodes that answered without it
    */
-  Optional<String> after(TrialOperation operation) {
+  Optional<String> after(TrialOperation operation, long answerMillis) {
     if (hasRun || nodes.size() == 1 || !READS.contains(operation.function())) {
       return Optional.empty();
     }
     hasRun = true;
+    long timeoutSeconds =
+        Math.max(Math.max(TIMEOUT_SECONDS, answerMillis / 1000), (long) Math.ceil(mayLagSeconds));
     Set<String> showing = new ConcurrentSkipListSet<>();
     Set<String> lacking = new ConcurrentSkipListSet<>();
     ParallelTasks.forEach(
         nodes,
-        node -> shows(node, operation).ifPresent(shows -> (shows ? showing : lacking).add(node)));
+        node ->
+            shows(node, operation, timeoutSeconds)
+                .ifPresent(shows -> (shows ? showing : lacking).add(node)));
     return showing.isEmpty() || lacking.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -64,7 +69,7 @@ final class ReplicationCheck {
   }
 
   /** Empty if the node rejects the read, as a standby may. */
-  private Optional<Boolean> shows(String node, TrialOperation read) {
+  private Optional<Boolean> shows(String node, TrialOperation read, long timeoutSeconds) {
     try (Database client = connector.apply(node)) {
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
       while (true) {

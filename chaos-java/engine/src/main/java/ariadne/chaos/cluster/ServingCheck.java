@@ -2,6 +2,7 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -31,7 +33,11 @@ final class ServingCheck implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
+  private static final int MEASUREMENTS = 3;
+
   private final Lab lab;
+  private final List<String> nodes;
+  private final AdaptiveTimeout timeout;
   private final Function<String, Database> connector;
   private final ClusterListener eventListener;
   private final LongSupplier clockNanos;
@@ -56,11 +62,14 @@ final class ServingCheck implements AutoCloseable {
   ServingCheck(
       Lab lab,
       Function<String, Database> connector,
+      AdaptiveTimeout timeout,
       ClusterListener eventListener,
       LongSupplier clockNanos,
       Pause pause,
       long timeoutNanos) {
     this.lab = lab;
+    this.nodes = lab.roles().clientNodes();
+    this.timeout = timeout;
     this.connector = connector;
     this.eventListener = eventListener;
     this.clockNanos = clockNanos;
@@ -77,11 +86,16 @@ final class ServingCheck implements AutoCloseable {
    */
   boolean has(TrialOperation operation) throws InterruptedException {
     long since = clockNanos.getAsLong();
-    long deadline = served.isEmpty() ? deadlineNanos : since + LATER_NANOS;
     while (true) {
-      String name = lab.nodes().get(node);
+      String name = nodes.get(node);
       Database client = client(name);
+      long sentNanos = clockNanos.getAsLong();
       Database.Reply reply = operation.ask(client);
+      boolean hasGrown = timeout.afterTrial(isFailure(reply), clockNanos.getAsLong() - sentNanos);
+      long deadline =
+          served.isEmpty()
+              ? deadlineNanos
+              : since + Math.max(LATER_NANOS, 2_000_000 * timeout.millis());
       String missing = operation.missing(reply);
       boolean isGivenUp =
           reply.status() == ReplyStatus.UNSUPPORTED
@@ -108,8 +122,39 @@ final class ServingCheck implements AutoCloseable {
         return true;
       }
       await(name, since, deadline, problem + remedy(name, operation));
-      node = (node + 1) % lab.nodes().size();
+      node = (node + 1) % nodes.size();
+      if (hasGrown) {
+        close();
+      }
     }
+  }
+
+  /** Measures the slowest probe on the node that served last, and sets the timeout by it. */
+  TimeScale measure(List<NodeProbe> probes) throws InterruptedException {
+    long slowest = 0;
+    for (NodeProbe probe : timeout.sawSlowTrial() ? probes : List.<NodeProbe>of()) {
+      slowest = Math.max(slowest, latencyNanos(probe));
+    }
+    return timeout.settle(slowest);
+  }
+
+  /** The best of a few tries, because a busy machine can delay any one; 0 if none succeeds. */
+  private long latencyNanos(NodeProbe probe) throws InterruptedException {
+    long best = Long.MAX_VALUE;
+    int successes = 0;
+    for (int failures = 0;
+        failures < nodes.size() && successes < MEASUREMENTS && best >= TimeScale.SLOW_NANOS; ) {
+      Database client = client(nodes.get(node));
+      long sentNanos = clockNanos.getAsLong();
+      if (isFailure(probe.request().send(nodes.get(node), () -> client))) {
+        failures++;
+        node = (node + 1) % nodes.size();
+      } else {
+        successes++;
+        best = Math.min(best, clockNanos.getAsLong() - sentNanos);
+      }
+    }
+    return successes == 0 ? 0 : best;
   }
 
   /** The user may not know that the lab sends deletes by default. */
@@ -152,12 +197,16 @@ final class ServingCheck implements AutoCloseable {
   private void await(String name, long since, long deadline, String problem)
       throws InterruptedException {
     long now = clockNanos.getAsLong();
-    if (!lab.isRunning(name)) {
+    Optional<String> exited =
+        lab.nodes().stream()
+            .filter(it -> (it.equals(name) || !nodes.contains(it)) && !lab.isRunning(it))
+            .findFirst();
+    if (exited.isPresent()) {
       throw new LabException(
-          name
+          lab.roles().label(exited.get())
               + " exited before it became available; "
               + problem
-              + lab.logExcerpt(name).quoted("; it logged "));
+              + lab.logExcerpt(exited.get()).quoted("; it logged "));
     } else if (now - deadline > 0) {
       throw new LabException(
           problem

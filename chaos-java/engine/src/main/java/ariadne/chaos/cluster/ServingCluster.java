@@ -6,6 +6,9 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.FindingText;
@@ -40,6 +43,7 @@ public final class ServingCluster {
   private List<NodeProbe> probes = List.of();
   private List<NodeObservation> probed = List.of();
   private boolean hasLocalReads;
+  private TimeScale scale;
   private NodeProber prober;
   private ReplicationCheck replication;
 
@@ -67,7 +71,7 @@ public final class ServingCluster {
       cluster.awaitServing(plan.startSeconds() * 1000L);
       replication =
           new ReplicationCheck(
-              lab.nodes(),
+              lab.roles().clientNodes(),
               node -> cluster.open(spareProcess(node)),
               clock,
               plan.contract().mayLagSeconds());
@@ -103,8 +107,8 @@ public final class ServingCluster {
     if (!served.contains(operation) && !refused.contains(operation)) {
       (cluster.has(operation) ? served : refused).add(operation);
       // Other clusters are not sent the trial operations.
-      if (cluster instanceof AnyCluster && served.contains(operation)) {
-        replication.after(operation).ifPresent(text -> output.warn(text));
+      if (cluster instanceof AnyCluster any && served.contains(operation)) {
+        replication.after(operation, any.timeout().millis()).ifPresent(text -> output.warn(text));
       }
     }
     return served.contains(operation);
@@ -180,7 +184,7 @@ public final class ServingCluster {
   /** Probes all nodes now. Returns those that do not do what they did before the faults. */
   public List<String> unavailableNodes() throws InterruptedException {
     try {
-      return new Baseline(baseline(List.of(), List.of()))
+      return new Baseline(baseline(List.of(), List.of()), plan.contract())
           .shortfalls(prober.observe()).stream().map(Shortfall::node).toList();
     } finally {
       prober.close();
@@ -190,6 +194,10 @@ public final class ServingCluster {
   /** Whether clients can read the own copy of a node. */
   public boolean hasLocalReads() {
     return hasLocalReads;
+  }
+
+  public TimeScale timeScale() {
+    return scale;
   }
 
   public NodeProber prober() {
@@ -202,35 +210,59 @@ public final class ServingCluster {
         faults.stream().mapToLong(InjectedFault::startNanos).min().orElse(Long.MAX_VALUE);
     return switch (cluster.baselineSource()) {
       case KNOWN -> Calibration.allDone(lab.nodes(), probes);
-      case PROBES, READINESS -> probed;
+      case PROBES -> probed;
       case HISTORY -> Calibration.byHistory(ops, firstNanos, probes);
     };
   }
 
   /** The number of a process that is a client of this node, and no worker's. Others may follow. */
   public long spareProcess(String node) {
-    int number = lab.nodes().indexOf(node);
-    return 1_000_000L * (number + 1) * plan.concurrency() * plan.nodes() + number;
+    int number = lab.roles().clientNodes().indexOf(node);
+    return 1_000_000L * (number + 1) * plan.concurrency() * plan.clientNodes() + number;
   }
 
   private void calibrate(TestClock clock, long deadlineNanos) throws InterruptedException {
     probes = cluster.probes(List.copyOf(served));
+    scale = cluster.measure(probes).orElse(new TimeScale(0, plan.program().answerMillis()));
+    if (scale.isSlow()) {
+      output.report(NoteKind.ASSUMPTION.note("slow", slowRemark()));
+    }
     prober =
         new NodeProber(
             lab,
-            probes,
+            this::probesOf,
             node -> cluster.open(spareProcess(node)),
             clock,
-            plan.program().answerMillis());
-    BaselineSource source = cluster.baselineSource();
-    if (source == BaselineSource.PROBES || source == BaselineSource.READINESS) {
+            scale.answerMillis());
+    if (cluster.baselineSource() == BaselineSource.PROBES) {
       try {
         probed =
             Calibration.byProbes(
-                lab, prober, clock, deadlineNanos, source == BaselineSource.PROBES);
+                lab,
+                prober,
+                clock,
+                deadlineNanos,
+                node -> lab.roles().of(node).hasClients() && cluster.readiness(node).isEmpty());
       } finally {
         prober.close();
       }
     }
+  }
+
+  /** A node without clients and without a readiness check only has to run and listen. */
+  private List<NodeProbe> probesOf(String node) {
+    return cluster
+        .readiness(node)
+        .map(List::of)
+        .orElse(lab.roles().of(node).hasClients() ? probes : List.of());
+  }
+
+  private String slowRemark() {
+    return ("an operation takes %s without faults, so the lab waits longer, and %s for an answer."
+            + " --time-limit and --fault-seconds should span many operations. If requests queue,"
+            + " lower --concurrency")
+        .formatted(
+            ReportFormatter.time(scale.latencyNanos(), 1),
+            ReportFormatter.time(scale.answerMillis() * 1_000_000, 1));
   }
 }

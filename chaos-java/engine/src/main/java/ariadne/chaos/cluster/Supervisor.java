@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Restarts nodes, as a service manager would, and records whether they recover. Apart from it, only
@@ -60,7 +61,7 @@ public final class Supervisor {
    * that must never exit stays down, since its exit has decided the test.
    */
   public void restartIfExited(String node, int endedFaults) {
-    if (!plan.contract().mayExit().never()
+    if (!plan.contract().ofNode(node).mayExit().never()
         && restartedAfter.getOrDefault(node, -1) < endedFaults
         && !lab.isRunning(node)) {
       restartedAfter.put(node, endedFaults);
@@ -80,7 +81,10 @@ public final class Supervisor {
         .ifPresent(
             run ->
                 eventListener.accept(
-                    node + " exited with " + FindingText.ending(run) + "; restarting it"));
+                    lab.roles().label(node)
+                        + " exited with "
+                        + FindingText.ending(run)
+                        + "; restarting it"));
     prober.forget(node);
     lab.start(node);
   }
@@ -102,7 +106,7 @@ public final class Supervisor {
   public RecoveryEvidence awaitRecovery(
       List<NodeObservation> baseline, List<InjectedFault> faults, long healedNanos)
       throws InterruptedException {
-    health = nodes -> new ClusterHealth(new Baseline(baseline), nodes, faults, plan.contract());
+    health = nodes -> new ClusterHealth(new Baseline(baseline, plan.contract()), nodes, faults);
     long patience =
         Math.max(HUNT_PATIENCE_NANOS, 2_000_000 * plan.program().timing().activeMaxMillis());
 
@@ -118,19 +122,19 @@ public final class Supervisor {
   public RecoveryEvidence restartStuckNodes(RecoveryEvidence recovery) throws InterruptedException {
     List<String> restarted = new ArrayList<>();
     List<NodeObservation> afterRestart = List.of();
-    List<String> stuck = health.apply(recovery.afterFaults()).worthRestarting();
+    List<String> stuck = untried(recovery.afterFaults(), restarted);
     while (!stuck.isEmpty()) {
       eventListener.accept(
-          "restarting " + String.join(", ", stuck) + " once, to see whether that helps");
+          "restarting "
+              + String.join(", ", stuck)
+              + lab.roles().remark(stuck)
+              + " once, to see whether that helps");
       prober.forgetAll();
       stuck.forEach(lab::kill);
       stuck.forEach(lab::start);
       restarted.addAll(stuck);
       afterRestart = await(Long.MAX_VALUE);
-      stuck =
-          health.apply(afterRestart).worthRestarting().stream()
-              .filter(node -> !restarted.contains(node))
-              .toList();
+      stuck = untried(afterRestart, restarted);
     }
     return new RecoveryEvidence(
         recovery.baseline(),
@@ -138,6 +142,16 @@ public final class Supervisor {
         recovery.afterFaults(),
         restarted,
         afterRestart);
+  }
+
+  /** The next nodes to restart: first the stuck ones, then those that they may depend on. */
+  private List<String> untried(List<NodeObservation> nodes, List<String> restarted) {
+    ClusterHealth now = health.apply(nodes);
+    return Stream.of(now.worthRestarting(), now.hiddenSuspects())
+        .map(all -> all.stream().filter(node -> !restarted.contains(node)).toList())
+        .filter(untried -> !untried.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /**

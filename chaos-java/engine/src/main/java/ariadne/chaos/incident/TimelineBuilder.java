@@ -88,6 +88,11 @@ public final class TimelineBuilder {
     notes.add("A log of " + node + " can't be read: " + LogDigest.plain(e.toString()) + ".");
   }
 
+  /** Adds a sentence to the notes of the timeline. */
+  public void note(String sentence) {
+    notes.add(sentence);
+  }
+
   /** The incident of a log line that fails the test, such as a declared crash. */
   public Incident logged(String node, String line) throws IOException {
     Optional<Long> nanos = Optional.empty();

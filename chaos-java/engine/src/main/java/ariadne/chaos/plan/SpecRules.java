@@ -28,6 +28,9 @@ public final class SpecRules {
   public static final String NEEDS_ISOLATION =
       "--pace failover needs --nemesis with partition, pause, kill or power";
 
+  /** The end of the message that refuses a command or an option for a target with roles. */
+  public static final String NO_ROLES = " does not support a target with roles";
+
   public static final int MAX_ROUNDS = 20_000;
 
   private SpecRules() {}
@@ -38,6 +41,7 @@ public final class SpecRules {
         Workloads.areSeveral(asked.workload()) ? asked : asked.withWorkload(asked.workload());
     requireTimeLimit(test.timeLimitSeconds());
     requireStartSeconds(test.startSeconds());
+    require(!test.hasRoles() || test.pace() != FaultPace.FAILOVER, "--pace failover" + NO_ROLES);
     if (test.pacesFailovers()) {
       requireFailover(test);
     }
@@ -170,6 +174,14 @@ public final class SpecRules {
             + nodes
             + ": 3 to 9; fewer than 3 tolerate no fault. 1 is allowed with kill, pause, clock,"
             + " power and disk; 2 with a database of your own");
+  }
+
+  /** The roles of a target, if it has any, determine its number of nodes. */
+  public static void requireNodesOfRoles(Target target, int nodes) {
+    int declared = target.folder().roles().nodes().size();
+    require(
+        declared == 0 || declared == nodes,
+        "--nodes " + nodes + ": roles in target.properties has " + declared + "; change it there");
   }
 
   public static void requireTimeLimit(int seconds) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The database under test, resolved from the options, and the contract that it is judged by. */
 public sealed interface Target {
@@ -15,6 +16,16 @@ public sealed interface Target {
 
   default TargetFolder folder() {
     return TargetFolder.NONE;
+  }
+
+  /** The container images that its nodes run. */
+  default List<ImageTarget> images() {
+    return switch (this) {
+      case ImageTarget image -> List.of(image);
+      case TieredTarget tiers ->
+          tiers.byRole().values().stream().flatMap(it -> it.images().stream()).toList();
+      default -> List.of();
+    };
   }
 
   /** The second version, for the fault {@code upgrade}; empty if none is given. */
@@ -34,6 +45,11 @@ public sealed interface Target {
                   folder().property("upgrade-image", image.image()),
                   image.arguments(),
                   image.volumes());
+          case TieredTarget tiers -> {
+            Map<String, Target> byRole = new LinkedHashMap<>(tiers.byRole());
+            byRole.replaceAll((role, part) -> part.upgraded().orElse(part));
+            yield new TieredTarget(next, contract(), folder(), byRole, tiers.portless());
+          }
           default -> this;
         };
     return Optional.of(upgraded).filter(it -> !it.equals(this));
@@ -82,6 +98,20 @@ public sealed interface Target {
       String image,
       List<String> arguments,
       List<String> volumes)
+      implements Target {}
+
+  /**
+   * A folder with roles.
+   *
+   * @param byRole how the nodes of each role start: as a shell target or as an image target
+   * @param portless the roles that do not listen
+   */
+  record TieredTarget(
+      TestedProgram program,
+      Contract contract,
+      TargetFolder folder,
+      Map<String, Target> byRole,
+      Set<String> portless)
       implements Target {}
 
   /** A database that is embedded or already running. The lab only connects to it. */

@@ -10,8 +10,10 @@ import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
 import ariadne.faults.ClockShape;
+import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.NodeRoles;
 import ariadne.faults.ProgramFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,16 +36,20 @@ import java.util.stream.Stream;
  * The programs of a target, and its {@code target.properties}.
  *
  * @param path null in {@link #NONE}
+ * @param role whose own keys and programs replace the common ones; empty for the whole target
  */
-public record TargetFolder(Path path, Map<String, String> properties) {
+public record TargetFolder(Path path, Map<String, String> properties, String role) {
   /** For a target without a folder: no programs and no properties. */
-  public static final TargetFolder NONE = new TargetFolder(null, Map.of());
+  public static final TargetFolder NONE = new TargetFolder(null, Map.of(), "");
+
+  /** The value of {@code port.ROLE} for a role that does not listen. */
+  public static final String NO_PORT = "none";
 
   private static final List<String> PROPERTIES =
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
                   + " failure refusal version-at tls-ca tls-cert tls-key start-order log-file ports"
-                  + " keep-stdin append append-order local-read"
+                  + " roles clients keep-stdin append append-order local-read"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"
@@ -82,8 +88,8 @@ public record TargetFolder(Path path, Map<String, String> properties) {
             ? TextFile.properties(
                 file,
                 "file",
-                (name, value) -> ANY_TEXT.contains(name) || name.matches(EVENT),
-                PATTERNS,
+                (name, value) -> ANY_TEXT.contains(RoleKeys.base(name)) || name.matches(EVENT),
+                name -> PATTERNS.contains(RoleKeys.base(name)),
                 key ->
                     warnings.accept(
                         file
@@ -97,10 +103,22 @@ public record TargetFolder(Path path, Map<String, String> properties) {
     for (String name : read.stringPropertyNames()) {
       properties.put(name, read.getProperty(name).strip());
       require(
-          PROPERTIES.contains(name) || MAY_LOSE.matcher(name).matches() || name.matches(EVENT),
-          file + ": unknown property " + name + "; there are: " + String.join(", ", PROPERTIES));
+          PROPERTIES.contains(RoleKeys.base(name))
+              || MAY_LOSE.matcher(name).matches()
+              || name.matches(EVENT),
+          file
+              + ": unknown property "
+              + name
+              + (read.containsKey(Contract.ROLES) && name.contains(".")
+                  ? "; only these can name a role: " + String.join(", ", RoleKeys.KEYS)
+                  : "; there are: " + String.join(", ", PROPERTIES)));
     }
-    TargetFolder target = new TargetFolder(folder, Map.copyOf(properties));
+    TargetFolder target = RoleKeys.completed(new TargetFolder(folder, Map.copyOf(properties), ""));
+    if (!properties.containsKey(Contract.CLIENTS) && target.list(Contract.CLIENTS).size() > 1) {
+      warnings.accept(
+          "clients use the roles %s; if only some serve them, say so with clients= in %s"
+              .formatted(String.join(", ", target.list(Contract.CLIENTS)), file));
+    }
     // Reject bad values now, not in the middle of a test.
     var unused =
         List.of(
@@ -118,14 +136,53 @@ public record TargetFolder(Path path, Map<String, String> properties) {
    * @return {@code otherwise} if the folder does not say it
    */
   public String property(String name, String otherwise) {
-    return properties.getOrDefault(name, otherwise);
+    return properties.getOrDefault(name + "." + role, properties.getOrDefault(name, otherwise));
+  }
+
+  /** The declared roles; one without a name and without nodes if there are none. */
+  public NodeRoles roles() {
+    return properties.containsKey(Contract.ROLES)
+        ? NodeRoles.parse(property(Contract.ROLES, ""), property(Contract.CLIENTS, ""))
+        : NodeRoles.ofEqual(List.of());
+  }
+
+  /** The folder as the nodes of one role see it. */
+  public TargetFolder ofRole(String name) {
+    return new TargetFolder(path, properties, name);
+  }
+
+  /** Whether the role has a program of its own with this name. */
+  public boolean hasOwnProgram(String name) {
+    return !role.isEmpty()
+        && RoleKeys.PROGRAMS.contains(name)
+        && Files.isRegularFile(path.resolve(name + "." + role));
+  }
+
+  private Path programFile(String name) {
+    return path.resolve(hasOwnProgram(name) ? name + "." + role : name);
+  }
+
+  /**
+   * The declared port, or else the one in the program {@code start}; 0 if there is none. A program
+   * that roles share says nothing about the port of one of them.
+   */
+  public int port() {
+    String text = property("port", "0");
+    if (!role.isEmpty() && text.equals(NO_PORT)) {
+      return 0;
+    }
+    require(
+        text.matches("\\d{1,5}") && Integer.parseInt(text) <= 65_535,
+        "port " + text + ": 1 to 65535");
+    boolean isShared = properties.containsKey(Contract.ROLES) && !hasOwnProgram("start");
+    return Integer.parseInt(text.equals("0") && !isShared ? portInStart() : text);
   }
 
   /** The same folder with a property replaced; unchanged if the value is null. */
   public TargetFolder with(String name, String value) {
     Map<String, String> changed = new HashMap<>(properties);
     changed.compute(name, (key, old) -> value == null ? old : value);
-    return new TargetFolder(path, Map.copyOf(changed));
+    return new TargetFolder(path, Map.copyOf(changed), role);
   }
 
   /** The parts of a property between its commas. */
@@ -226,7 +283,14 @@ public record TargetFolder(Path path, Map<String, String> properties) {
    * folder, and clocks without strobe, which has no meaning for most.
    */
   public List<String> withShapes(List<String> nemeses, boolean isRemote) {
-    return nemeses.stream().map(nemesis -> withShapes(nemesis.strip(), isRemote)).toList();
+    List<String> roles = roles().names();
+    return nemeses.stream()
+        .map(
+            nemesis ->
+                FaultAims.NONE
+                    .plus(List.of(nemesis), roles)
+                    .addTo(withShapes(FaultAims.strip(nemesis, roles), isRemote)))
+        .toList();
   }
 
   private String withShapes(String nemesis, boolean isRemote) {
@@ -281,21 +345,21 @@ public record TargetFolder(Path path, Map<String, String> properties) {
 
   /** The command that runs a program of the folder; empty if there is no such program. */
   public String program(String name) {
-    if (path == null || !Files.isRegularFile(path.resolve(name))) {
+    if (path == null || !Files.isRegularFile(programFile(name))) {
       return "";
     }
-    Path file = path.resolve(name);
+    Path file = programFile(name);
     require(Files.isExecutable(file), file + " can't be executed; try: chmod +x " + file);
     return ShellQuotes.quote(file.toString());
   }
 
   /** The port after {@code $LAB_IP} in the program {@code start}, as in a command; 0 if unclear. */
-  public String portInStart() {
-    if (path == null || !Files.isReadable(path.resolve("start"))) {
+  private String portInStart() {
+    if (path == null || !Files.isReadable(programFile("start"))) {
       return "0";
     }
     try {
-      String text = Files.readString(path.resolve("start"), StandardCharsets.ISO_8859_1);
+      String text = Files.readString(programFile("start"), StandardCharsets.ISO_8859_1);
       Matcher matcher = OWN_PORT.matcher(text);
       return !text.contains("LAB_LISTEN") && matcher.find() ? matcher.group(1) : "0";
     } catch (IOException e) {
@@ -308,7 +372,11 @@ public record TargetFolder(Path path, Map<String, String> properties) {
     Map<String, String> keys = new HashMap<>();
     for (ContractKey key : ContractKey.values()) {
       keys.put(key.label(), property(key.label(), ""));
+      for (String name : roles().names()) {
+        keys.put(key.label() + "." + name, property(key.label() + "." + name, ""));
+      }
     }
+    List.of(Contract.ROLES, Contract.CLIENTS).forEach(key -> keys.put(key, property(key, "")));
     try {
       environment.entrySet().stream()
           .map(variable -> "may-lose." + variable.getKey() + "." + variable.getValue())

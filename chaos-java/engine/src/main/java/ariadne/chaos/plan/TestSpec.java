@@ -8,11 +8,13 @@ import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
+import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.NodeRoles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * @param timeLimitSeconds how long clients work
  * @param rate target of operations a second, all clients together
  * @param concurrency number of clients
- * @param nemeses kinds of faults, empty for none
+ * @param nemeses kinds of faults, empty for none. Roles in them are moved to the aims
  * @param sparesMajority whether a majority of the nodes is never hit by a fault
  * @param schedule file of faults that replaces the nemeses, else empty
  * @param seed of all random choices of the lab
@@ -53,6 +55,7 @@ public record TestSpec(
     double rate,
     int concurrency,
     List<String> nemeses,
+    FaultAims aims,
     boolean sparesMajority,
     String schedule,
     long seed,
@@ -82,7 +85,9 @@ public record TestSpec(
   private static final int SNAPSHOT_BLOCKS = 200;
 
   public TestSpec {
-    nemeses = nemeses.stream().map(NemesisChoice::withoutSpaces).toList();
+    List<String> roles = target.contract().roles(List.of()).names();
+    aims = aims.plus(nemeses, roles);
+    nemeses = nemeses.stream().map(nemesis -> FaultAims.strip(nemesis, roles)).toList();
     targetOptions = List.copyOf(targetOptions);
   }
 
@@ -103,6 +108,27 @@ public record TestSpec(
 
   public Contract contract() {
     return target.contract();
+  }
+
+  /**
+   * The roles. If the nodes are equal, their one role lists none of them; the lab has the names.
+   */
+  private NodeRoles roles() {
+    return contract().roles(List.of());
+  }
+
+  public boolean hasRoles() {
+    return roles().areNamed();
+  }
+
+  /** The number of nodes that clients use. */
+  public int clientNodes() {
+    return hasRoles() ? roles().clientNodes().size() : nodes;
+  }
+
+  /** The faults as {@code --nemesis} takes them. */
+  public List<String> aimedNemeses() {
+    return nemeses.stream().map(aims::addTo).toList();
   }
 
   public boolean isOwnDatabase() {
@@ -154,7 +180,8 @@ public record TestSpec(
 
   /** The limits that the faults must keep at every moment. */
   public FaultLimits limits() {
-    return new FaultLimits(nodes, sparesMajority, choices());
+    return new FaultLimits(
+        nodes, sparesMajority, choices(), hasRoles() ? roles().all() : List.of());
   }
 
   /** Whether the reactions of the cluster time the faults. A replay has them in a file instead. */
@@ -203,7 +230,7 @@ public record TestSpec(
     addIf(!program().folder().isEmpty(), words, "--target", program().folder());
     words.addAll(settings());
     words.addAll(option("--time-limit", timeLimitSeconds));
-    String faults = nemeses.isEmpty() ? "none" : String.join(",", nemeses);
+    String faults = nemeses.isEmpty() ? "none" : String.join(",", aimedNemeses());
     words.addAll(schedule.isEmpty() ? option("--nemesis", faults) : option("--schedule", schedule));
     addIf(sparesMajority, words, "--spare-majority", true);
     words.addAll(option("--seed", seed));
@@ -304,6 +331,7 @@ public record TestSpec(
         it.rate,
         it.concurrency,
         it.nemeses,
+        aims,
         it.sparesMajority,
         it.schedule,
         it.seed,
@@ -341,7 +369,14 @@ public record TestSpec(
   }
 
   public List<NemesisChoice> choices() {
-    return NemesisChoice.parse(String.join(",", nemeses));
+    List<NemesisChoice> choices;
+    try {
+      choices = NemesisChoice.parse(String.join(",", nemeses));
+    } catch (IllegalArgumentException e) {
+      String roles = hasRoles() ? "; the roles are " + String.join(", ", roles().names()) : "";
+      throw new IllegalArgumentException(e.getMessage() + roles, e);
+    }
+    return choices.stream().map(choice -> aims.aim(choice, roles(), sparesMajority)).toList();
   }
 
   /** The kinds of faults that the test may inject. */

@@ -21,9 +21,10 @@ import java.util.OptionalInt;
  * @param environment of all programs, besides what the lab adds
  * @param clients creates its clients; null if its cluster does that itself
  * @param answerMillis how long a client may take for an answer
+ * @param adaptsTimeout whether that is a default, which the lab raises for a slow database
  * @param setup runs once when all nodes listen; may be empty
  * @param primaries prints the names of the nodes that lead, one a line; may be empty
- * @param ready exits with 0 if a node is available; may be empty
+ * @param readyByRole each exits with 0 if a node is available; equal nodes have the role ""
  * @param startOrder the nodes that a new cluster starts one by one, before the others
  * @param timing how long faults last
  */
@@ -36,9 +37,10 @@ public record TestedProgram(
     Map<String, String> environment,
     ClientFactory clients,
     long answerMillis,
+    boolean adaptsTimeout,
     String setup,
     String primaries,
-    String ready,
+    Map<String, String> readyByRole,
     List<String> startOrder,
     FaultTiming timing) {
   /** The one that a test uses if the user names no other. The lab knows only its clients. */
@@ -61,45 +63,53 @@ public record TestedProgram(
         Map.of(),
         clients,
         answerMillis,
+        false,
         "",
         "",
-        "",
+        Map.of(),
         List.of(),
         timing);
   }
 
+  /** The readiness check of a role's nodes; empty if they have none. */
+  public String ready(String role) {
+    return readyByRole.getOrDefault(role, "");
+  }
+
   /** The same program, whose clients wait so long for an answer. */
   public TestedProgram withAnswerMillis(long millis) {
-    return new TestedProgram(
-        name,
-        folder,
-        start,
-        port,
-        io,
-        environment,
-        clients,
-        millis,
-        setup,
-        primaries,
-        ready,
-        startOrder,
-        timing);
+    return with(start, port, environment, millis, false);
   }
 
   /** The same program with other variables. */
   public TestedProgram withEnvironment(Map<String, String> variables) {
+    return with(start, port, variables, answerMillis, adaptsTimeout);
+  }
+
+  /** The same program as the nodes of one role run it. */
+  public TestedProgram withStart(String command, OptionalInt ownPort) {
+    return with(command, ownPort, environment, answerMillis, adaptsTimeout);
+  }
+
+  private TestedProgram with(
+      String command,
+      OptionalInt ownPort,
+      Map<String, String> variables,
+      long millis,
+      boolean adapts) {
     return new TestedProgram(
         name,
         folder,
-        start,
-        port,
+        command,
+        ownPort,
         io,
         variables,
         clients,
-        answerMillis,
+        millis,
+        adapts,
         setup,
         primaries,
-        ready,
+        readyByRole,
         startOrder,
         timing);
   }

@@ -5,14 +5,16 @@ import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Names the nodes and keys that the requests of a test did not reach. */
-record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery) {
+record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Contract contract) {
   CoverageSummary(JudgedTest test) {
-    this(test.recorded().coverage(), test.evidence().recovery());
+    this(test.recorded().coverage(), test.evidence().recovery(), test.plan().contract());
   }
 
   /** The gaps that the user should look into, a sentence each. */
@@ -32,9 +34,9 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery) {
               + keys(coverage.keys().unread())
               + ", so a loss there would go unnoticed");
     }
-    new Baseline(recovery.baseline())
+    new Baseline(recovery.baseline(), contract)
         .lostRoles(recovery.last())
-        .forEach(node -> warnings.add(FindingText.lostRole(node)));
+        .forEach(node -> warnings.add(FindingText.lostRole(node, contract)));
     return warnings;
   }
 
@@ -53,6 +55,14 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery) {
         gaps.add("requests to " + node.node() + " " + String.join(" and ", times));
       }
     }
+    recovery.baseline().stream()
+        .filter(node -> node.answers().isEmpty())
+        .flatMap(node -> contract.declaredRoles().map(roles -> roles.of(node.node())).stream())
+        .filter(role -> !role.hasClients())
+        .map(NodeRole::name)
+        .distinct()
+        .reduce((first, second) -> first + ", " + second)
+        .ifPresent(roles -> gaps.add("the health of each node of " + roles + " (ready.ROLE)"));
     RequestCoverage.KeyCoverage keys = coverage.keys();
     if (keys.sampled() < keys.total()) {
       gaps.add("final reads beyond an even sample of " + keys(keys.sampled()));

@@ -26,6 +26,7 @@ import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.faults.Grudge;
+import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -71,8 +72,21 @@ public record FailureLead(
                   case ExitBasis exit when exit.run().end() == NodeRun.RunEnd.EXITED ->
                       Optional.of(ofExit(test, finding, exit.run()));
                   case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
-                  default -> Optional.empty();
-                });
+                  default -> Optional.<FailureLead>empty();
+                })
+        .map(lead -> lead.withRoles(test.plan().contract().roles(List.of())));
+  }
+
+  private FailureLead withRoles(NodeRoles roles) {
+    String subject = ReportFormatter.listed(nodes);
+    return observation.startsWith(subject)
+        ? new FailureLead(
+            anomaly,
+            nodes,
+            subject + roles.remark(nodes) + observation.substring(subject.length()),
+            mentions,
+            sequel)
+        : this;
   }
 
   /** A node may have been about to catch up when the test stopped. */

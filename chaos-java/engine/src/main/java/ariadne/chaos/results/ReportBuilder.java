@@ -124,6 +124,9 @@ public final class ReportBuilder {
 
   public IncidentTimeline timeline() throws IOException {
     TimelineBuilder builder = new TimelineBuilder(result.directory(), test, nodes, clocks());
+    plan.contract()
+        .declaredRoles()
+        .ifPresent(it -> builder.note("Roles: " + it.description() + "."));
     List<Incident> more = new ArrayList<>();
     for (LoggedCrash crash : result.evidence().loggedCrashes()) {
       more.add(builder.logged(crash.node(), crash.line()));

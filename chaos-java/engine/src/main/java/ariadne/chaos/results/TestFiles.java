@@ -50,7 +50,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     map.put(Keyword.of("concurrency"), (long) plan.concurrency());
     map.put(Keyword.of("rate"), plan.rate());
     map.put(Keyword.of("time-limit"), (long) plan.timeLimitSeconds());
-    map.put(Keyword.of("nemesis"), plan.nemeses());
+    map.put(Keyword.of("nemesis"), plan.aimedNemeses());
     map.put(Keyword.of("spare-majority"), plan.sparesMajority());
     map.put(Keyword.of("seed"), plan.seed());
     map.put(Keyword.of("snapshot-blocks"), (long) plan.snapshotBlocks());

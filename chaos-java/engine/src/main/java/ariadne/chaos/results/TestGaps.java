@@ -58,7 +58,9 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     }
 
     gaps.addAll(unchecked(result));
-    if (plan.nodes() >= FailoverDefaults.NODES && plan.pace() != FaultPace.FAILOVER) {
+    if (plan.nodes() >= FailoverDefaults.NODES
+        && !plan.hasRoles()
+        && plan.pace() != FaultPace.FAILOVER) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");
@@ -76,7 +78,10 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     duplicates(result.workload().model()).ifPresent(gaps::add);
     gaps.addAll(operations(result));
     List<String> unchecked =
-        new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).unchecked();
+        new ReplicaSummary(
+                result.recorded().replicas(),
+                plan.contract().roles(result.test().nodes()).clientNodes())
+            .unchecked();
     if (result.recorded().replicas().equals(ReplicaChecks.NONE)) {
       if (plan.pace() == FaultPace.FAILOVER && !plan.isOwnDatabase()) {
         gaps.add("replicas that only forward requests");

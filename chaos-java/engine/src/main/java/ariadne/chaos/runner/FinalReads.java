@@ -101,7 +101,7 @@ record FinalReads(
   /** Whether writes are missing, but the verdict does not depend on their return. */
   private boolean needsNoRereads(long startNanos) {
     return !plan.stopGoal().wantsLostWrites()
-        && plan.contract().mayLose().seconds() <= 0
+        && !plan.contract().mayLoseWrites()
         && !LostWrites.keysToReread(recorder.ops(), startNanos).isEmpty()
         && StaleReads.haveValueFromNowhere(recorder.ops(), workload.model());
   }
@@ -136,16 +136,17 @@ record FinalReads(
   }
 
   /**
-   * Uses no more clients than the node had in the workload. After a failure, a single client does
-   * the rest, in case the load was the cause.
+   * Uses no more clients than the node had in the workload, unless each read is slow. After a
+   * failure, a single client does the rest, in case the load was the cause.
    */
   private void readInLanes(String node, int pass) throws InterruptedException {
-    int lanes = Math.min(MAX_LANES, plan.concurrency() / plan.nodes());
+    boolean isSlow = serving.timeScale().isSlow();
+    int lanes = isSlow ? MAX_LANES : Math.min(MAX_LANES, plan.concurrency() / plan.clientNodes());
     Set<Object> answered = Collections.synchronizedSet(new HashSet<>());
     if (lanes > 1
         && workload.model().hasRegistersOrSets()
         && serving.cluster() instanceof AnyCluster
-        && !plan.program().hasCostlyClients()) {
+        && (isSlow || !plan.program().hasCostlyClients())) {
       Queue<Op> reads = new ConcurrentLinkedQueue<>(workload.finalReads(0, 0));
       inParallel(
           IntStream.rangeClosed(1, lanes).boxed().toList(),
@@ -208,7 +209,12 @@ record FinalReads(
       throws InterruptedException {
     output.status("comparing each node's own copy");
     long timeoutNanos =
-        TimeUnit.SECONDS.toNanos(Math.max(LOCAL_LAG_SECONDS, plan.contract().mayLagSeconds()));
+        serving
+            .timeScale()
+            .window(
+                TimeUnit.SECONDS.toNanos(
+                    Math.max(LOCAL_LAG_SECONDS, plan.contract().mayLagSeconds())),
+                4);
     Map<String, CopyComparison.CopyDifference> copies = new ConcurrentHashMap<>();
     List<Supplier<Database>> connectors =
         nodes.stream().<Supplier<Database>>map(node -> () -> client(node)).toList();
@@ -261,7 +267,8 @@ record FinalReads(
   }
 
   Worker reader(String node, int pass, Supplier<Database> clients) {
-    long process = serving.spareProcess(node) + 100_000L * pass * plan.concurrency() * plan.nodes();
+    long process =
+        serving.spareProcess(node) + 100_000L * pass * plan.concurrency() * plan.clientNodes();
     return new Worker(
         process, plan, workload, number -> clients.get(), recorder, clock, () -> Long.MAX_VALUE);
   }

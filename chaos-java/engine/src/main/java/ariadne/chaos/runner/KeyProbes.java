@@ -4,6 +4,7 @@ import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.checker.history.Op;
@@ -25,8 +26,10 @@ import java.util.stream.Collectors;
 final class KeyProbes {
   private static final long BUDGET_NANOS = 5_000_000_000L;
 
-  /** A slow store gets this many probes, whatever the budget. */
+  /** A slow store gets this many probes beyond the budget, unless they take this long. */
   private static final int MIN_PROBES = 10;
+
+  private static final long MAX_NANOS = 20_000_000_000L;
 
   /** Handles a probe that has failed on every node. */
   interface KeyRecovery {
@@ -88,8 +91,11 @@ final class KeyProbes {
             + FinalKeys.keysOf(read).map(String::valueOf).collect(Collectors.joining(", ")),
         client -> {
           Op done = reads.workload().execute(read, client, reads.clock());
+          // An answer that the lab drops is no outage. The history then prevents a pass.
+          boolean isAnswered =
+              done.type() == OpType.OK || DroppedAnswers.isReportedBy(done.error());
           return new Database.Reply(
-              done.type() == OpType.OK ? ReplyStatus.OK : ReplyStatus.FAILED,
+              isAnswered ? ReplyStatus.OK : ReplyStatus.FAILED,
               null,
               Objects.toString(done.error(), ""));
         });
@@ -104,8 +110,10 @@ final class KeyProbes {
   /** Sends probes until the budget is spent. Returns false if a key did not recover. */
   private boolean sendPending() throws InterruptedException {
     long deadlineNanos = reads.clock().getAsLong() + BUDGET_NANOS;
+    long latencyNanos = reads.serving().timeScale().latencyNanos();
+    long minProbes = Math.clamp(MAX_NANOS / Math.max(1, latencyNanos), 1, MIN_PROBES);
     for (int sent = 0;
-        !pending.isEmpty() && (sent < MIN_PROBES || reads.clock().getAsLong() < deadlineNanos);
+        !pending.isEmpty() && (sent < minProbes || reads.clock().getAsLong() < deadlineNanos);
         sent++) {
       NodeProbe probe = pending.remove();
       if (!passesOnAnyNode(probe) && !recovery.await(probe)) {

@@ -16,6 +16,7 @@ import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.NemesisListener;
 import ariadne.chaos.nemesis.NemesisRunner;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.TimeSpan;
@@ -34,7 +35,6 @@ import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
 import ariadne.faults.Grudge;
 import ariadne.faults.LifecycleFault;
-import ariadne.faults.NemesisChoice;
 import ariadne.faults.PartitionFault;
 import ariadne.faults.PowerFault;
 import java.nio.file.Path;
@@ -62,8 +62,8 @@ final class NemesisRecorder implements NemesisListener {
   /** A cluster that is silent for longer needs time, and no further fault. */
   private static final long ELECTION_NANOS = 4_000_000_000L;
 
-  /** If it is silent for so long, only another fault can end that. */
-  private static final long HOPELESS_NANOS = 20_000_000_000L;
+  /** If it is silent for so many times as long, only another fault can end that. */
+  private static final int HOPELESS_ELECTIONS = 5;
 
   /** Longest description that fits into a line of the terminal, after time and kind. */
   private static final int MAX_DESCRIPTION_CHARS = 56;
@@ -86,6 +86,7 @@ final class NemesisRecorder implements NemesisListener {
 
   private final boolean isWritten;
   private final long startMillis;
+  private final long electionNanos;
   private final boolean cutsOften;
   private final boolean isHunted;
   private final NodeOperator operator;
@@ -119,6 +120,7 @@ final class NemesisRecorder implements NemesisListener {
       FaultSchedule planned,
       Lab lab,
       ClusterUnderTest cluster,
+      TimeScale scale,
       NodeOperator operator,
       HistoryRecorder recorder,
       LongSupplier clockNanos,
@@ -130,14 +132,13 @@ final class NemesisRecorder implements NemesisListener {
     this.eventListener = eventListener;
     this.offsetNanos = clockNanos.getAsLong() - System.nanoTime();
     this.cluster = cluster;
+    this.electionNanos = scale.window(ELECTION_NANOS, 3);
     this.operator = operator;
     this.replacesItself = plan.isOwnDatabase();
     this.maxStallNanos =
         TimeUnit.SECONDS.toNanos(Math.max(MIN_STALL_SECONDS, plan.timeLimitSeconds()));
     this.startMillis = plan.startSeconds() * 1000L;
-    this.cutsOften =
-        plan.schedule().isEmpty()
-            && plan.pace().cutsOften(NemesisChoice.parse(String.join(",", plan.nemeses())));
+    this.cutsOften = plan.schedule().isEmpty() && plan.pace().cutsOften(plan.choices());
     this.isHunted = plan.schedule().isEmpty() && plan.isHunted() && !plan.pacesFailovers();
     this.planned = planned;
     this.runner =
@@ -192,11 +193,11 @@ final class NemesisRecorder implements NemesisListener {
         ? FaultSchedule.of(
             plan.seed(),
             plan.pace(),
-            NemesisChoice.parse(String.join(",", plan.nemeses())).stream()
+            plan.choices().stream()
                 .map(choice -> plan.sparesMajority() ? choice.sparingMajority() : choice)
                 .toList(),
             plan.program().timing(),
-            nodes,
+            plan.contract().roles(nodes),
             durationMillis)
         : written(plan.schedule(), durationMillis, nodes);
   }
@@ -368,7 +369,8 @@ final class NemesisRecorder implements NemesisListener {
   public boolean isRecovering() {
     long now = System.nanoTime() + offsetNanos;
     long silentNanos = now - recorder.lastOkNanos();
-    return silentNanos < HOPELESS_NANOS && (silentNanos > ELECTION_NANOS || isBackTooShortly(now));
+    return silentNanos < HOPELESS_ELECTIONS * electionNanos
+        && (silentNanos > electionNanos || isBackTooShortly(now));
   }
 
   /**
@@ -552,12 +554,18 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** The kind and the description, or the name of the shape if the description is long. */
-  private static String shortText(Fault fault) {
+  private String shortText(Fault fault) {
     return fault.kind().label()
         + " "
         + (fault.description().length() <= MAX_DESCRIPTION_CHARS
             ? fault.description()
-            : fault.shape());
+            : fault.shape())
+        + roles(fault);
+  }
+
+  /** The roles that a fault hits; empty if it hits all nodes. */
+  private String roles(Fault fault) {
+    return fault.nodes().containsAll(lab.nodes()) ? "" : lab.roles().remark(fault.nodes());
   }
 
   /** The faults that are active now, a short text each. */
@@ -604,13 +612,13 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** A fault as the report has it. */
-  static FaultRecord record(NemesisEvent event) {
+  FaultRecord record(NemesisEvent event) {
     Fault fault = event.fault();
     FaultTraits traits = fault.kind().traits();
     return new FaultRecord(
         fault.kind().label(),
         fault.shape(),
-        fault.description(),
+        fault.description() + roles(fault),
         fault.kind().traits().stopsNodes() ? fault.nodes() : List.of(),
         event.mechanism(),
         event.startNanos(),

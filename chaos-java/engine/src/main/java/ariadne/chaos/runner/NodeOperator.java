@@ -76,7 +76,8 @@ final class NodeOperator {
 
   /** Writes through the other nodes, to keys that no workload uses. */
   String writeAround(List<String> lagging) throws InterruptedException {
-    List<String> others = others(lagging);
+    List<String> others =
+        others(lagging).stream().filter(it -> lab.roles().of(it).hasClients()).toList();
     if (others.isEmpty() || !serving.acceptsWrites()) {
       return "";
     }
@@ -129,10 +130,13 @@ final class NodeOperator {
   /** Forces elections until one of the nodes wins. */
   String elect(List<String> nodes) throws InterruptedException {
     ClusterUnderTest cluster = serving.cluster();
+    List<String> rivals = lab.roles().of(nodes.getFirst()).nodes();
     for (int elections = 0; ; elections++) {
       boolean isHealthy = awaitHealthy(2 * electionSeconds());
-      List<String> leaders = cluster.askLeaders();
-      if (leaders.stream().anyMatch(nodes::contains)) {
+      List<String> leaders = cluster.askLeaders().stream().filter(rivals::contains).toList();
+      if (leaders.isEmpty() && elections == 0 && lab.roles().areNamed()) {
+        return "no node of its role leads";
+      } else if (leaders.stream().anyMatch(nodes::contains)) {
         return elections == 0 ? "it already leads" : "";
       } else if (!isHealthy && elections == 0) {
         return "not all nodes are available";
@@ -144,7 +148,10 @@ final class NodeOperator {
       Fault isolation = new LifecycleFault(FaultKind.LAG, "", leaders, "");
       try {
         isolation.start(lab);
-        await(electionSeconds(), () -> !leaders.containsAll(cluster.leaders()));
+        await(
+            electionSeconds(),
+            () ->
+                !leaders.containsAll(cluster.leaders().stream().filter(rivals::contains).toList()));
       } finally {
         isolation.end(lab);
       }
@@ -200,11 +207,13 @@ final class NodeOperator {
   /** Runs {@code recover}, if it is declared and no node becomes available by itself. */
   void recoverFromOutage() throws InterruptedException {
     if (folder.declaredProgram("recover").isEmpty()
-        || await(OUTAGE_SECONDS, () -> !serving.unavailableNodes().containsAll(lab.nodes()))) {
+        || await(
+            OUTAGE_SECONDS,
+            () -> !serving.unavailableNodes().containsAll(lab.roles().clientNodes()))) {
       return;
     }
     eventListener.accept("no node is available; running recover");
-    String first = lab.nodes().getFirst();
+    String first = lab.roles().clientNodes().getFirst();
     if (!await(plan.startSeconds(), () -> run("recover", "", first))) {
       eventListener.accept("recover keeps failing; see " + log("recover", first));
     }

@@ -35,9 +35,7 @@ final class RoundEvents {
    */
   static FaultSchedule addTo(FaultSchedule drawn, TestSpec plan, Lab lab, List<String> leaders) {
     List<NemesisChoice> choices =
-        NemesisChoice.parse(String.join(",", plan.nemeses())).stream()
-            .filter(choice -> !FaultProcedure.runsAlone(choice.kind()))
-            .toList();
+        plan.choices().stream().filter(choice -> !FaultProcedure.runsAlone(choice.kind())).toList();
     Random random = new Random(plan.seed() * 31);
     long endMillis = plan.timeLimitSeconds() * 1000L - LONGEST_MILLIS;
     if (random.nextBoolean()

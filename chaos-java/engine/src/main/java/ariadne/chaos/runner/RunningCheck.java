@@ -132,7 +132,8 @@ final class RunningCheck implements AutoCloseable {
   private void check(long nanos) {
     List<Op> ops = recorder.since(entries);
     entries += ops.size();
-    plan.contract().crash().ifPresent(this::readLogs);
+    lab.nodes()
+        .forEach(node -> plan.contract().ofNode(node).crash().ifPresent(it -> readLog(node, it)));
     if (judge.add(ops) || !exits.isEmpty() || !crashes.isEmpty()) {
       List<NodeRun> runs = exits.isEmpty() ? List.of() : state.runs();
       Evidence evidence =
@@ -147,16 +148,14 @@ final class RunningCheck implements AutoCloseable {
         || exit.run().startNanos() <= exits.getOrDefault(exit.run().node(), Long.MIN_VALUE);
   }
 
-  private void readLogs(Pattern crash) {
-    for (String node : lab.nodes()) {
-      Path log = lab.logFile(node);
-      // A section may begin within a line, so only the whole log can confirm a match.
-      if (!crashes.containsKey(node)
-          && unread.put(node, LogSection.fromNow(log)).firstMatch(crash).isPresent()) {
-        LogSection.whole(log)
-            .firstMatch(crash)
-            .ifPresent(line -> crashes.put(node, new LoggedCrash(node, line)));
-      }
+  private void readLog(String node, Pattern crash) {
+    Path log = lab.logFile(node);
+    // A section may begin within a line, so only the whole log can confirm a match.
+    if (!crashes.containsKey(node)
+        && unread.put(node, LogSection.fromNow(log)).firstMatch(crash).isPresent()) {
+      LogSection.whole(log)
+          .firstMatch(crash)
+          .ifPresent(line -> crashes.put(node, new LoggedCrash(node, line)));
     }
   }
 

@@ -73,6 +73,7 @@ final class TestRunner {
 
   private final TestSpec plan;
   private final Lab lab;
+  private final List<String> clientNodes;
   private final ServingCluster serving;
   private final ClusterUnderTest cluster;
   private final NodeOperator operator;
@@ -123,6 +124,7 @@ final class TestRunner {
       TestOutput output) {
     this.plan = plan;
     this.lab = lab;
+    this.clientNodes = lab.roles().clientNodes();
     this.serving = serving;
     this.operator = operator;
     this.events = new EventCounter(lab, plan.target().folder().events());
@@ -163,12 +165,21 @@ final class TestRunner {
   }
 
   RecordedTest run() throws IOException, InterruptedException {
-    workload.setUp(plan.nodes(), node -> open(serving.spareProcess(lab.nodes().get(node))));
+    workload.setUp(clientNodes.size(), node -> open(serving.spareProcess(clientNodes.get(node))));
     InterruptHandler.onFirst(this::interrupt);
     syncDisks();
     NemesisRecorder nemesis =
         new NemesisRecorder(
-            plan, faults(), lab, cluster, operator, recorder, clock, stalls, this::event);
+            plan,
+            faults(),
+            lab,
+            cluster,
+            serving.timeScale(),
+            operator,
+            recorder,
+            clock,
+            stalls,
+            this::event);
     RunningCheck check =
         new RunningCheck(plan, lab, workload, recorder, clock, labState(nemesis), output);
     if (round > 0) {
@@ -249,7 +260,7 @@ final class TestRunner {
             workedNanos,
             description.toString(),
             lab.nodes(),
-            faults.stream().map(NemesisRecorder::record).toList(),
+            faults.stream().map(nemesis::record).toList(),
             leaders,
             cluster.samples(),
             finalStates,
@@ -347,24 +358,24 @@ final class TestRunner {
         recovery.afterFaults().isEmpty()
             ? node -> lab.isRunning(node) && lab.listens(node)
             : node -> recovery.afterFaults().get(lab.nodes().indexOf(node)).responds();
-    finalReads = reads().run(lab.nodes(), isReadable, !interrupted);
+    finalReads = reads().run(clientNodes, isReadable, !interrupted);
     if (serving.hasLocalReads()
         && workload.model().hasRegistersOrSets()
         && !interrupted
-        && lab.nodes().stream().anyMatch(isReadable)) {
+        && clientNodes.stream().anyMatch(isReadable)) {
       replicas =
           new ReplicaChecks(
               replicas.rotation(),
               reads()
                   .compareCopies(
-                      lab.nodes().stream().filter(isReadable).toList(), () -> interrupted));
+                      clientNodes.stream().filter(isReadable).toList(), () -> interrupted));
     }
   }
 
   private void probeKeys(List<InjectedFault> faults, long workedNanos) throws InterruptedException {
     if (cluster instanceof AnyCluster && hasRecovered()) {
       probedKeys =
-          new KeyProbes(reads(), lab.nodes(), probe -> awaitKey(probe, faults))
+          new KeyProbes(reads(), clientNodes, probe -> awaitKey(probe, faults))
               .run(workedNanos, finalReads.startNanos());
     }
   }
@@ -372,9 +383,8 @@ final class TestRunner {
   /** Gives a key as much time to recover as a node. */
   private boolean awaitKey(NodeProbe probe, List<InjectedFault> faults)
       throws InterruptedException {
-    Baseline baseline = new Baseline(recovery.baseline());
-    if (new ClusterHealth(baseline, recovery.afterFaults(), faults, plan.contract())
-        .excusesAnyNode()) {
+    Baseline baseline = new Baseline(recovery.baseline(), plan.contract());
+    if (new ClusterHealth(baseline, recovery.afterFaults(), faults).excusesAnyNode()) {
       output.warn(
           "the " + probe.name() + " failed on every node; a fault may have damaged its only copy");
       return false;
@@ -389,14 +399,16 @@ final class TestRunner {
   private boolean hasRecovered() {
     return !interrupted
         && failure == null
-        && new Baseline(recovery.baseline()).shortfalls(recovery.afterFaults()).isEmpty();
+        && new Baseline(recovery.baseline(), plan.contract())
+            .shortfalls(recovery.afterFaults())
+            .isEmpty();
   }
 
   private RequestCoverage coverage(List<Op> ops, List<InjectedFault> faults, long workedNanos) {
     FinalKeys keys = new FinalKeys(ops, workedNanos, finalReads.startNanos());
     int unprobedKeys = plan.isOwnDatabase() ? 0 : keys.updatedCount() - probedKeys;
     return new RequestCoverage(
-        RequestCoverage.ofNodes(lab.nodes(), ops, faults, workedNanos),
+        RequestCoverage.ofNodes(clientNodes, ops, faults, workedNanos),
         reads().areRepeatable()
             ? keys.coverage(workload.finalReads(0, 0), unprobedKeys)
             : keys.coverage(unprobedKeys));
@@ -480,7 +492,8 @@ final class TestRunner {
     return ExerciseMeter.measure(
         ops,
         hindering,
-        new QuorumTimes(lab.nodes(), plan.contract(), hindering, runs, workedNanos),
+        new QuorumTimes(
+            lab.nodes(), plan.contract(), hindering, runs, workedNanos, serving.timeScale()),
         leaders.isEmpty() ? Exercise.UNKNOWN : leaders.size() - 1,
         restarts,
         stalls.between(0, workedNanos));
@@ -542,7 +555,7 @@ final class TestRunner {
       }
       attempt(nemesis::heal);
     }
-    workers.join(plan.program().answerMillis());
+    workers.join(serving.timeScale().answerMillis());
     recorder.requireReadableAnswers();
 
     if (recorder.isFull()) {
@@ -575,7 +588,7 @@ final class TestRunner {
   private void leads(String node, NemesisRecorder nemesis) {
     nemesis.onLeader(node);
     leaders.add(new ElectedLeader(node, clock.getAsLong()));
-    event(node + " leads");
+    event(lab.roles().label(node) + " leads");
   }
 
   /** Prints a line with the time of the test. */

@@ -206,9 +206,12 @@ public final class WholeTest {
             ? "as in " + plan.schedule()
             : plan.nemeses().isEmpty()
                 ? "none"
-                : String.join(", ", plan.nemeses())
+                : String.join(", ", plan.aimedNemeses())
                     + (plan.pacesFailovers() ? "; one failover after another" : "")
                     + (plan.sparesMajority() ? "; at most a minority at a time" : ""));
+    plan.contract()
+        .declaredRoles()
+        .ifPresent(it -> output.report(NoteKind.STATISTIC.note("roles", it.description())));
     output.print("lab", labFactory.name() + ": " + labFactory.reason());
     if (!plan.schedule().isEmpty()) {
       NemesisRecorder.schedule(plan, labFactory.opener().names(plan.nodes()))

@@ -79,7 +79,7 @@ final class Worker implements Runnable, AutoCloseable {
     this.clock = clock;
     this.endNanos = endNanos;
     this.concurrency = plan.concurrency();
-    this.nodes = plan.nodes();
+    this.nodes = plan.clientNodes();
     this.meanWaitNanos = plan.concurrency() / plan.rate() * 1e9;
     this.random = new Random(plan.seed() * 31 + number);
     this.first = number;

@@ -60,18 +60,37 @@ final class ImageOptions {
     }
   }
 
+  /** The image and the arguments that a folder declares. */
+  static ImageOptions of(TargetFolder folder, List<String> volumes) {
+    ImageOptions options = new ImageOptions();
+    options.volumes = volumes;
+    options.setDefaults(folder);
+    return options;
+  }
+
+  /** The absolute path of an image that is a file, and else its name. Null stays null. */
+  static String located(TargetFolder folder, String image) {
+    if (image == null) {
+      return null;
+    }
+    String file = folder.file(Path.of(image)).toAbsolutePath().normalize().toString();
+    return ImageStore.isHere(file) ? file : image;
+  }
+
+  List<String> volumes() {
+    return volumes;
+  }
+
   boolean isGiven() {
     return image != null;
   }
 
-  /**
-   * Takes what a folder says, unless the user says something else.
-   *
-   * @param folder where the file of an image may lie; null if there is none
-   */
-  void setDefaults(Path folder, String ofFolder, String argumentsOfFolder) {
+  /** Takes what a folder says, unless the user says something else. */
+  void setDefaults(TargetFolder folder) {
+    String ofFolder = folder.property("image", "");
+    String argumentsOfFolder = folder.property("arguments", "");
     if (image == null && !ofFolder.isEmpty()) {
-      String inFolder = folder.resolve(ofFolder).toString();
+      String inFolder = folder.path().resolve(ofFolder).toString();
       image = ImageStore.isHere(inFolder) ? inFolder : ofFolder;
     }
     if (arguments().isEmpty() && !argumentsOfFolder.isEmpty()) {

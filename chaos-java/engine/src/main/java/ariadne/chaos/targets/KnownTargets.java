@@ -69,7 +69,7 @@ public final class KnownTargets {
   public static List<String> names() {
     try (Stream<Path> folders = Files.list(programs())) {
       return folders
-          .filter(folder -> Files.exists(folder.resolve("start")))
+          .filter(folder -> Files.exists(folder.resolve("target.properties")))
           .map(folder -> folder.getFileName().toString())
           .sorted()
           .toList();

@@ -9,6 +9,7 @@ import ariadne.chaos.image.ImageProgram;
 import ariadne.chaos.image.ImageStore;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.lab.RolePrograms;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.maelstrom.MaelstromProgram;
 import ariadne.chaos.plan.Target;
@@ -17,6 +18,7 @@ import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.Target.ShellTarget;
+import ariadne.chaos.plan.Target.TieredTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.ssh.CopiedDatabase;
@@ -27,7 +29,12 @@ import ariadne.chaos.verdict.FindingText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Fetches a target, and provides the labs that run its nodes and the clients that reach them. */
 public record TargetNodes(Target target) {
@@ -41,12 +48,17 @@ public record TargetNodes(Target target) {
 
   /** Downloads the image, the programs and the driver. Blocks, and needs the host's network. */
   public void fetch(boolean isRemote) throws IOException, InterruptedException {
-    String imageName = "";
-    if (target instanceof ImageTarget image) {
-      imageName = ImageOptions.name(image.image());
+    for (ImageTarget image : target.images()) {
       IMAGES.fetch(image.image(), System.err::println);
-      warning().ifPresent(System.err::println);
     }
+    warnings().forEach(System.err::println);
+    // The program fetch may skip the server only if no node needs it.
+    boolean hasShell =
+        target instanceof TieredTarget tiers && tiers.images().size() < tiers.byRole().size();
+    String imageName =
+        target.images().isEmpty() || hasShell
+            ? ""
+            : ImageOptions.name(target.images().getFirst().image());
     TestedProgram program = target.program();
     String fetch = target.folder().program("fetch");
     if (!fetch.isEmpty()) {
@@ -64,13 +76,15 @@ public record TargetNodes(Target target) {
     }
   }
 
-  /** The warning that {@link #fetch} has printed. */
-  public Optional<String> warning() throws IOException, InterruptedException {
+  /** The warnings that {@link #fetch} has printed. */
+  public List<String> warnings() throws IOException, InterruptedException {
     String text = "The image has no volume, so %s is assumed to hold its data (see --volume).";
-    return target instanceof ImageTarget image
-        ? ImageProgram.assumedVolume(IMAGES.open(image.image()), image.volumes())
-            .map(folder -> text.formatted(FindingText.plain(folder)))
-        : Optional.empty();
+    Set<String> warnings = new LinkedHashSet<>();
+    for (ImageTarget image : target.images()) {
+      ImageProgram.assumedVolume(IMAGES.open(image.image()), image.volumes())
+          .ifPresent(folder -> warnings.add(text.formatted(FindingText.plain(folder))));
+    }
+    return List.copyOf(warnings);
   }
 
   /** The program of a node on this machine. The target must have been fetched. */
@@ -87,6 +101,13 @@ public record TargetNodes(Target target) {
               image.program().environment(),
               image.program().port(),
               Optional.ofNullable(image.folder().path()));
+      case TieredTarget tiers -> {
+        Map<String, NodeProgram> byRole = new LinkedHashMap<>();
+        for (Map.Entry<String, Target> role : tiers.byRole().entrySet()) {
+          byRole.put(role.getKey(), new TargetNodes(role.getValue()).program());
+        }
+        yield new RolePrograms(tiers.folder().roles(), byRole, tiers.portless());
+      }
       case ExternalTarget external -> throw new IllegalStateException("it is already running");
       case MaelstromTarget maelstrom -> throw new IllegalStateException("it has a lab of its own");
     };

@@ -6,12 +6,12 @@ import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpOptions;
-import ariadne.chaos.image.ImageStore;
 import ariadne.chaos.jdbc.JdbcOptions;
 import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.PlainPath;
 import ariadne.chaos.network.NetworkNamespaces;
+import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
@@ -24,6 +24,7 @@ import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultTiming;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -131,7 +132,7 @@ public final class TargetOptions {
       paramLabel = "SECONDS",
       description =
           "Timeout of an operation, 0.1 to 60 (default: 2.5; 1.5 for http and redis; 5 for"
-              + " jdbc; 10 for Java; in a crash test always at least 5). After a timeout, the next"
+              + " jdbc; 10 for Java; in a crash test always at least 5; longer for a database that is measured to be slow). After a timeout, the next"
               + " operation uses a new client.")
   private String answerSeconds;
 
@@ -169,7 +170,7 @@ public final class TargetOptions {
       names = "--start-order",
       paramLabel = "NODES",
       description =
-          "Nodes such as n1,n2 that a new cluster starts one by one, each until it listens,"
+          "Nodes such as n1,n2, or roles, that a new cluster starts one by one, each until it listens,"
               + " before the others (default: all start together).")
   private String startOrder;
 
@@ -269,40 +270,60 @@ public final class TargetOptions {
       Path path = KnownTargets.folder(target).toAbsolutePath().normalize();
       folder = TargetFolder.read(path, this::warn);
     }
-    image.setDefaults(
-        folder.path(), folder.property("image", ""), folder.property("arguments", ""));
-    addUpgrade();
+    boolean hasRoles = folder.roles().areNamed();
+    if (hasRoles) {
+      refuseWithRoles(isRemote);
+    } else {
+      image.setDefaults(folder);
+      addUpgradeImage();
+    }
+    folder = folder.with("upgrade", upgrade == null ? null : String.join("\n", upgrade));
     folder = folder.with("log-file", logFiles == null ? null : String.join(",", logFiles));
-    require(
-        !image.isGiven() || folder.list("log-file").stream().noneMatch(it -> it.startsWith("/")),
-        "with an image, --log-file needs a path in $LAB_DATA; or let the node log to standard"
-            + " error");
     Path place = folder.path() == null ? Path.of("").toAbsolutePath() : folder.path();
     DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
     Path cache =
         isRemote ? caches.forMachines(place) : caches.of(place, start == null ? "" : start);
     TestedProgram program = program(level, environment(cache), isRemote);
     Contract contract = overrides.apply(folder.contract(environment));
+    Target resolved = target(program, contract, cache);
+    require(
+        resolved.images().isEmpty()
+            || folder.list("log-file").stream().noneMatch(it -> it.startsWith("/")),
+        "with an image, --log-file needs a path in $LAB_DATA; or let the node log to standard"
+            + " error");
+    return resolved;
+  }
+
+  private Target target(TestedProgram program, Contract contract, Path cache) {
     if (image.isGiven()) {
       return image.target(program, contract, folder, variables());
     }
     image.refuseWords(spec.commandLine().getCommandName());
-    return isRunningAlready()
-        ? new ExternalTarget(program, contract)
-        : new ShellTarget(program, contract, folder, variables(), cache);
+    if (isRunningAlready()) {
+      return new ExternalTarget(program, contract);
+    }
+    ShellTarget shell = new ShellTarget(program, contract, folder, variables(), cache);
+    return folder.roles().areNamed() ? new RoleTargets(shell, image.volumes()).resolve() : shell;
   }
 
-  private void addUpgrade() {
+  /** These options have one value for all nodes. */
+  private void refuseWithRoles(boolean isRemote) {
+    require(!isRemote, "--lab ssh" + SpecRules.NO_ROLES);
+    require(ports == null, "--ports" + SpecRules.NO_ROLES);
+    for (String key : List.of("image", "port", "upgrade-image")) {
+      require(
+          !isGiven("--" + key),
+          "--%s%s; set %1$s.ROLE in target.properties".formatted(key, SpecRules.NO_ROLES));
+    }
+  }
+
+  private void addUpgradeImage() {
     upgradeImage = upgradeImage != null ? upgradeImage : folder.property("upgrade-image", null);
     if (upgradeImage != null) {
       require(image.isGiven(), "--upgrade-image belongs to --image IMAGE");
-      Path file = folder.file(Path.of(upgradeImage)).toAbsolutePath().normalize();
-      upgradeImage = ImageStore.isHere(file.toString()) ? file.toString() : upgradeImage;
+      upgradeImage = ImageOptions.located(folder, upgradeImage);
     }
-    folder =
-        folder
-            .with("upgrade-image", upgradeImage)
-            .with("upgrade", upgrade == null ? null : String.join("\n", upgrade));
+    folder = folder.with("upgrade-image", upgradeImage);
   }
 
   /** Resolves a program written for Maelstrom, which shares a few of these options. */
@@ -317,11 +338,12 @@ public final class TargetOptions {
   }
 
   private TestedProgram program(String level, Map<String, String> variables, boolean isRemote) {
-    String portText = port == null ? folder.property("port", "0") : port.toString();
-    require(
-        portText.matches("\\d{1,5}") && Integer.parseInt(portText) <= 65_535,
-        "port " + portText + ": 1 to 65535");
-    int portNumber = Integer.parseInt(portText.equals("0") ? folder.portInStart() : portText);
+    int portNumber = folder.with("port", port == null ? null : port.toString()).port();
+    Map<String, String> readyByRole = new LinkedHashMap<>();
+    for (NodeRole role : folder.roles().all()) {
+      readyByRole.put(
+          role.name(), ready != null ? ready : folder.ofRole(role.name()).program("ready"));
+    }
     ClientFactory clients = clients(level, variables);
     NodeIo io = io(isRemote);
     return new TestedProgram(
@@ -333,9 +355,10 @@ public final class TargetOptions {
         variables,
         clients,
         answerMillis(clients.answerMillis()),
+        answerSeconds == null && !folder.properties().containsKey("answer-seconds"),
         folder.program("setup"),
         folder.program("primaries"),
-        ready != null ? ready : folder.program("ready"),
+        readyByRole,
         startOrder(),
         timing());
   }
@@ -366,11 +389,15 @@ public final class TargetOptions {
 
   private List<String> startOrder() {
     String text = startOrder == null ? folder.property("start-order", "") : startOrder;
-    List<String> nodes = text.isEmpty() ? List.of() : List.of(text.split("\\s*,\\s*", -1));
+    List<String> nodes = new ArrayList<>();
+    for (String name : text.isEmpty() ? new String[0] : text.split("\\s*,\\s*", -1)) {
+      List<NodeRole> named = folder.roles().select(it -> !name.isEmpty() && it.name().equals(name));
+      nodes.addAll(named.isEmpty() ? List.of(name) : named.getFirst().nodes());
+    }
     require(
         nodes.stream().filter(node -> node.matches("n[1-9]")).distinct().count() == nodes.size(),
         "--start-order " + text + ": different nodes, such as n1,n2");
-    return nodes;
+    return List.copyOf(nodes);
   }
 
   private String required(String name) {
@@ -423,9 +450,9 @@ public final class TargetOptions {
     return Collections.unmodifiableMap(new LinkedHashMap<>(environment));
   }
 
-  /** The command that becomes a node; empty if that is an image. */
+  /** The command that becomes a node; empty if that is an image, or depends on its role. */
   private String start() {
-    if (image.isGiven() || isRunningAlready()) {
+    if (image.isGiven() || isRunningAlready() || folder.roles().areNamed()) {
       return "";
     }
     return javaStore != null

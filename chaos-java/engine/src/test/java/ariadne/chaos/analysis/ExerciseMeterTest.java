@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.nemesis.NemesisEvent;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.verdict.Contract;
@@ -25,6 +26,7 @@ final class ExerciseMeterTest {
   private static final int SECONDS = 20;
 
   private final List<Op> ops = new ArrayList<>();
+  private TimeScale scale = new TimeScale(0, 1_500);
   private final List<NodeRun> runs = new ArrayList<>();
   private Contract contract = Contract.NONE;
 
@@ -284,8 +286,37 @@ final class ExerciseMeterTest {
                         ""))
             .toList();
     ops.sort(Comparator.comparingLong(Op::timeNanos));
-    QuorumTimes quorum = new QuorumTimes(NODES, contract, faults, runs, SECONDS * 1000 * MILLI);
+    QuorumTimes quorum =
+        new QuorumTimes(NODES, contract, faults, runs, SECONDS * 1000 * MILLI, scale);
     return ExerciseMeter.measure(ops, faults, quorum, Exercise.UNKNOWN, 0, LabDelays.NONE);
+  }
+
+  @Test
+  void theWindowsGrowWithTheMeasuredLatency() {
+    for (long millis = 0; millis + 4_000 < SECONDS * 1000; millis += 4_000) {
+      add("write", millis, millis + 4_000);
+    }
+    assertThat(measureWithoutFaults().tooLittle()).isTrue();
+
+    scale = new TimeScale(2_000 * MILLI, 8_000);
+    assertThat(measureWithoutFaults().tooLittle()).isFalse();
+    assertThat(measureWithoutFaults().availableShare()).isEqualTo(1);
+  }
+
+  @Test
+  void aSlowDatabaseThatStopsAnsweringHasAnOutage() {
+    scale = new TimeScale(1_000 * MILLI, 4_000);
+    add("write", 0, 1_000);
+    add("write", 1_000, SECONDS * 1000 + 1);
+
+    assertThat(measureWithoutFaults().silences()).hasSize(1);
+    assertThat(measureWithoutFaults().availableShare()).isLessThan(0.3);
+  }
+
+  private Exercise measureWithoutFaults() {
+    QuorumTimes quorum =
+        new QuorumTimes(NODES, Contract.NONE, List.of(), List.of(), SECONDS * 1000 * MILLI, scale);
+    return ExerciseMeter.measure(ops, List.of(), quorum, 0, 0, LabDelays.NONE);
   }
 
   private void writes(long fromMillis, long untilMillis, long periodMillis) {

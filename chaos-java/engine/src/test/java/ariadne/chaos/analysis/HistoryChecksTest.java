@@ -6,7 +6,8 @@ import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.verdict.LossAllowance;
+import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.ExcusedCuts;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
@@ -14,6 +15,7 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +47,8 @@ final class HistoryChecksTest {
             "",
             "",
             List.of());
-    List<LossWindow> windows = LossAllowance.parse("2").windows(List.of(cut), 1);
+    List<LossWindow> windows =
+        ExcusedCuts.of(Contract.of(Map.of("may-lose", "2")), List.of(cut), List.of("n1")).windows();
     return HistoryChecks.of(
             TestAnalyzer.analyze(
                 ops, model, List.of(), List.of(), IsolationLevel.STRICT_SERIALIZABLE),

@@ -3,6 +3,7 @@ package ariadne.chaos.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TimeSpan;
@@ -32,7 +33,13 @@ final class LabDelaysTest {
 
   private static Exercise exercise(LabDelays delays) {
     QuorumTimes quorum =
-        new QuorumTimes(List.of("n1"), Contract.NONE, List.of(), List.of(), 20 * SECOND);
+        new QuorumTimes(
+            List.of("n1"),
+            Contract.NONE,
+            List.of(),
+            List.of(),
+            20 * SECOND,
+            new TimeScale(0, 1_500));
     return ExerciseMeter.measure(withGap(), List.of(), quorum, 0, 0, delays);
   }
 

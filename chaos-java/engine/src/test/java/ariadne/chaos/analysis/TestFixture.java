@@ -34,6 +34,7 @@ import ariadne.checker.history.OpId;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.disk.UnforcedFile;
 import ariadne.faults.FailoverCounts;
+import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
 import java.io.ByteArrayOutputStream;
@@ -159,6 +160,7 @@ public final class TestFixture {
         rate,
         clients,
         nemeses,
+        FaultAims.NONE,
         false,
         "",
         42,

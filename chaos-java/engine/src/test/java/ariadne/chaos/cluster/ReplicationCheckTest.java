@@ -23,7 +23,7 @@ final class ReplicationCheckTest {
             node -> new Replica(node, clock, node.equals("n1") ? 0 : delaySeconds),
             clock,
             mayLagSeconds)
-        .after(read);
+        .after(read, 1_500);
   }
 
   private record Replica(String node, TestClock clock, long delaySeconds) implements Database {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.DeleteTrial;
@@ -24,11 +25,13 @@ final class ServingCheckTest {
   private final List<String> asked = new ArrayList<>();
   private final RecordingLab lab = new RecordingLab(3);
   private long nowNanos;
+  private AdaptiveTimeout timeout = new AdaptiveTimeout(1_500, true, 3);
 
   private ServingCheck check(BiFunction<String, String, Database.Reply> nodes) {
     return new ServingCheck(
         lab,
         node -> new PlayedClient(node, nodes),
+        timeout,
         events::add,
         () -> nowNanos,
         () -> nowNanos += 100_000_000,
@@ -41,6 +44,48 @@ final class ServingCheckTest {
 
   private static Database.Reply not(Database.ReplyStatus status, String reason) {
     return new Database.Reply(status, null, null, null, reason);
+  }
+
+  /** Answers after so long, unless the client gives up first. */
+  private Database.Reply after(long millis, String function) {
+    nowNanos += Math.min(millis, timeout.millis()) * 1_000_000;
+    return millis < timeout.millis()
+        ? ok(function.equals("read") ? "1" : null)
+        : not(Database.ReplyStatus.INDETERMINATE, "no answer");
+  }
+
+  private TimeScale measured(BiFunction<String, String, Database.Reply> nodes)
+      throws InterruptedException {
+    ServingCheck check = check(nodes);
+    assertThat(workload("register", check)).isTrue();
+    return check.measure(NodeProbe.writeAndRead(Workloads.named("register", 1).trials()));
+  }
+
+  @Test
+  void theTimeoutFollowsTheSlowestOperation() throws Exception {
+    assertThat(measured((node, f) -> after(f.equals("read") ? 1 : 4_000, f)))
+        .isEqualTo(new TimeScale(4_000_000_000L, 16_000));
+  }
+
+  @Test
+  void aLongElectionLeavesTheTimeoutAsItWas() throws Exception {
+    assertThat(measured((node, f) -> after(Math.max(1, 20_000 - nowNanos / 1_000_000), f)))
+        .isEqualTo(new TimeScale(0, 1_500));
+  }
+
+  @Test
+  void silentStandbysRaiseNoTimeout() throws Exception {
+    assertThat(measured((node, f) -> after(node.equals("n3") ? 1 : 100_000, f)))
+        .isEqualTo(new TimeScale(0, 1_500));
+    assertThat(nowNanos).isLessThan(3_500_000_000L);
+  }
+
+  @Test
+  void theTimeoutOfAUserStays() throws Exception {
+    timeout = new AdaptiveTimeout(3_000, false, 3);
+
+    assertThat(measured((node, f) -> after(2_000, f)))
+        .isEqualTo(new TimeScale(2_000_000_000L, 3_000));
   }
 
   /** A queue needs no register beside it. */

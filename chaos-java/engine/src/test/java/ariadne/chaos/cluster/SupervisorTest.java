@@ -10,6 +10,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -57,7 +58,7 @@ final class SupervisorTest {
         }
       };
   private final NodeProber prober =
-      new NodeProber(lab, PROBES, SimulatedClient::new, clock, 60_000);
+      new NodeProber(lab, node -> PROBES, SimulatedClient::new, clock, 60_000);
 
   private Supervisor supervisor(TestSpec plan) {
     return new Supervisor(plan, lab, prober, clock, event -> {});
@@ -65,7 +66,7 @@ final class SupervisorTest {
 
   private List<NodeObservation> calibrate(boolean hasStandbys) throws InterruptedException {
     try (prober) {
-      return Calibration.byProbes(lab, prober, clock, 60 * SECOND, hasStandbys);
+      return Calibration.byProbes(lab, prober, clock, 60 * SECOND, node -> hasStandbys);
     }
   }
 
@@ -78,7 +79,7 @@ final class SupervisorTest {
   }
 
   private static List<String> failing(RecoveryEvidence recovery) {
-    return new Baseline(recovery.baseline())
+    return new Baseline(recovery.baseline(), Contract.NONE)
         .shortfalls(recovery.last()).stream().map(it -> it.node() + " " + it.symptom()).toList();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.verdict.Contract;
 import ariadne.checker.history.Op;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
@@ -36,7 +37,9 @@ final class CoverageSummaryTest {
 
     var summary =
         new CoverageSummary(
-            new RequestCoverage(nodes, RequestCoverage.KeyCoverage.NONE), RecoveryEvidence.NONE);
+            new RequestCoverage(nodes, RequestCoverage.KeyCoverage.NONE),
+            RecoveryEvidence.NONE,
+            Contract.NONE);
 
     assertThat(summary.untested())
         .containsExactly(
@@ -51,7 +54,8 @@ final class CoverageSummaryTest {
     var summary =
         new CoverageSummary(
             new RequestCoverage(List.of(), new RequestCoverage.KeyCoverage(9_000, 5_006, 2, 70)),
-            RecoveryEvidence.NONE);
+            RecoveryEvidence.NONE,
+            Contract.NONE);
 
     assertThat(summary.untested())
         .containsExactly(

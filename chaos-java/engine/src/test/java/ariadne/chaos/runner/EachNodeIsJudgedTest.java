@@ -15,6 +15,7 @@ import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.transactions.IsolationLevel;
+import ariadne.faults.FaultAims;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultTiming;
 import java.io.ByteArrayOutputStream;
@@ -52,6 +53,7 @@ final class EachNodeIsJudgedTest {
             300,
             6,
             List.of(),
+            FaultAims.NONE,
             false,
             file.toString(),
             42,

@@ -11,6 +11,7 @@ import ariadne.chaos.evidence.InjectedFault.DiskErrors;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.RecordingLab;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.disk.AffectedCalls;
 import ariadne.faults.DirectedLink;
@@ -62,6 +63,7 @@ final class FaultLookTest {
             NemesisRecorder.schedule(TestFixture.PLAN, lab.nodes()),
             lab,
             new SilentCluster(),
+            new TimeScale(0, 1_500),
             null,
             new HistoryRecorder(() -> nanos),
             () -> nanos,

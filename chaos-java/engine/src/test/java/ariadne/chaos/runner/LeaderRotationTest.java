@@ -23,6 +23,7 @@ import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.transactions.IsolationLevel;
+import ariadne.faults.FaultAims;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
@@ -95,6 +96,7 @@ final class LeaderRotationTest {
             300,
             30,
             List.of(),
+            FaultAims.NONE,
             false,
             "",
             42,

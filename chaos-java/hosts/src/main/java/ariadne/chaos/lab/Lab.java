@@ -11,6 +11,7 @@ import ariadne.faults.DiskTrouble;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultInjector;
 import ariadne.faults.FaultKind;
+import ariadne.faults.NodeRoles;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
@@ -38,6 +39,10 @@ public interface Lab extends FaultInjector, AutoCloseable {
 
   /** The id of the cluster; clients must send it. */
   String clusterId();
+
+  default NodeRoles roles() {
+    return NodeRoles.ofEqual(nodes());
+  }
 
   /** Refuses an unknown node, and the link of a node to itself. */
   default void requireLink(String from, String to) {

@@ -1,6 +1,7 @@
 package ariadne.chaos.lab;
 
 import ariadne.command.BadInput;
+import ariadne.faults.NodeRoles;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,10 @@ public record LabSettings(
   /** On the disks of this machine. */
   public LabSettings(List<String> nodes, String clusterId, Path directory, NodeProgram program) {
     this(nodes, clusterId, directory, program, 0, DataDisks.ORDINARY);
+  }
+
+  public NodeRoles roles() {
+    return program.roles(nodes);
   }
 
   /** The names n1 to n{@code count}. */

@@ -1,5 +1,6 @@
 package ariadne.chaos.lab;
 
+import ariadne.faults.NodeRoles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,6 +36,20 @@ public interface NodeProgram {
     public Path labClock() {
       return directory.resolve("lab-clock");
     }
+  }
+
+  /** The program of one node, which differs from this one if the nodes have roles. */
+  default NodeProgram ofNode(String node) {
+    return this;
+  }
+
+  default NodeRoles roles(List<String> nodes) {
+    return NodeRoles.ofEqual(nodes);
+  }
+
+  /** Whether the node listens. One that does not is up while it runs. */
+  default boolean hasPort(String node) {
+    return true;
   }
 
   /** Writes what the node needs before it starts for the first time, or again without its data. */

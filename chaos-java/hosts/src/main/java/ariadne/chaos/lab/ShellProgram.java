@@ -1,10 +1,10 @@
 package ariadne.chaos.lab;
 
 import ariadne.command.BadInput;
+import ariadne.faults.NodeRoles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,22 +82,17 @@ public record ShellProgram(
 
   @Override
   public Map<String, String> environment(NodeContext node) {
-    List<String> ips = new ArrayList<>();
-    List<String> peers = new ArrayList<>();
-    node.members()
-        .forEach(
-            (name, address) -> {
-              ips.add(ip(address));
-              peers.add(name + "=" + address);
-            });
     Map<String, String> environment = new LinkedHashMap<>(variables);
 
     environment.put("LAB_NODE", node.name());
     environment.put("LAB_IP", ip(node.listen()));
     environment.put("LAB_LISTEN", node.listen());
-    environment.put("LAB_NODES", String.join(",", node.members().keySet()));
-    environment.put("LAB_IPS", String.join(",", ips));
-    environment.put("LAB_PEERS", String.join(",", peers));
+    addMembers(environment, "", List.copyOf(node.members().keySet()), node);
+    NodeRoles roles = node.settings().roles();
+    if (roles.areNamed()) {
+      environment.put("LAB_ROLE", roles.of(node.name()).name());
+      roles.all().forEach(it -> addMembers(environment, it.variableSuffix(), it.nodes(), node));
+    }
     Path disk = PlainPath.of(node.data().getParent());
     Path directory = PlainPath.of(node.directory());
     environment.put("LAB_DATA", disk.resolve(node.data().getFileName()).toString());
@@ -108,6 +103,16 @@ public record ShellProgram(
       environment.put("LAB_JOIN", "yes");
     }
     return environment;
+  }
+
+  private static void addMembers(
+      Map<String, String> environment, String suffix, List<String> names, NodeContext node) {
+    Map<String, String> members = node.members();
+    List<String> ips = names.stream().map(name -> ip(members.get(name))).toList();
+    List<String> peers = names.stream().map(name -> name + "=" + members.get(name)).toList();
+    environment.put("LAB_NODES" + suffix, String.join(",", names));
+    environment.put("LAB_IPS" + suffix, String.join(",", ips));
+    environment.put("LAB_PEERS" + suffix, String.join(",", peers));
   }
 
   /** Whether the command, or the folder's {@code start}, uses an address that the lab assigns. */

@@ -32,6 +32,7 @@ import ariadne.faults.DirectedLink;
 import ariadne.faults.DiskTrouble;
 import ariadne.faults.EventKind;
 import ariadne.faults.FaultKind;
+import ariadne.faults.NodeRoles;
 import ariadne.faults.NodeTrouble;
 import ariadne.faults.PowerLoss;
 import java.nio.file.Path;
@@ -62,7 +63,6 @@ final class LocalLab
   private final LocalMechanisms mechanisms;
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
   private final BypassWatch bypasses = new BypassWatch(processes);
-  private final SetupAdvice advice;
   private volatile Optional<Consumer<String>> earlyAdvice = Optional.empty();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -75,7 +75,6 @@ final class LocalLab
 
     this.settings = settings;
     this.network = network;
-    advice = new SetupAdvice(settings.program(), processes);
     clientLinks = new ClientLinks(network);
     clocks = new LocalClocks(settings.program().readsLabClock());
     scope = new ProcessScope(usesGroup, settings.program().cleanUpCommand(settings));
@@ -111,6 +110,11 @@ final class LocalLab
   @Override
   public List<String> nodes() {
     return settings.nodes();
+  }
+
+  @Override
+  public NodeRoles roles() {
+    return settings.roles();
   }
 
   @Override
@@ -261,7 +265,11 @@ final class LocalLab
 
   @Override
   public void awaitReady(String node, long timeoutMillis) {
-    process(node).awaitReady(timeoutMillis, advice, earlyAdvice);
+    process(node).awaitReady(timeoutMillis, advice(node), earlyAdvice);
+  }
+
+  private SetupAdvice advice(String node) {
+    return new SetupAdvice(settings.program().ofNode(node), processes);
   }
 
   @Override
@@ -271,7 +279,7 @@ final class LocalLab
 
   @Override
   public List<String> setupWarnings() {
-    return advice.warnings();
+    return advice(roles().clientNodes().getFirst()).warnings();
   }
 
   @Override

@@ -94,7 +94,9 @@ public record LocalLabChoice(String lab, String reason) {
         settings,
         lab.equals("namespaces")
             ? new NamespaceNetwork(
-                settings.nodes(), settings.program().port(), settings.program().io().ports())
+                settings.nodes(),
+                node -> settings.program().ofNode(node).port(),
+                settings.program().io().ports())
             : new ProxyNetwork(settings.nodes()),
         usesGroup);
   }

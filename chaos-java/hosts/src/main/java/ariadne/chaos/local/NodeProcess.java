@@ -56,6 +56,9 @@ final class NodeProcess {
 
   private static final long SOCKET_POLL_NANOS = 500_000_000;
 
+  /** A node without a port is up once it has run for this long. A failed start ends earlier. */
+  private static final long PORTLESS_START_NANOS = 1_000_000_000;
+
   private final String name;
   private final LabSettings settings;
   private final LocalNetwork.NodeNetwork nodeNetwork;
@@ -70,6 +73,7 @@ final class NodeProcess {
 
   private volatile NodeProgram program;
   private Process process;
+  private volatile long startedNanos;
 
   private boolean closed;
   private long formatMillis = 60_000;
@@ -92,7 +96,7 @@ final class NodeProcess {
     this.name = name;
     this.data = data;
     this.settings = settings;
-    this.program = settings.program();
+    this.program = settings.program().ofNode(name);
     this.nodeNetwork = nodeNetwork;
     this.family = family;
     clientPort =
@@ -155,6 +159,7 @@ final class NodeProcess {
     }
     Process started = runs.start(() -> family.start(builder));
     process = started;
+    startedNanos = System.nanoTime();
     killedNanos = OptionalLong.empty();
     Thread.ofPlatform().daemon().name(name + " starts").start(() -> watchPort(started));
     LOG.debug("{} started, pid {}", name, process.pid());
@@ -256,7 +261,9 @@ final class NodeProcess {
   }
 
   boolean listens() {
-    return clientPort.isOpen();
+    return settings.program().hasPort(name)
+        ? clientPort.isOpen()
+        : isRunning() && System.nanoTime() - startedNanos >= PORTLESS_START_NANOS;
   }
 
   void awaitReady(long timeoutMillis, SetupAdvice advice, Optional<Consumer<String>> early) {
@@ -386,7 +393,7 @@ final class NodeProcess {
   }
 
   synchronized void upgrade(NodeProgram next) {
-    program = next;
+    program = next.ofNode(name);
     try {
       program.prepare(context());
     } catch (IOException e) {

@@ -14,6 +14,7 @@ import ariadne.faults.FaultKind.FaultScope;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.Majority;
+import ariadne.faults.NodeRoles;
 import ariadne.faults.OverlappingFaults;
 import ariadne.faults.PauseFault;
 import java.util.ArrayList;
@@ -507,7 +508,12 @@ public final class NemesisRunner {
     }
     Set<String> all = new HashSet<>(damaged);
     all.addAll(fault.nodes());
-    return all.size() <= CorruptionFault.mostNodes(lab.nodes().size())
+    return lab.roles().all().stream()
+            .map(NodeRoles.NodeRole::nodes)
+            .allMatch(
+                it ->
+                    it.stream().filter(all::contains).count()
+                        <= CorruptionFault.mostNodes(it.size()))
         && (damaged.containsAll(all) || damaged.addAll(all));
   }
 
@@ -515,7 +521,7 @@ public final class NemesisRunner {
   private boolean isTooEarly(Fault fault) {
     List<Fault> active = active(each -> true);
     return starting.makeTooEarly(fault, active)
-        || listener.isRecovering() && Majority.isConnected(lab.nodes(), active);
+        || listener.isRecovering() && Majority.isConnected(lab.roles(), active);
   }
 
   /** Those of the active faults, in the order of their starts. */

@@ -42,12 +42,12 @@ final class StartingNodes {
     refresh();
     List<Fault> planned = new ArrayList<>(active);
     planned.add(fault);
-    if (!Majority.isConnected(lab.nodes(), planned)) {
+    if (!Majority.isConnected(lab.roles(), planned)) {
       planned.removeLast();
     }
     List<Fault> real = new ArrayList<>(planned);
     real.add(new KillFault("starting", List.copyOf(starting.keySet())));
-    return Majority.isConnected(lab.nodes(), planned) && !Majority.isConnected(lab.nodes(), real);
+    return Majority.isConnected(lab.roles(), planned) && !Majority.isConnected(lab.roles(), real);
   }
 
   /** Forgets the nodes that listen by now. Connects to each, which takes time. */

@@ -22,6 +22,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +42,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   /** Each address here is routed to the node with the same last byte, which discards the packet. */
   private static final String PROBE_SUBNET = "10.77.1.";
 
-  private static final int DEFAULT_PORT = 7000;
+  public static final int DEFAULT_PORT = 7000;
   private static final int ADMIN_PORT = 7001;
 
   /**
@@ -97,15 +99,16 @@ public final class NamespaceNetwork implements LocalNetwork {
       set -e
       ip route add %1$s0/24 dev ariadne0 table 1
       ip rule add pref 1 from %2$s lookup 1
-      for node in %3$s; do
-        ip rule add pref 2 to $node ipproto tcp dport %4$d lookup 2
+      for address in %3$s; do
+        node=${address%%:*}
+        ip rule add pref 2 to $node ipproto tcp dport ${address#*:} lookup 2
         ip rule add pref 3 to $node lookup 1
         ip route add local $node dev lo src %1$s1 table 2
       done
       ip rule add pref 4 lookup local
       ip rule del pref 0
-      for node in %3$s; do
-        ip addr add $node/32 dev lo
+      for address in %3$s; do
+        ip addr add ${address%%:*}/32 dev lo
       done
       """;
 
@@ -127,7 +130,7 @@ public final class NamespaceNetwork implements LocalNetwork {
 
   private static final String LAB_HOST = SUBNET + "2";
 
-  private final int port;
+  private final Function<String, OptionalInt> portOfNode;
   private final LocalhostPorts ports;
 
   /** Null unless the nodes have fixed ports. */
@@ -147,14 +150,15 @@ public final class NamespaceNetwork implements LocalNetwork {
    * @param port at which every node listens
    */
   public NamespaceNetwork(List<String> nodes, OptionalInt port) {
-    this(nodes, port, LocalhostPorts.NONE);
+    this(nodes, node -> port, LocalhostPorts.NONE);
   }
 
-  /** The ports on localhost, if there are any, replace the common port. */
-  public NamespaceNetwork(List<String> nodes, OptionalInt port, LocalhostPorts ports) {
+  /** The ports on localhost, if there are any, replace the nodes' own ports. */
+  public NamespaceNetwork(
+      List<String> nodes, Function<String, OptionalInt> portOfNode, LocalhostPorts ports) {
     this.ports = ports;
     localhost = ports.isEmpty() ? null : new SharedLocalhost(nodes, ports);
-    this.port = port.orElse(DEFAULT_PORT);
+    this.portOfNode = portOfNode;
     if (!NetworkNamespaces.isInside()) {
       throw new LabException("the lab \"namespaces\" must run in its own namespaces");
     }
@@ -201,7 +205,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   /** Each HOST:PORT at which a node may listen; the lab tells it the first. */
   private List<String> candidates(String node) {
     return localhost == null
-        ? List.of(addresses.get(node) + ":" + port)
+        ? List.of(addresses.get(node) + ":" + portOfNode.apply(node).orElse(DEFAULT_PORT))
         : localhost.hosts().stream().map(host -> host + ":" + ports.of(node).getFirst()).toList();
   }
 
@@ -317,10 +321,13 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   private void takeOverNodeAddresses() {
-    String nodes = String.join(" ", addresses.values());
+    String nodes =
+        addresses.keySet().stream()
+            .map(node -> candidates(node).getFirst())
+            .collect(Collectors.joining(" "));
     SystemTool.ToolResult result =
         SystemTool.attempt(
-            List.of("/bin/sh", "-c", LEAD_CLIENTS.formatted(SUBNET, LAB_HOST, nodes, port)));
+            List.of("/bin/sh", "-c", LEAD_CLIENTS.formatted(SUBNET, LAB_HOST, nodes)));
     if (result.exitCode() != 0) {
       throw new BadInput(
           "the kernel can't lead clients through a proxy here ("

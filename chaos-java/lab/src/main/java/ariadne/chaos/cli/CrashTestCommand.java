@@ -333,6 +333,7 @@ public final class CrashTestCommand implements Subcommand {
         "crash-test can only crash a database that it starts itself; add --start, --target or"
             + " --image");
     if (target != null) {
+      require(!target.folder().roles().areNamed(), "crash-test" + SpecRules.NO_ROLES);
       LocalhostPorts ports = target.program().io().ports();
       nodes = isGiven("--nodes") ? nodes : ports.nodesOr(nodes);
       ports.requireNodes(nodes);
@@ -371,7 +372,7 @@ public final class CrashTestCommand implements Subcommand {
     boolean usesImage = test.database().orElse(null) instanceof ImageTarget;
     List<String> warnings = new ArrayList<>(targetOptions.warnings());
     if (usesImage) {
-      new TargetNodes(test.database().orElseThrow()).warning().ifPresent(warnings::add);
+      warnings.addAll(new TargetNodes(test.database().orElseThrow()).warnings());
     }
     return reported(
         report,

@@ -231,7 +231,7 @@ public final class HuntCommand implements Subcommand {
     require(
         failoverEnv.isEmpty() || failover.isPresent() && !plan.isOwnDatabase(),
         FAILOVER_ENV
-            + " needs --start, --target or --image, three nodes, and faults for failovers");
+            + " needs --start, --target or --image, three equal nodes, and faults for failovers");
     long first =
         seed != null
             ? seed
@@ -376,6 +376,9 @@ public final class HuntCommand implements Subcommand {
 
   /** The test of the failover pace; empty if there is no minority, or no fault to isolate it. */
   private Optional<TestSpec> failover(TestSpec plan, List<String> variables) {
+    if (plan.hasRoles()) {
+      return Optional.empty();
+    }
     List<String> faults =
         FailoverDefaults.faults(plan.contract(), plan.nemeses()).stream()
             .filter(fault -> !fault.contains(PowerLoss.YOUNG.label()))

@@ -17,6 +17,7 @@ import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.MaelstromTarget;
+import ariadne.chaos.plan.Target.TieredTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.results.VerdictPrinter;
@@ -109,7 +110,9 @@ final class LabLauncher {
   }
 
   private static boolean needsNamespaces(Target target) {
-    return target instanceof ImageTarget || !target.program().io().ports().isEmpty();
+    return target instanceof ImageTarget
+        || target instanceof TieredTarget
+        || !target.program().io().ports().isEmpty();
   }
 
   private static DataDisks disks(TestSpec test) {
@@ -131,7 +134,7 @@ final class LabLauncher {
     LoggedWarnings logged = new LoggedWarnings(output);
     try (output;
         logged) {
-      Stream.concat(warnings.stream(), new TargetNodes(test.target()).warning().stream())
+      Stream.concat(warnings.stream(), new TargetNodes(test.target()).warnings().stream())
           .forEach(it -> output.keep(NoteKind.WARNING.note(it)));
       WholeTest whole =
           new WholeTest(test, new VerdictPrinter(output, isVerbose), TestProcess::tell);
@@ -166,7 +169,9 @@ final class LabLauncher {
         hasNamespaces || !needsNamespaces(target),
         "%s needs --lab namespaces, but this test uses --lab %s: %s"
             .formatted(
-                target instanceof ImageTarget ? "--image" : "--ports",
+                target instanceof TieredTarget
+                    ? "a target with roles"
+                    : target instanceof ImageTarget ? "--image" : "--ports",
                 choice.lab(),
                 choice.reason()));
     fetch(target, false);
@@ -216,7 +221,8 @@ final class LabLauncher {
         new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
     options.add(ChildJvm.DISTINCT_EXIT_OPTION);
     ProcessBuilder child = jvm(options, arguments);
-    return child.command(NetworkNamespaces.command(child.command(), target instanceof ImageTarget));
+    return child.command(
+        NetworkNamespaces.command(child.command(), target != null && !target.images().isEmpty()));
   }
 
   /**

@@ -22,9 +22,9 @@ import ariadne.chaos.workload.Workloads;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
+import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
-import ariadne.faults.NemesisChoice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -123,7 +123,7 @@ public final class TestOptions {
       completionCandidates = FaultNames.class,
       description =
           "The faults to inject: any of ${COMPLETION-CANDIDATES}, or none. KIND:SHAPE+SHAPE selects"
-              + " variants of a fault; program:NAME+NAME selects programs in the faults directory"
+              + " variants of a fault, and KIND:ROLE aims it at a role; program:NAME+NAME selects programs in the faults directory"
               + " of --target (default: ${DEFAULT-VALUE}; without clock for --start and --target).")
   private List<String> nemeses;
 
@@ -403,6 +403,7 @@ public final class TestOptions {
     LocalhostPorts ports = tested.program().io().ports();
     nodes = isGiven("--nodes") ? nodes : ports.nodesOr(nodes);
     ports.requireNodes(nodes);
+    SpecRules.requireNodesOfRoles(tested, nodes);
     if (hosts.isRemote()) {
       useInventory(tested);
     } else {
@@ -424,8 +425,7 @@ public final class TestOptions {
   private TestSpec build(TestSpec.TestHosts hosts, Target tested) {
     long first = seed == null ? newSeed() : seed;
     FaultPace paced = pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace);
-    boolean drawsNone =
-        schedule != null || NemesisChoice.parse(String.join(",", nemeses)).isEmpty();
+    boolean drawsNone = schedule != null || String.join(",", nemeses).strip().matches("|none");
     return new TestSpec(
         workload,
         nodes,
@@ -433,6 +433,7 @@ public final class TestOptions {
         rate,
         concurrency,
         drawsNone ? List.of() : nemeses,
+        FaultAims.NONE,
         spareMajority,
         schedule == null ? "" : tested.folder().file(schedule).toString(),
         first,
@@ -449,6 +450,7 @@ public final class TestOptions {
 
   private void useFailoverCluster(Target tested, boolean isRemote) {
     require(!(tested instanceof ExternalTarget), "--pace failover" + SpecRules.ONLY_CONNECTS);
+    require(!tested.folder().roles().areNamed(), "--pace failover" + SpecRules.NO_ROLES);
     nodes = isGiven("--nodes") ? nodes : FailoverDefaults.NODES;
     if (isGiven("--nemesis") || schedule != null) {
       return;

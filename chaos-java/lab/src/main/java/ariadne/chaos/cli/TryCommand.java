@@ -45,8 +45,8 @@ public final class TryCommand implements Subcommand {
       names = "--nodes",
       paramLabel = "N",
       description =
-          "Number of nodes, 1 to 9 (default: 1, or 3 if one alone is not available; with --ports,"
-              + " all).")
+          "Number of nodes, 1 to 9 (default: 1, or 3 if one alone is not available; with --ports"
+              + " or roles, all).")
   private Integer nodes;
 
   @Option(
@@ -76,6 +76,10 @@ public final class TryCommand implements Subcommand {
         nodes == null || nodes == 1 || !(tried instanceof Target.ExternalTarget),
         "--nodes " + nodes + SpecRules.ONLY_CONNECTS);
     require(!lab.equals("ssh"), "--lab ssh: try runs nodes only on this machine");
+    if (tried.folder().roles().areNamed()) {
+      nodes = nodes == null ? Integer.valueOf(tried.folder().roles().nodes().size()) : nodes;
+      SpecRules.requireNodesOfRoles(tried, nodes);
+    }
     LocalhostPorts ports = tried.program().io().ports();
     if (!ports.isEmpty()) {
       nodes = nodes == null ? Integer.valueOf(ports.byNode().size()) : nodes;

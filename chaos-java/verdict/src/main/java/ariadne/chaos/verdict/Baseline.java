@@ -12,12 +12,12 @@ import java.util.Optional;
 /**
  * What the nodes did before any fault, as the measure of their recovery.
  *
- * <p>An operation that every node did is expected of every node. One that only some did belongs to
- * a role such as leader, and roles move: some node must do it, and the others must respond at least
- * as well as the worst node did before. An operation without a baseline is the probe of a key, and
- * some node must do it.
+ * <p>Each node is compared with the nodes of its declared role. An operation that all of them did
+ * is expected of each. One that only some did belongs to a leader, and leaders change: one of them
+ * must do it, and the others must respond at least as well as the worst did before. An operation
+ * without a baseline is the probe of a key, and some node of any role must do it.
  */
-public record Baseline(List<NodeObservation> observations) {
+public record Baseline(List<NodeObservation> observations, Contract contract) {
 
   /** The nodes that fall short now, with the worst symptom of each. */
   public List<Shortfall> shortfalls(List<NodeObservation> now) {
@@ -32,7 +32,7 @@ public record Baseline(List<NodeObservation> observations) {
       return Optional.empty();
     }
     return node.answers().stream()
-        .filter(answer -> fallsShort(answer, all))
+        .filter(answer -> fallsShort(node.node(), answer, all))
         .min(Comparator.comparing(ProbeAnswer::outcome))
         .map(answer -> new Shortfall(node, symptom(answer), Optional.of(answer)));
   }
@@ -41,9 +41,9 @@ public record Baseline(List<NodeObservation> observations) {
     return answer.outcome() == ProbeOutcome.REJECTED ? NodeSymptom.REJECTS : NodeSymptom.NO_ANSWER;
   }
 
-  private boolean fallsShort(ProbeAnswer answer, List<NodeObservation> all) {
+  private boolean fallsShort(String name, ProbeAnswer answer, List<NodeObservation> all) {
     List<ProbeOutcome> before =
-        observations.stream()
+        peers(name, observations).stream()
             .flatMap(node -> node.answers().stream())
             .filter(it -> it.operation().equals(answer.operation()))
             .map(ProbeAnswer::outcome)
@@ -52,7 +52,15 @@ public record Baseline(List<NodeObservation> observations) {
         before.isEmpty() && observations.stream().anyMatch(node -> !node.answers().isEmpty());
     return !before.isEmpty() && answer.outcome().compareTo(Collections.min(before)) < 0
         || (isOfKey || before.contains(ProbeOutcome.DONE))
-            && all.stream().noneMatch(node -> node.did(answer.operation()));
+            && (isOfKey ? all : peers(name, all))
+                .stream().noneMatch(node -> node.did(answer.operation()));
+  }
+
+  /** The observations of the nodes that have the same role as this one. */
+  private List<NodeObservation> peers(String node, List<NodeObservation> all) {
+    List<String> names = all.stream().map(NodeObservation::node).toList();
+    List<String> role = contract.roles(names).of(node).nodes();
+    return all.stream().filter(it -> role.contains(it.node())).toList();
   }
 
   /** The nodes that fail a probe that they passed before the faults, and yet do not fall short. */

@@ -5,6 +5,8 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.faults.FaultKind;
+import ariadne.faults.NodeRoles;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,17 +18,18 @@ public final class ClusterHealth {
   private final List<NodeObservation> now;
   private final List<InjectedFault> faults;
   private final Contract contract;
+  private final NodeRoles roles;
   private final List<Shortfall> shortfalls;
 
   /**
    * @param now an observation of every node
    */
-  public ClusterHealth(
-      Baseline baseline, List<NodeObservation> now, List<InjectedFault> faults, Contract contract) {
+  public ClusterHealth(Baseline baseline, List<NodeObservation> now, List<InjectedFault> faults) {
     this.baseline = baseline;
     this.now = now;
     this.faults = faults;
-    this.contract = contract;
+    this.contract = baseline.contract();
+    this.roles = contract.roles(now.stream().map(NodeObservation::node).toList());
     this.shortfalls = baseline.shortfalls(now);
   }
 
@@ -40,8 +43,9 @@ public final class ClusterHealth {
         faults.stream()
             .filter(it -> it.kind() == FaultKind.CORRUPTION || it.kind() == FaultKind.MEMBERSHIP);
     Stream<InjectedFault> cuts =
-        contract.mayLose().coveredCuts(faults, now.size()).stream()
-            .filter(cut -> contract.mayLose().givesUpEverything());
+        ExcusedCuts.of(contract, faults, roles.nodes()).all().stream()
+            .filter(cut -> cut.givesUpEverything() && cut.role().nodes().contains(node))
+            .map(ExcusedCuts.ExcusedCut::fault);
     return Stream.concat(damage, cuts).filter(fault -> fault.hits(node)).findFirst();
   }
 
@@ -86,16 +90,30 @@ public final class ClusterHealth {
    * quorum, or because some node does all that it did before.
    */
   boolean hasQuorum() {
-    int absent = excused().size() + inconclusive().size();
+    return rolesWithoutQuorum().isEmpty();
+  }
+
+  List<NodeRole> rolesWithoutQuorum() {
+    return roles.select(role -> !hasQuorum(role));
+  }
+
+  private boolean hasQuorum(NodeRole role) {
+    int size = role.nodes().size();
+    long absent =
+        Stream.concat(excused().stream(), inconclusive().stream())
+            .filter(it -> role.nodes().contains(it.node()))
+            .count();
     return absent == 0
         || contract
-            .quorum(now.size())
-            .map(quorum -> now.size() - absent >= quorum)
+            .of(role)
+            .quorum(size)
+            .map(quorum -> size - absent >= quorum)
             .orElseGet(this::someNodeWorks);
   }
 
   private boolean someNodeWorks() {
     return now.stream()
+        .filter(node -> roles.of(node.node()).hasClients())
         .anyMatch(
             node ->
                 !node.answers().isEmpty()
@@ -113,8 +131,26 @@ public final class ClusterHealth {
 
   /** The nodes for which a restart would tell a bug from a need to be restarted. */
   public List<String> worthRestarting() {
-    return down().isEmpty() && hasQuorum() && !contract.needsRestart().never()
-        ? stuck().stream().map(Shortfall::node).toList()
+    return down().isEmpty() && hasQuorum()
+        ? stuck().stream().map(Shortfall::node).filter(this::mayNeedRestart).toList()
         : List.of();
+  }
+
+  /**
+   * The nodes to restart if a stuck node needs more than its own restart. They get no probes, so
+   * any of them may be the one that it waits for.
+   */
+  public List<String> hiddenSuspects() {
+    return down().isEmpty() && hasQuorum() && !stuck().isEmpty()
+        ? now.stream()
+            .filter(it -> it.listening() && it.answers().isEmpty())
+            .map(NodeObservation::node)
+            .filter(node -> !roles.of(node).hasClients() && mayNeedRestart(node))
+            .toList()
+        : List.of();
+  }
+
+  private boolean mayNeedRestart(String node) {
+    return !contract.ofNode(node).needsRestart().never();
   }
 }

@@ -1,8 +1,11 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.EdnRecords;
+import ariadne.faults.NodeRoles;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.math.BigDecimal;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,6 +21,8 @@ import java.util.regex.PatternSyntaxException;
  * @param clockMayBreakIt whether it declares that it needs correct clocks
  * @param crash matches log lines that report a crash
  * @param minAvailablePercent of the time with a quorum
+ * @param declaredRoles empty if all nodes are equal
+ * @param role whose own declarations replace the common ones; empty for the whole cluster
  */
 public record Contract(
     SortedMap<String, String> keys,
@@ -26,7 +31,11 @@ public record Contract(
     DeclaredFaults mayExit,
     DeclaredFaults needsRestart,
     Optional<Pattern> crash,
-    Optional<BigDecimal> minAvailablePercent) {
+    Optional<BigDecimal> minAvailablePercent,
+    Optional<NodeRoles> declaredRoles,
+    String role) {
+  public static final String ROLES = "roles";
+  public static final String CLIENTS = "clients";
 
   /** The keys of a contract. */
   public enum ContractKey {
@@ -47,6 +56,15 @@ public record Contract(
     public String label() {
       return EdnRecords.keyword(this).name();
     }
+
+    /** Whether a role can have its own value, under the key {@code LABEL.ROLE}. */
+    public boolean isPerRole() {
+      return switch (this) {
+        case MAY_LOSE, MAY_BREAK, MAY_EXIT, NEEDS_RESTART, QUORUM, SURVIVES_CORRUPTION, CRASH ->
+            true;
+        case MAY_LAG, SERVED, APPEND_ORDER, AVAILABILITY -> false;
+      };
+    }
   }
 
   /** Declares nothing. */
@@ -64,9 +82,24 @@ public record Contract(
   public static Contract of(Map<String, String> declared) {
     SortedMap<String, String> keys = new TreeMap<>(declared);
     keys.values().removeIf(String::isEmpty);
-    Function<ContractKey, String> value = key -> keys.getOrDefault(key.label(), "");
+    Contract contract = parse(keys, "");
+    for (NodeRole role : contract.declaredRoles.map(NodeRoles::all).orElse(List.of())) {
+      Contract own = contract.of(role);
+      String quorum = ContractKey.QUORUM.label() + "." + role.name();
+      if (keys.containsKey(quorum) && own.quorum(role.nodes().size()).get() > role.nodes().size()) {
+        throw new IllegalArgumentException(
+            quorum + " " + keys.get(quorum) + ": more than the number of that role's nodes");
+      }
+    }
+    return contract;
+  }
+
+  private static Contract parse(SortedMap<String, String> keys, String role) {
+    Function<ContractKey, String> value = key -> keys.getOrDefault(label(keys, key, role), "");
+    boolean hasOwnQuorum = keys.containsKey(ContractKey.QUORUM.label() + "." + role);
+    String quorum = hasOwnQuorum ? "majority|all|[0-9]" : "majority|all|[1-9]";
     require(value, ContractKey.MAY_BREAK, "clock", "it can only be clock");
-    require(value, ContractKey.QUORUM, "majority|all|[1-9]", "majority, all, or a number of nodes");
+    require(value, ContractKey.QUORUM, quorum, "majority, all, or a number of nodes");
     require(value, ContractKey.MAY_LAG, "\\d{1,3}", "0 to 999 seconds");
     require(value, ContractKey.SURVIVES_CORRUPTION, "yes|unknown", "yes or unknown");
     require(value, ContractKey.APPEND_ORDER, "yes|no|true|false", "yes or no");
@@ -78,8 +111,41 @@ public record Contract(
         !value.apply(ContractKey.MAY_BREAK).isEmpty(),
         DeclaredFaults.parse(ContractKey.MAY_EXIT, value.apply(ContractKey.MAY_EXIT)),
         DeclaredFaults.parse(ContractKey.NEEDS_RESTART, value.apply(ContractKey.NEEDS_RESTART)),
-        Optional.ofNullable(keys.get(ContractKey.CRASH.label())).map(Contract::pattern),
-        Optional.ofNullable(keys.get(ContractKey.SERVED.label())).map(Contract::percent));
+        Optional.ofNullable(keys.get(label(keys, ContractKey.CRASH, role))).map(Contract::pattern),
+        Optional.ofNullable(keys.get(ContractKey.SERVED.label())).map(Contract::percent),
+        Optional.ofNullable(keys.get(ROLES))
+            .map(roles -> NodeRoles.parse(roles, keys.getOrDefault(CLIENTS, ""))),
+        role);
+  }
+
+  /** The key of the role's own declaration if it has one, and else the common key. */
+  private static String label(Map<String, String> keys, ContractKey key, String role) {
+    String own = key.label() + "." + role;
+    return key.isPerRole() && keys.containsKey(own) ? own : key.label();
+  }
+
+  /** The declared roles, or else one role of these nodes. */
+  public NodeRoles roles(List<String> nodes) {
+    return declaredRoles.orElseGet(() -> NodeRoles.ofEqual(nodes));
+  }
+
+  /** The contract of a role's nodes. */
+  public Contract of(NodeRole nodes) {
+    return nodes.name().equals(role) ? this : parse(keys, nodes.name());
+  }
+
+  public Contract ofNode(String node) {
+    return declaredRoles.map(roles -> of(roles.of(node))).orElse(this);
+  }
+
+  /** The node with its role, for people. */
+  public String nodeLabel(String node) {
+    return roles(List.of()).label(node);
+  }
+
+  /** Whether a power cut of some role may lose acknowledged writes. */
+  public boolean mayLoseWrites() {
+    return roles(List.of()).all().stream().anyMatch(it -> of(it).mayLose.seconds() > 0);
   }
 
   private static void require(
@@ -109,9 +175,10 @@ public record Contract(
     return new BigDecimal(number).stripTrailingZeros();
   }
 
-  /** The same contract with one declaration added or replaced. */
+  /** The same contract with one declaration added or replaced, for all roles. */
   public Contract with(ContractKey key, String value) {
     Map<String, String> changed = new TreeMap<>(keys);
+    changed.keySet().removeIf(name -> name.startsWith(key.label() + "."));
     changed.put(key.label(), value);
     return of(changed);
   }
@@ -134,12 +201,12 @@ public record Contract(
 
   /** Whether the cluster must tolerate corrupt files on a minority, as it must by default. */
   boolean survivesCorruption() {
-    return !"unknown".equals(keys.get(ContractKey.SURVIVES_CORRUPTION.label()));
+    return !"unknown".equals(declared(ContractKey.SURVIVES_CORRUPTION).value());
   }
 
   /** How many of so many nodes it needs in order to be available. */
   public Optional<Integer> quorum(int nodes) {
-    return Optional.ofNullable(keys.get(ContractKey.QUORUM.label()))
+    return Optional.ofNullable(declared(ContractKey.QUORUM).value())
         .map(
             value ->
                 switch (value) {
@@ -151,13 +218,19 @@ public record Contract(
 
   /** The declaration that the contract has for a key. */
   Declaration declared(ContractKey key) {
-    return new Declaration(key, keys.get(key.label()));
+    String label = label(keys, key, role);
+    return new Declaration(key, label.equals(key.label()) ? "" : role, keys.get(label));
   }
 
-  /** A line of {@code target.properties}. */
-  public record Declaration(ContractKey key, String value) {
+  /** The declaration that would set a key for this contract's role alone. */
+  Declaration proposed(ContractKey key, String value) {
+    return new Declaration(key, role, value);
+  }
+
+  /** A line of {@code target.properties}. Its role is empty if it holds for all nodes. */
+  public record Declaration(ContractKey key, String role, String value) {
     public String line() {
-      return key.label() + "=" + value;
+      return key.label() + (role.isEmpty() ? "" : "." + role) + "=" + value;
     }
   }
 }

@@ -2,7 +2,6 @@ package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.verdict.Contract.ContractKey;
-import ariadne.chaos.verdict.Contract.Declaration;
 import ariadne.faults.FaultKind;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,11 +43,10 @@ public record DeclaredFaults(Set<FaultKind> kinds, boolean never) {
         .findFirst();
   }
 
-  /** The declaration that would also cover this kind. */
-  Declaration extendedBy(ContractKey key, FaultKind kind) {
+  /** The value that would also cover this kind. */
+  String extendedBy(FaultKind kind) {
     Set<FaultKind> all = EnumSet.of(kind);
     all.addAll(kinds);
-    return new Declaration(
-        key, all.stream().map(FaultKind::label).collect(Collectors.joining(",")));
+    return all.stream().map(FaultKind::label).collect(Collectors.joining(","));
   }
 }

@@ -16,7 +16,9 @@ record ExitRules(Evidence evidence, Contract contract) {
 
   /** One finding for each such process. */
   Stream<TestFinding> findings() {
-    return evidence.runs().stream().filter(NodeRun::endedUnasked).map(this::judge);
+    return evidence.runs().stream()
+        .filter(NodeRun::endedUnasked)
+        .map(run -> new ExitRules(evidence, contract.ofNode(run.node())).judge(run));
   }
 
   private TestFinding judge(NodeRun run) {
@@ -73,7 +75,7 @@ record ExitRules(Evidence evidence, Contract contract) {
     TestFinding finding = finding(FindingType.EXIT_UNDER_FAULT, run);
     return contract.mayExit().kinds().contains(FaultKind.KILL)
         ? finding.allowedBy(contract.declared(ContractKey.MAY_EXIT))
-        : finding.declarableBy(contract.mayExit().extendedBy(ContractKey.MAY_EXIT, FaultKind.KILL));
+        : finding.declarableBy(allowing(FaultKind.KILL));
   }
 
   private TestFinding declared(TestFinding finding, List<InjectedFault> faults) {
@@ -85,10 +87,11 @@ record ExitRules(Evidence evidence, Contract contract) {
                 finding
                     .after(Optional.of(fault))
                     .allowedBy(contract.declared(ContractKey.MAY_EXIT)))
-        .orElseGet(
-            () ->
-                finding.declarableBy(
-                    contract.mayExit().extendedBy(ContractKey.MAY_EXIT, faults.getFirst().kind())));
+        .orElseGet(() -> finding.declarableBy(allowing(faults.getFirst().kind())));
+  }
+
+  private Contract.Declaration allowing(FaultKind kind) {
+    return contract.proposed(ContractKey.MAY_EXIT, contract.mayExit().extendedBy(kind));
   }
 
   /** Corruption has no window: it stays on the disk until the node reads it. */

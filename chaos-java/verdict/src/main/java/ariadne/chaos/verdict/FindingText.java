@@ -112,7 +112,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case QuoteBasis quote ->
           finding.nodes().isEmpty()
               ? quote.text()
-              : finding.nodes().getFirst() + " logged: " + closed(quote.text());
+              : contract.nodeLabel(finding.nodes().getFirst()) + " logged: " + closed(quote.text());
       case ShareBasis share -> availability(share.percent());
       case TallyBasis(var it) ->
           format(
@@ -177,7 +177,7 @@ public record FindingText(Evidence evidence, Contract contract) {
         };
     boolean logSaysWhy =
         finding.type() != FindingType.OUTSIDE_KILL && finding.type() != FindingType.OUTSIDE_RESTART;
-    return run.node() + what + "." + (logSaysWhy ? logged(run) : "");
+    return contract.nodeLabel(run.node()) + what + "." + (logSaysWhy ? logged(run) : "");
   }
 
   private String oomKills() {
@@ -210,7 +210,8 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   private String recovery(TestFinding finding, ProbeBasis basis) {
     Shortfall shortfall = basis.shortfall();
-    String nodes = String.join(", ", finding.nodes().stream().sorted().toList());
+    String nodes = labels(finding.nodes().stream().sorted().toList());
+    List<String> hidden = RecoveryRules.hiddenRestarts(evidence, contract);
     String subject = finding.nodes().size() == 1 ? "it" : shortfall.node();
     boolean wasRestarted = evidence.recovery().restarted().contains(shortfall.node());
     String head =
@@ -218,17 +219,19 @@ public record FindingText(Evidence evidence, Contract contract) {
           case NEEDS_RESTART ->
               nodes
                   + " recovered only when the lab restarted "
-                  + (finding.nodes().size() == 1 ? "it" : "them")
+                  + (hidden.isEmpty()
+                      ? finding.nodes().size() == 1 ? "it" : "them"
+                      : labels(hidden))
                   + waited(shortfall)
                   + ". Until then ";
           case NO_QUORUM ->
               nodes
                   + " did not recover while "
-                  + String.join(", ", basis.absent())
+                  + labels(basis.absent())
                   + " stayed down, which is allowed: ";
           case SLOW_RECOVERY -> nodes + " had not recovered" + waited(shortfall) + ": ";
           default ->
-              shortfall.node()
+              contract.nodeLabel(shortfall.node())
                   + (shortfall.symptom() == NodeSymptom.DOWN
                       ? " did not start again"
                       : " did not recover")
@@ -258,10 +261,14 @@ public record FindingText(Evidence evidence, Contract contract) {
         .orElse("");
   }
 
-  private static String others(TestFinding finding) {
+  private String labels(List<String> nodes) {
+    return String.join(", ", nodes.stream().map(contract::nodeLabel).toList());
+  }
+
+  private String others(TestFinding finding) {
     return finding.nodes().size() == 1
         ? ""
-        : ", nor did " + String.join(", ", finding.nodes().subList(1, finding.nodes().size()));
+        : ", nor did " + labels(finding.nodes().subList(1, finding.nodes().size()));
   }
 
   private String waited(Shortfall shortfall) {
@@ -271,11 +278,11 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   /** Names a node that no longer does what it did, although that is no finding. */
-  public static String lostRole(Shortfall node) {
+  public static String lostRole(Shortfall node, Contract contract) {
     return plain(
         ("%s %s at the end, but had accepted one before the faults. This is correct only if its"
                 + " role has moved to another node")
-            .formatted(node.node(), symptom(node, List.of())));
+            .formatted(contract.nodeLabel(node.node()), symptom(node, List.of())));
   }
 
   private static String symptom(Shortfall shortfall, List<NodeRun> runs) {
@@ -322,12 +329,11 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private String corruptionRemark(TestFinding finding) {
-    return finding.standing() == Standing.SUSPECTED
-            && Judge.followsUnpromisedCorruption(finding, evidence, contract)
-        ? " This followed disk corruption, which the target does not promise to survive ("
-            + contract.declared(ContractKey.SURVIVES_CORRUPTION).line()
-            + ")."
-        : "";
+    String remark = " This followed disk corruption, which the target does not promise to survive";
+    return Judge.unpromisedCorruption(finding, evidence, contract)
+        .filter(it -> finding.standing() == Standing.SUSPECTED)
+        .map(it -> remark + " (" + it.line() + ").")
+        .orElse("");
   }
 
   private String contractRemark(TestFinding finding) {
@@ -342,10 +348,10 @@ public record FindingText(Evidence evidence, Contract contract) {
         ? " Its settings allow that: " + declaration.line() + "."
         : " If that is intended, declare it: "
             + declaration.line()
-            + " in target.properties, or --"
-            + declaration.key().label()
-            + " "
-            + declaration.value()
+            + " in target.properties"
+            + (declaration.role().isEmpty()
+                ? ", or --" + declaration.key().label() + " " + declaration.value()
+                : "")
             + ".";
   }
 

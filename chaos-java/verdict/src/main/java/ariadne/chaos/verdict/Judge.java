@@ -3,9 +3,9 @@ package ariadne.chaos.verdict;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
-import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract.ContractKey;
+import ariadne.chaos.verdict.ExcusedCuts.ExcusedCut;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides what a test has found. */
 public final class Judge {
@@ -120,12 +121,15 @@ public final class Judge {
     if (history.whole().validity() != Validity.INVALID) {
       return Optional.empty();
     }
-    LossAllowance allowance = contract.mayLose();
-    List<InjectedFault> cuts = allowance.coveredCuts(evidence.faults(), evidence.nodes().size());
-    List<LossWindow> windows = allowance.windows(evidence.faults(), evidence.nodes().size());
-    boolean isAfterCut =
-        cuts.stream().anyMatch(cut -> cut.startNanos() <= history.whole().failedNanos());
-    boolean anythingGoes = isAfterCut && allowance.givesUpEverything();
+    ExcusedCuts cuts = ExcusedCuts.of(contract, evidence.faults(), evidence.nodes());
+    List<LossWindow> windows = cuts.windows();
+    Optional<ExcusedCut> excuse =
+        cuts.all().stream()
+            .filter(cut -> cut.fault().startNanos() <= history.whole().failedNanos())
+            .max(
+                Comparator.comparing(ExcusedCut::givesUpEverything)
+                    .thenComparing(cut -> cut.contract().mayLose().seconds()));
+    boolean anythingGoes = excuse.filter(ExcusedCut::givesUpEverything).isPresent();
     List<Long> lost = history.lost().acknowledgedNanos();
     long beyond =
         anythingGoes
@@ -136,7 +140,7 @@ public final class Judge {
     Optional<HistoryCheck> rest = history.withoutLosable().filter(check -> !windows.isEmpty());
     boolean isAllowed =
         anythingGoes
-            || isAfterCut
+            || excuse.isPresent()
                 && beyond == 0
                 && rest.filter(check -> check.validity() != Validity.INVALID).isPresent();
     HistoryCheck check =
@@ -148,12 +152,14 @@ public final class Judge {
                 : FindingType.INVALID_HISTORY,
             List.of(),
             check.failedNanos(),
-            new HistoryBasis(check, cuts.isEmpty() ? Optional.empty() : Optional.of(beyond)));
+            new HistoryBasis(check, cuts.all().isEmpty() ? Optional.empty() : Optional.of(beyond)));
     if (check.doubt().isPresent()) {
       return Optional.of(finding.suspected());
     }
     return Optional.of(
-        isAllowed ? finding.allowedBy(contract.declared(ContractKey.MAY_LOSE)) : finding);
+        isAllowed
+            ? finding.allowedBy(excuse.get().contract().declared(ContractKey.MAY_LOSE))
+            : finding);
   }
 
   private static Optional<TestFinding> availability(Evidence evidence, Contract contract) {
@@ -181,20 +187,28 @@ public final class Judge {
   /** What a wrong clock has broken may stay broken, so this excuse has a start and no end. */
   private static TestFinding underClockSkew(
       TestFinding finding, Evidence evidence, Contract contract) {
-    boolean wasSkewed =
-        evidence.faults().stream()
-            .anyMatch(
-                fault -> fault.kind() == FaultKind.CLOCK && fault.startNanos() <= finding.nanos());
-    return contract.clockMayBreakIt() && wasSkewed && finding.standing() == Standing.PROVED
-        ? finding.allowedBy(contract.declared(ContractKey.MAY_BREAK))
-        : finding;
+    return hitBefore(finding, FaultKind.CLOCK, evidence, contract)
+        .filter(it -> it.clockMayBreakIt() && finding.standing() == Standing.PROVED)
+        .findFirst()
+        .map(it -> finding.allowedBy(it.declared(ContractKey.MAY_BREAK)))
+        .orElse(finding);
+  }
+
+  /** The contracts of the nodes that a kind of fault had hit by the time of a finding. */
+  private static Stream<Contract> hitBefore(
+      TestFinding finding, FaultKind kind, Evidence evidence, Contract contract) {
+    return evidence.faults().stream()
+        .filter(fault -> fault.kind() == kind && fault.startNanos() <= finding.nanos())
+        .flatMap(fault -> fault.nodes().stream())
+        .distinct()
+        .map(contract::ofNode);
   }
 
   /** Corruption can spread from its node at any later time, so it may explain any later failure. */
   private static TestFinding afterCorruption(
       TestFinding finding, Evidence evidence, Contract contract) {
     return finding.standing() == Standing.PROVED
-            && followsUnpromisedCorruption(finding, evidence, contract)
+            && unpromisedCorruption(finding, evidence, contract).isPresent()
         ? finding.suspected()
         : finding;
   }
@@ -207,11 +221,12 @@ public final class Judge {
     return evidence.host().unseenSyncs().filter(it -> followsCut);
   }
 
-  static boolean followsUnpromisedCorruption(
+  /** The declaration by which an earlier corruption need not be survived. */
+  static Optional<Contract.Declaration> unpromisedCorruption(
       TestFinding finding, Evidence evidence, Contract contract) {
-    return !contract.survivesCorruption()
-        && evidence.faults().stream()
-            .anyMatch(
-                it -> it.kind() == FaultKind.CORRUPTION && it.startNanos() <= finding.nanos());
+    return hitBefore(finding, FaultKind.CORRUPTION, evidence, contract)
+        .filter(it -> !it.survivesCorruption())
+        .findFirst()
+        .map(it -> it.declared(ContractKey.SURVIVES_CORRUPTION));
   }
 }

@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.faults.FaultKind;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -72,12 +73,17 @@ public record LossAllowance(double seconds, CutScope scope) {
     return seconds + SLACK_SECONDS;
   }
 
-  /** The power cuts among these faults that the declaration covers. */
-  List<InjectedFault> coveredCuts(List<InjectedFault> faults, int nodes) {
+  /** The power cuts of these nodes that the declaration covers. */
+  List<InjectedFault> coveredCuts(List<InjectedFault> faults, List<String> nodes) {
     List<InjectedFault> cuts =
-        faults.stream().filter(fault -> fault.kind() == FaultKind.POWER).toList();
+        faults.stream()
+            .filter(
+                fault -> fault.kind() == FaultKind.POWER && nodes.stream().anyMatch(fault::hits))
+            .toList();
     return cuts.stream()
-        .filter(cut -> forCut(nodesWithoutPower(cut.startNanos(), cuts), nodes).seconds >= 0)
+        .filter(
+            cut ->
+                forCut(nodesWithoutPower(cut.startNanos(), cuts, nodes), nodes.size()).seconds >= 0)
         .toList();
   }
 
@@ -93,24 +99,19 @@ public record LossAllowance(double seconds, CutScope scope) {
     return withoutPower >= needed ? this : parse("");
   }
 
-  private static long nodesWithoutPower(long nanos, List<InjectedFault> cuts) {
+  private static long nodesWithoutPower(long nanos, List<InjectedFault> cuts, List<String> nodes) {
     return cuts.stream()
         .filter(cut -> cut.startNanos() <= nanos && nanos <= cut.endNanos())
         .flatMap(cut -> cut.nodes().stream())
+        .filter(nodes::contains)
         .distinct()
         .count();
   }
 
-  /**
-   * One window for each covered cut. It lasts until the cut ends, since no node restarts earlier.
-   */
-  public List<LossWindow> windows(List<InjectedFault> faults, int nodes) {
-    return coveredCuts(faults, nodes).stream()
-        .filter(cut -> seconds > 0)
-        .map(
-            cut ->
-                new LossWindow((long) (cut.startNanos() - windowSeconds() * 1e9), cut.endNanos()))
-        .toList();
+  /** The window of a covered cut. It lasts until the cut ends, since no node restarts earlier. */
+  Optional<LossWindow> window(InjectedFault cut) {
+    long fromNanos = (long) (cut.startNanos() - windowSeconds() * 1e9);
+    return Optional.of(new LossWindow(fromNanos, cut.endNanos())).filter(it -> seconds > 0);
   }
 
   /**

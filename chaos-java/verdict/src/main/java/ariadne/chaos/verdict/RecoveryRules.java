@@ -3,14 +3,16 @@ package ariadne.chaos.verdict;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.verdict.Contract.ContractKey;
-import ariadne.chaos.verdict.Contract.Declaration;
 import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.faults.FaultKind;
+import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +33,7 @@ final class RecoveryRules {
     this.windows = new FaultWindows(evidence.faults());
     this.health =
         new ClusterHealth(
-            new Baseline(recovery.baseline()), recovery.last(), evidence.faults(), contract);
+            new Baseline(recovery.baseline(), contract), recovery.last(), evidence.faults());
   }
 
   List<TestFinding> findings() {
@@ -69,14 +71,15 @@ final class RecoveryRules {
         node.symptom() == NodeSymptom.DOWN ? FindingType.FAILS_TO_START : FindingType.NO_RECOVERY;
     return finding(type, List.of(node))
         .after(fault)
-        .allowedBy(contract.declared(ContractKey.MAY_LOSE));
+        .allowedBy(contract.ofNode(node.node()).declared(ContractKey.MAY_LOSE));
   }
 
   private TestFinding withoutQuorum(List<Shortfall> failing) {
     TestFinding finding = finding(FindingType.NO_QUORUM, failing).after(Optional.empty());
-    return contract.quorum(evidence.nodes().size()).isPresent()
-        ? finding.allowedBy(contract.declared(ContractKey.QUORUM))
-        : finding.declarableBy(new Declaration(ContractKey.QUORUM, "all"));
+    Contract ofRole = contract.of(health.rolesWithoutQuorum().getFirst());
+    return ofRole.declared(ContractKey.QUORUM).value() != null
+        ? finding.allowedBy(ofRole.declared(ContractKey.QUORUM))
+        : finding.declarableBy(ofRole.proposed(ContractKey.QUORUM, "all"));
   }
 
   /** Then {@link ExitRules} has said all that is known. */
@@ -91,16 +94,16 @@ final class RecoveryRules {
   private Optional<TestFinding> cured() {
     Set<String> failing =
         health.shortfalls().stream().map(Shortfall::node).collect(Collectors.toSet());
+    List<String> hidden = hiddenRestarts(evidence, contract);
     List<Shortfall> cured =
         new ClusterHealth(
-                new Baseline(recovery.baseline()),
+                new Baseline(recovery.baseline(), contract),
                 recovery.afterFaults(),
-                evidence.faults(),
-                contract)
+                evidence.faults())
             .stuck().stream()
                 .filter(
                     node ->
-                        recovery.restarted().contains(node.node())
+                        (recovery.restarted().contains(node.node()) || !hidden.isEmpty())
                             && !failing.contains(node.node()))
                 .toList();
     if (cured.isEmpty()) {
@@ -115,19 +118,47 @@ final class RecoveryRules {
     // A background task may notice the damage long after the fault.
     List<InjectedFault> faults =
         near.isEmpty() ? List.of(finding.fault().orElse(evidence.faults().getLast())) : near;
-    Optional<InjectedFault> declared = contract.needsRestart().firstOf(faults);
-    if (declared.isPresent()) {
-      return Optional.of(
-          finding.after(declared).allowedBy(contract.declared(ContractKey.NEEDS_RESTART)));
-    }
-
     return Optional.of(
-        finding
+        hidden.isEmpty() ? declaredByAll(finding, faults) : declaredByAny(finding, hidden, faults));
+  }
+
+  /** The restarted nodes that had shown no symptom, because the lab has no probe for them. */
+  static List<String> hiddenRestarts(Evidence evidence, Contract contract) {
+    NodeRoles roles = contract.roles(evidence.nodes());
+    return evidence.recovery().afterFaults().stream()
+        .filter(it -> it.listening() && it.answers().isEmpty())
+        .map(NodeObservation::node)
+        .filter(node -> evidence.recovery().restarted().contains(node))
+        .filter(node -> !roles.of(node).hasClients())
+        .toList();
+  }
+
+  /** Each of these nodes needed its restart, so the role of each must declare that. */
+  private TestFinding declaredByAll(TestFinding finding, List<InjectedFault> faults) {
+    return finding.nodes().stream()
+        .map(node -> declared(finding, contract.ofNode(node), faults))
+        .min(Comparator.comparing(it -> it.standing() == Standing.ALLOWED))
+        .orElseThrow();
+  }
+
+  /** The lab does not know which of these nodes needed the restart. */
+  private TestFinding declaredByAny(
+      TestFinding finding, List<String> nodes, List<InjectedFault> faults) {
+    return nodes.stream()
+        .map(node -> declared(finding, contract.ofNode(node), faults))
+        .min(Comparator.comparing(it -> it.standing() != Standing.ALLOWED))
+        .orElseThrow();
+  }
+
+  private static TestFinding declared(
+      TestFinding finding, Contract own, List<InjectedFault> faults) {
+    Optional<InjectedFault> declared = own.needsRestart().firstOf(faults);
+    String extended = own.needsRestart().extendedBy(faults.getFirst().kind());
+    return declared.isPresent()
+        ? finding.after(declared).allowedBy(own.declared(ContractKey.NEEDS_RESTART))
+        : finding
             .after(Optional.of(faults.getFirst()))
-            .declarableBy(
-                contract
-                    .needsRestart()
-                    .extendedBy(ContractKey.NEEDS_RESTART, faults.getFirst().kind())));
+            .declarableBy(own.proposed(ContractKey.NEEDS_RESTART, extended));
   }
 
   private List<InjectedFault> faultsOfStall(Shortfall node) {

@@ -18,7 +18,10 @@ public record UnsyncedText(List<UnsyncedFile> files, Contract contract) {
   /** Those that a node needed again, and that were unsynced for longer than the contract allows. */
   public List<UnsyncedFile> notable() {
     return files.stream()
-        .filter(it -> it.wasNeeded() && !contract.mayLose().allowsUnsynced(it.file().seconds()))
+        .filter(
+            it ->
+                it.wasNeeded()
+                    && !contract.ofNode(it.node()).mayLose().allowsUnsynced(it.file().seconds()))
         .toList();
   }
 

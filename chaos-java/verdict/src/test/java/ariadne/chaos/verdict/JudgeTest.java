@@ -95,7 +95,7 @@ final class JudgeTest {
         new Scenario().probed("++ ++ ++", probes).file().evidence().recovery();
     ClusterHealth health =
         new ClusterHealth(
-            new Baseline(recovery.baseline()), recovery.last(), List.of(), Contract.NONE);
+            new Baseline(recovery.baseline(), Contract.NONE), recovery.last(), List.of());
     assertThat(health.isStalled()).isEqualTo(stalled);
   }
 

@@ -73,7 +73,7 @@ final class RecoveryRulesTest {
 
   @Test
   void someNodeMustPassTheProbeOfAKey() {
-    Baseline baseline = new Baseline(probed("write", "+++"));
+    Baseline baseline = new Baseline(probed("write", "+++"), Contract.NONE);
 
     assertThat(baseline.shortfalls(probed("write of key 7", "-+-"))).isEmpty();
     assertThat(baseline.shortfalls(probed("write of key 7", "---"))).hasSize(3);
@@ -87,17 +87,16 @@ final class RecoveryRulesTest {
 
     assertThat(
             new ClusterHealth(
-                    new Baseline(nodes),
+                    new Baseline(nodes, Contract.of(Map.of("may-lose", mayLose))),
                     nodes,
-                    List.of(fault),
-                    Contract.of(Map.of("may-lose", mayLose)))
+                    List.of(fault))
                 .excusesAnyNode())
         .isEqualTo(isExcused);
   }
 
   @Test
   void aNodeThatLostItsRoleIsNamedUnlessItFails() {
-    Baseline baseline = new Baseline(probed("write", "-++"));
+    Baseline baseline = new Baseline(probed("write", "-++"), Contract.NONE);
 
     assertThat(baseline.lostRoles(probed("write", "-+-")))
         .extracting(Shortfall::node)
@@ -282,7 +281,7 @@ final class RecoveryRulesTest {
   void aNodeWithoutAProcessIsDownWhateverElseWasObserved() {
     var gone = new NodeObservation("n1", 0, false, true, List.of(), new NodeActivity(0.9, 0, ""));
     var health =
-        new ClusterHealth(new Baseline(List.of()), List.of(gone), List.of(), Contract.NONE);
+        new ClusterHealth(new Baseline(List.of(), Contract.NONE), List.of(gone), List.of());
     assertThat(health.down()).hasSize(1);
     assertThat(health.inconclusive()).isEmpty();
     assertThat(health.stuck()).isEmpty();
@@ -294,7 +293,7 @@ final class RecoveryRulesTest {
     var recovery = new Scenario().probed("++ ++ ++", probes).file().evidence().recovery();
     var health =
         new ClusterHealth(
-            new Baseline(recovery.baseline()), recovery.last(), List.of(), Contract.NONE);
+            new Baseline(recovery.baseline(), Contract.NONE), recovery.last(), List.of());
     assertThat(health.worthRestarting()).hasSize(restarts);
   }
 }

@@ -129,8 +129,9 @@ final class Scenario {
   }
 
   /**
-   * A word for each node: {@code down}, {@code deaf}, {@code busy}, or the outcomes of a write and
-   * a read, where + is done, - rejected, ? unanswered and _ not sent.
+   * A word for each node: {@code down}, {@code deaf}, {@code busy}, {@code listens} without probes,
+   * or the outcomes of a write and a read, where + is done, - rejected, ? unanswered and _ not
+   * sent.
    */
   Scenario probed(String beforeFaults, String afterFaults) {
     before = beforeFaults;
@@ -215,7 +216,7 @@ final class Scenario {
               NODES.get(nodes.size()),
               nanos(at),
               !word.equals("down"),
-              listens,
+              listens || word.equals("listens"),
               listens
                   ? List.of(answer("write", word.charAt(0)), answer("read", word.charAt(1)))
                   : List.of(),

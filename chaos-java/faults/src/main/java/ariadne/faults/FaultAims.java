@@ -1,0 +1,93 @@
+package ariadne.faults;
+
+import ariadne.faults.NodeRoles.NodeRole;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The roles at which {@code --nemesis} aims its kinds of faults, as in {@code kill:volume+one}.
+ * They are kept apart from the shapes, which hunts vary.
+ *
+ * @param rolesByKind the names of roles, by the label of a kind
+ */
+public record FaultAims(Map<String, List<String>> rolesByKind) {
+  public static final FaultAims NONE = new FaultAims(Map.of());
+
+  public FaultAims {
+    rolesByKind = Map.copyOf(rolesByKind);
+  }
+
+  /** These aims, and those that the nemeses name; the latter take precedence. */
+  public FaultAims plus(List<String> nemeses, List<String> roles) {
+    Map<String, List<String>> all = new HashMap<>(rolesByKind);
+    for (String nemesis : nemeses) {
+      List<String> named = shapes(nemesis).filter(roles::contains).distinct().toList();
+      if (!named.isEmpty()) {
+        all.put(kind(nemesis), named);
+      }
+    }
+    return new FaultAims(all);
+  }
+
+  /** One nemesis without the names of roles. */
+  public static String strip(String nemesis, List<String> roles) {
+    return join(kind(nemesis), shapes(nemesis).filter(it -> !roles.contains(it)));
+  }
+
+  /** The inverse of {@link #strip}. */
+  public String addTo(String nemesis) {
+    List<String> roles = rolesByKind.getOrDefault(kind(nemesis), List.of());
+    return join(kind(nemesis), Stream.concat(roles.stream(), shapes(nemesis)));
+  }
+
+  private static String kind(String nemesis) {
+    return NemesisChoice.withoutSpaces(nemesis).split(":", 2)[0];
+  }
+
+  private static Stream<String> shapes(String nemesis) {
+    return Stream.of(NemesisChoice.withoutSpaces(nemesis).split(":", 2))
+        .skip(1)
+        .flatMap(names -> Stream.of(names.split("\\+", -1)));
+  }
+
+  private static String join(String kind, Stream<String> shapes) {
+    return kind + shapes.reduce((a, b) -> a + "+" + b).map(names -> ":" + names).orElse("");
+  }
+
+  /**
+   * The choice with each of its shapes once for each role that it may hit. It stays as it is if it
+   * may hit any nodes.
+   *
+   * @throws IllegalArgumentException if it is aimed at a role that it can't hit, or can hit none
+   */
+  public NemesisChoice aim(NemesisChoice choice, NodeRoles roles, boolean sparesMajority) {
+    FaultKind kind = choice.kind();
+    List<String> named = rolesByKind.getOrDefault(kind.label(), List.of());
+    boolean needsClients = kind.scope() == FaultKind.FaultScope.CLIENT_LINKS;
+    boolean needsMinority = sparesMajority || kind == FaultKind.CORRUPTION;
+    if (!roles.areNamed() || (named.isEmpty() && !needsClients && !needsMinority)) {
+      return choice;
+    }
+    Predicate<NodeRole> fits =
+        role -> (role.hasClients() || !needsClients) && (role.minority() > 0 || !needsMinority);
+    List<NodeRole> hit =
+        roles.select(fits.and(role -> named.isEmpty() || named.contains(role.name())));
+    if (hit.size() < Math.max(1, named.size())) {
+      throw new IllegalArgumentException(
+          "--nemesis "
+              + addTo(kind.label())
+              + " needs a role that has "
+              + (needsClients ? "clients" + (needsMinority ? " and " : "") : "")
+              + (needsMinority ? "three nodes, because it must spare a majority of them" : ""));
+    }
+    List<NemesisChoice.FaultShape> shapes = new ArrayList<>();
+    for (NemesisChoice.FaultShape shape : choice.shapes()) {
+      hit.forEach(role -> shapes.add(shape.aimedAt(role.nodes())));
+    }
+    return new NemesisChoice(kind, shapes);
+  }
+}

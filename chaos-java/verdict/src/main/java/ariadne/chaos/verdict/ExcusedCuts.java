@@ -1,0 +1,33 @@
+package ariadne.chaos.verdict;
+
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.verdict.LossAllowance.LossWindow;
+import ariadne.faults.NodeRoles.NodeRole;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The power cuts that {@code may-lose} covers. Each role has its own value, and its own count. */
+public record ExcusedCuts(List<ExcusedCut> all) {
+  /** A cut, and the contract of the role for which it is covered. */
+  public record ExcusedCut(InjectedFault fault, NodeRole role, Contract contract) {
+    boolean givesUpEverything() {
+      return contract.mayLose().givesUpEverything();
+    }
+  }
+
+  public static ExcusedCuts of(Contract contract, List<InjectedFault> faults, List<String> nodes) {
+    List<ExcusedCut> all = new ArrayList<>();
+    for (NodeRole role : contract.roles(nodes).all()) {
+      Contract own = contract.of(role);
+      own.mayLose()
+          .coveredCuts(faults, role.nodes())
+          .forEach(cut -> all.add(new ExcusedCut(cut, role, own)));
+    }
+    return new ExcusedCuts(all);
+  }
+
+  /** The times whose acknowledged operations may be lost. */
+  public List<LossWindow> windows() {
+    return all.stream().flatMap(it -> it.contract.mayLose().window(it.fault).stream()).toList();
+  }
+}

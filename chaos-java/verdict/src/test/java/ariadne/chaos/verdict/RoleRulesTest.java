@@ -1,0 +1,152 @@
+package ariadne.chaos.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.verdict.Contract.ContractKey;
+import ariadne.faults.FaultKind;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** n1 stores the data, and n2 and n3 are gateways. {@link Scenario#probed} has the notation. */
+final class RoleRulesTest {
+  private static Scenario tiers(String declaration) {
+    Scenario scenario = new Scenario().declaring("roles", "store,gateway:2");
+    String[] parts = declaration.split("=", 2);
+    return parts.length == 2 ? scenario.declaring(parts[0], parts[1]) : scenario;
+  }
+
+  private static Scenario privateStore(String declaration) {
+    return tiers(declaration).declaring("clients", "gateway");
+  }
+
+  @Test
+  void aNodeIsComparedWithItsOwnRole() {
+    Scenario equal = new Scenario();
+    Scenario tiered = tiers("");
+    for (Scenario each : new Scenario[] {equal, tiered}) {
+      each.fault(FaultKind.KILL, "n3", 10, 12).probed("-- ++ ++", "-- ++ --");
+      each.restarted("n3", "-- ++ --");
+    }
+
+    assertThat(equal.verdict()).isEqualTo("valid");
+    assertThat(tiered.verdict()).isEqualTo("invalid; proved no-recovery n3");
+    assertThat(tiered.sentence()).startsWith("n3 (gateway) did not recover");
+  }
+
+  @Test
+  void aLeaderMovesOnlyWithinItsRole() {
+    assertThat(tiers("").probed("++ ++ -+", "++ -+ ++").verdict()).isEqualTo("valid");
+    assertThat(tiers("").probed("++ ++ -+", "++ -+ -+").restarted("n2 n3", "++ -+ -+").verdict())
+        .isEqualTo("invalid; proved no-recovery n2 n3");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          may-exit.store=pause       | valid; allowed exit-under-fault n1 may-exit.store=pause
+          may-exit=pause             | valid; allowed exit-under-fault n1 may-exit=pause
+          may-exit.gateway=pause     | unknown; suspected exit-under-fault n1 may-exit.store=pause
+          may-exit.store=never       | invalid; proved exit-under-fault n1
+          """)
+  void anExitIsJudgedByTheContractOfItsRole(String declaration, String verdict) {
+    assertThat(tiers(declaration).fault(FaultKind.PAUSE, "n1", 10, 20).exit(1, 15).verdict())
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "may-lose.store=2, n1, allowed",
+    "may-lose.store=2, n2, proved",
+    "may-lose.gateway=2 together, n2 n3, allowed",
+    "may-lose.gateway=2 together, n1 n2, proved",
+    "may-lose=2 alone, n1, allowed",
+    "may-lose=2 alone, n2, proved",
+    "may-lose.gateway=all, n1, proved"
+  })
+  void aLossIsAllowedOnlyByACutOfThatRole(String declaration, String cut, String standing) {
+    Scenario scenario =
+        tiers(declaration).fault(FaultKind.POWER, cut, 40, 42).anomaly(Validity.VALID, 39);
+
+    assertThat(scenario.verdict()).startsWith("invalid; " + standing + " lost-writes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, allowed", "n2, proved"})
+  void clockSkewExcusesOnlyTheRoleThatNeedsItsClock(String skewed, String standing) {
+    Scenario scenario =
+        tiers("may-break.store=clock").fault(FaultKind.CLOCK, skewed, 10, 12).anomaly(null);
+
+    assertThat(scenario.verdict()).startsWith("invalid; " + standing);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          quorum.store=1   | allowed no-quorum n2 n3 quorum.store=1
+          quorum.store=0   | proved no-recovery n2 n3
+          quorum.gateway=1 | suspected no-quorum n2 n3 quorum.store=all
+          """)
+  void eachRoleNeedsItsOwnQuorum(String declaration, String finding) {
+    Scenario scenario =
+        privateStore(declaration)
+            .fault(FaultKind.CORRUPTION, "n1", 10, 12)
+            .probed("listens ++ ++", "down -- --")
+            .restarted("n2 n3", "down -- --");
+
+    assertThat(scenario.verdict()).contains(finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          needs-restart.store=pause   | valid; allowed
+          needs-restart.gateway=pause | unknown; suspected
+          """)
+  void theRestartOfANodeWithoutProbesCountsForItsRole(String declaration, String verdict) {
+    Scenario scenario =
+        privateStore(declaration)
+            .fault(FaultKind.PAUSE, "n1", 10, 12)
+            .probed("listens ++ ++", "listens -- --")
+            .restarted("n2 n3 n1", "listens ++ ++");
+
+    assertThat(scenario.verdict())
+        .isEqualTo(verdict + " needs-restart n2 n3 needs-restart.store=pause");
+    assertThat(scenario.sentence()).contains("only when the lab restarted n1 (store)");
+  }
+
+  @Test
+  void storedEvidenceKeepsTheRoles() {
+    Scenario scenario =
+        privateStore("may-exit.store=never").fault(FaultKind.PAUSE, "n1", 10, 20).exit(1, 15);
+
+    assertThat(Scenario.describe(EvidenceFile.parse(scenario.file().text())))
+        .isEqualTo("invalid; proved exit-under-fault n1");
+  }
+
+  @Test
+  void anOptionReplacesTheValuesOfAllRoles() {
+    Contract contract = Contract.of(Map.of("roles", "a:3,b", "quorum.a", "1"));
+
+    assertThat(contract.ofNode("n1").quorum(3)).contains(1);
+    assertThat(contract.ofNode("n4").quorum(1)).isEmpty();
+    assertThat(contract.with(ContractKey.QUORUM, "all").ofNode("n1").quorum(3)).contains(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"quorum.a, 4", "quorum, 0", "may-exit.b, often", "crash.a, (", "may-lose.b, x"})
+  void aBadValueOfAnyRoleIsRefusedAtOnce(String key, String value) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Contract.of(Map.of("roles", "a:3,b", key, value)))
+        .withMessageStartingWith(key.replaceFirst("[.].*", ""));
+  }
+}
