@@ -15,13 +15,13 @@ from urllib.parse import parse_qsl, urlparse
 QUIRK, ADDRESS = sys.argv[1:]
 values: dict[str, str] = {}
 lock = threading.Lock()
-writes = itertools.count(1)
+reads, writes = itertools.count(1), itertools.count(1)
 
 
 def read(key: str) -> tuple[int, str]:
     if QUIRK == "answers-100-mb" and not key.startswith("lab"):
         return 200, "7" * 10**8
-    if QUIRK == "errors-with-200" and (key not in values or key == "r1"):
+    if QUIRK == "errors-with-200" and (key not in values or key == "r1" and next(reads) % 2):
         return 200, "Error: no leader" if key in values else "Error: no rows"
     if key not in values:
         return 200 if QUIRK == "absent-is-empty" else 404, ""

@@ -4,6 +4,7 @@ import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpLink.WireResponse;
 import ariadne.chaos.workload.Database.Exchange;
+import ariadne.chaos.workload.DroppedAnswers;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ final class HttpTransport {
   /** Far more than any value of a workload. */
   static final int MAX_ANSWER_MB = 4;
 
-  static final String TOO_LONG = "an answer is longer than the limit of " + MAX_ANSWER_MB + " MB";
+  static final String TOO_LONG = DroppedAnswers.TOO_LONG + MAX_ANSWER_MB + " MB";
 
   private static final int MAX_REDIRECTS = 5;
 

@@ -17,12 +17,15 @@ public final class DroppedAnswers {
   /** Followed by the answer, or by its flaw. */
   public static final String MALFORMED = "a malformed answer: ";
 
+  /** Followed by that limit. */
+  public static final String TOO_LONG = "an answer is longer than the limit of ";
+
   private DroppedAnswers() {}
 
   /** Whether this error of an operation, which may be null, reports a dropped answer. */
   public static boolean isReportedBy(Object error) {
     return error instanceof String text
-        && Stream.of(EXITED, FAILED, MALFORMED).anyMatch(text::contains);
+        && Stream.of(EXITED, FAILED, MALFORMED, TOO_LONG).anyMatch(text::contains);
   }
 
   /** Describes an exception of a client library, and marks those that parsers throw on bad data. */
