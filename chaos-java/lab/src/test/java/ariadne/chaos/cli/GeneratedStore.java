@@ -4,6 +4,7 @@ import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,13 +26,21 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
   private static final Path PROGRAMS =
       Path.of("src/test/resources/ariadne/chaos/cli").toAbsolutePath();
   private static final int CANDIDATE_SEEDS = 3_000;
+  static final String SLOW = "1600";
 
   /**
    * Replaces the traits that do not fit the others, such as promises that the store would break.
    */
   GeneratedStore {
     traits = new EnumMap<>(traits);
+    if (!traits.get(StoreTrait.ROLES).equals("none")) {
+      traits.put(StoreTrait.LAB, "namespaces");
+      traits.replace(StoreTrait.FAULTS, "failover", "dense");
+    }
     String faults = traits.get(StoreTrait.FAULTS);
+    if (!bug.suitsSlowStore() || faults.equals("failover")) {
+      traits.replace(StoreTrait.LATENCY, SLOW, "20");
+    }
     String contract = traits.get(StoreTrait.CONTRACT);
     if (faults.matches("silent-power|blackout")) {
       traits.put(StoreTrait.LAB, "namespaces");
@@ -40,11 +49,13 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
         || (!faults.matches("none|kill") && contract.equals("served"))) {
       traits.put(StoreTrait.CONTRACT, "none");
     }
-    if (!traits.get(StoreTrait.PROTOCOL).equals("http")) {
+    if (!traits.get(StoreTrait.PROTOCOL).matches("http|command")) {
       traits.put(StoreTrait.LOCAL_READ, "no");
     }
-    if (traits.get(StoreTrait.PROTOCOL).equals("program")) {
+    if (traits.get(StoreTrait.PROTOCOL).matches("program|command")) {
       traits.replace(StoreTrait.ROUTE, "redirect", "forward");
+    }
+    if (traits.get(StoreTrait.PROTOCOL).equals("program")) {
       traits.put(StoreTrait.APPEND_ORDER, "no");
     }
     if (traits.get(StoreTrait.WORKLOAD).equals("register")) {
@@ -90,8 +101,14 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     return chosen;
   }
 
-  /** A forbidden bug, or each trait of a correct store; and all pairs of traits. */
+  /**
+   * A forbidden bug, or each trait of a correct store; and all pairs of traits. Slow stores take a
+   * minute each, so one correct one stands for all.
+   */
   private Set<String> features() {
+    if (has(StoreTrait.LATENCY, SLOW)) {
+      return new HashSet<>(bug == StoreBug.NONE ? Set.of(SLOW) : Set.of());
+    }
     List<String> all = traits.entrySet().stream().map(Object::toString).toList();
     Set<String> features = new HashSet<>();
     for (int i = 0; i < all.size(); i++) {
@@ -123,15 +140,21 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     return traits.get(trait).matches(pattern);
   }
 
+  private boolean hasRoles() {
+    return !has(StoreTrait.ROLES, "none");
+  }
+
+  /** The nodes that have the data. */
   List<String> nodes() {
-    return IntStream.rangeClosed(1, Integer.parseInt(traits.get(StoreTrait.NODES)))
+    int first = hasRoles() ? 2 : 1;
+    return IntStream.range(first, first + Integer.parseInt(traits.get(StoreTrait.NODES)))
         .mapToObj(i -> "n" + i)
         .toList();
   }
 
   /** The node that gets the scheduled fault, and that has the bug if only one does. */
   String victim() {
-    return has(StoreTrait.TOPOLOGY, "moving") ? "n1" : "n2";
+    return bug.isOfMonitor() ? "n1" : nodes().get(has(StoreTrait.TOPOLOGY, "moving") ? 0 : 1);
   }
 
   /** Whether the options promise what the bug breaks. */
@@ -153,10 +176,13 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
   List<String> prepare(Path directory) throws IOException {
     Path target = Files.createDirectories(directory.resolve("generated"));
     Files.createSymbolicLink(target.resolve("start"), PROGRAMS.resolve("journal_store.py"));
+    String suffix = hasRoles() ? ".data" : "";
+    boolean isSlow = has(StoreTrait.LATENCY, SLOW);
     Files.writeString(
         target.resolve("target.properties"),
         (bug == StoreBug.LOGGED_CRASH ? "crash=^panic:\n" : "")
-            + (has(StoreTrait.CONTRACT, "may-lose") ? "may-lose=1\n" : ""));
+            + (has(StoreTrait.CONTRACT, "may-lose") ? "may-lose" + suffix + "=1\n" : "")
+            + (hasRoles() ? addRoles(target) : ""));
     List<String> words =
         new ArrayList<>(
             List.of(
@@ -166,12 +192,12 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
                 "--seed=" + seed,
                 "--env=BUG=" + bug.label(),
                 "--env=VICTIM=" + victim(),
-                "--nodes=" + nodes().size(),
+                "--nodes=" + (nodes().size() + (hasRoles() ? 1 : 0)),
                 "--concurrency=" + traits.get(StoreTrait.CLIENTS),
                 "--lab=" + traits.get(StoreTrait.LAB),
                 "--rounds=" + traits.get(StoreTrait.ROUNDS),
-                "--rate=240",
-                "--start-seconds=5",
+                has(StoreTrait.PROTOCOL, "command") ? "--rate=80" : "--rate=240",
+                "--start-seconds=" + (isSlow ? 60 : 5),
                 "--workload=register"
                     + (has(StoreTrait.WORKLOAD, "register")
                         ? ""
@@ -179,6 +205,25 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     traits.forEach((trait, value) -> words.add("--env=" + trait + "=" + value));
     words.addAll(faultOptions(directory));
     words.addAll(clientOptions());
+    words.addAll(verdictOptions());
+    return words;
+  }
+
+  /** Writes the programs of the role monitor, and returns the declarations. */
+  private String addRoles(Path target) throws IOException {
+    Files.createSymbolicLink(
+        target.resolve("start.monitor"), PROGRAMS.resolve("journal_monitor.py"));
+    if (bug == StoreBug.ROLE_STAYS_UNREADY || has(StoreTrait.ERRORS, "some")) {
+      Path ready = target.resolve("ready.monitor");
+      Files.writeString(ready, "#!/bin/sh\n[ ! -e \"$LAB_SHARED/unready\" ]\n");
+      Files.setPosixFilePermissions(ready, PosixFilePermissions.fromString("rwx------"));
+    }
+    return "roles=monitor,data:%d\nclients=data\nquorum.monitor=0\n".formatted(nodes().size())
+        + (has(StoreTrait.ROLES, "listener") ? "port.monitor=9333\n" : "");
+  }
+
+  private List<String> verdictOptions() {
+    List<String> words = new ArrayList<>();
     words.addAll(
         switch (traits.get(StoreTrait.CONTRACT)) {
           case "served" -> List.of("--served=50");
@@ -203,13 +248,14 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
 
   private List<String> faultOptions(Path directory) throws IOException {
     String faults = traits.get(StoreTrait.FAULTS);
+    String timeLimit = "--time-limit=" + seconds();
     if (faults.equals("none")) {
-      return List.of("--time-limit=3", "--nemesis=none");
+      return List.of(timeLimit, "--nemesis=none");
     } else if (faults.matches("dense|failover")) {
       return List.of(
-          "--time-limit=5",
+          timeLimit,
           "--pace=" + faults,
-          "--nemesis=partition,kill,pause",
+          "--nemesis=partition,kill,pause" + (hasRoles() ? ":data" : ""),
           "--fault-seconds=1-2");
     }
     String others =
@@ -223,12 +269,39 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
         };
     Path file =
         Files.writeString(directory.resolve("faults"), "ariadne schedule 1\n1 " + line + "\n");
-    return List.of("--time-limit=" + (faults.equals("cut") ? 4 : 3), "--schedule=" + file);
+    return List.of(timeLimit, "--schedule=" + file);
+  }
+
+  private int seconds() {
+    int usual =
+        has(StoreTrait.FAULTS, "dense|failover") ? 5 : has(StoreTrait.FAULTS, "cut") ? 4 : 3;
+    return has(StoreTrait.LATENCY, SLOW) ? usual + 7 : usual;
+  }
+
+  private List<String> commandOptions() {
+    String cli =
+        ShellQuotes.quote(PROGRAMS.resolve("journal_cli").toString()) + " {lab:client} {lab:seq} ";
+    List<String> words = new ArrayList<>(List.of("--client=command", "--refusal=not the leader"));
+    for (String request :
+        List.of(
+            "read {key}",
+            "write {key} {value}",
+            "cas {key} {value} {old}",
+            "delete {key}",
+            "append {key} {value}")) {
+      words.add("--" + request.substring(0, request.indexOf(' ')) + "=" + cli + request);
+    }
+    if (has(StoreTrait.LOCAL_READ, "yes")) {
+      words.add("--local-read=" + cli + "local {key}");
+    }
+    return words;
   }
 
   private List<String> clientOptions() {
     if (has(StoreTrait.PROTOCOL, "redis")) {
       return List.of("--client=redis");
+    } else if (has(StoreTrait.PROTOCOL, "command")) {
+      return commandOptions();
     } else if (has(StoreTrait.PROTOCOL, "program")) {
       return List.of(
           "--client=python3 -S "

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the lab's verdicts on generated stores. CONTRIBUTING.md describes the properties. */
 final class GeneratedStoresTest {
-  private static final int RUN_SECONDS = 180;
+  private static final int RUN_SECONDS = 300;
   private static final int SEEDS_PER_UNKNOWN = 20;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -37,7 +37,7 @@ final class GeneratedStoresTest {
   void theShortSelectionForbidsEachBug() {
     List<GeneratedStore> stores = GeneratedStore.covering();
 
-    assertThat(stores).hasSizeLessThan(50);
+    assertThat(stores).hasSizeLessThan(60);
     assertThat(stores)
         .filteredOn(it -> it.forbidsBug() || it.bug() == StoreBug.NONE)
         .extracting(GeneratedStore::bug)

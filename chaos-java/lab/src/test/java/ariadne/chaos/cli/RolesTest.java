@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.plan.Target.TieredTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,10 @@ final class RolesTest {
     ScheduledRun run = run("1 kill n1 n3 for 1\n1 client-reset n2 for 1");
 
     assertThat(run.exitCode()).isZero();
-    assertThat(run.history()).filteredOn(Op::byClient).extracting(Op::node).containsOnly("n2");
+    assertThat(run.history())
+        .filteredOn(op -> op.type() == OpType.OK)
+        .extracting(Op::node)
+        .containsOnly("n2");
     assertThat(Files.readString(run.results()))
         .contains("n1, n3 (worker, web-ui)", ":client-reset")
         .doesNotContain(":not-real");

@@ -15,7 +15,7 @@ enum StoreBug {
   CORRUPT_VALUE("value-from-nowhere", ""),
   REJECTED_WRITE("invalid-history lost-writes", "DIALECT=plain,conflict,acks"),
   FALSE_MISMATCH("invalid-history", "DIALECT=plain,conflict,acks FAULTS=none ERRORS=none"),
-  DUPLICATE("duplicate-element", "PROTOCOL=http,redis WORKLOAD=deletes+appends,failover"),
+  DUPLICATE("duplicate-element", "PROTOCOL=http,redis,command WORKLOAD=deletes+appends,failover"),
   REORDER("invalid-history", "PROTOCOL=http,redis WORKLOAD=deletes+appends,failover"),
   DIVERGED_COPY("invalid-history", "PROTOCOL=http LOCAL_READ=yes WORKLOAD=register"),
   CLIENT_DIES("", "PROTOCOL=program"),
@@ -28,7 +28,9 @@ enum StoreBug {
   READ_ONLY("no-recovery", ""),
   FULL_SHARD("no-recovery", "TOPOLOGY=sharded WORKLOAD=failover"),
   UNREADABLE_KEY("no-recovery", "WORKLOAD=register"),
-  OUTAGE("low-availability", "FAULTS=none CONTRACT=served,none");
+  OUTAGE("low-availability", "FAULTS=none CONTRACT=served,none"),
+  ROLE_FAILS_TO_START("fails-to-start", "FAULTS=kill,silent-power ROLES=listener,worker"),
+  ROLE_STAYS_UNREADY("no-recovery", "FAULTS=kill,silent-power ROLES=listener,worker");
 
   private final String tags;
   private final String needs;
@@ -44,6 +46,18 @@ enum StoreBug {
 
   String label() {
     return EdnRecords.keyword(this).name();
+  }
+
+  boolean isOfMonitor() {
+    return this == ROLE_FAILS_TO_START || this == ROLE_STAYS_UNREADY;
+  }
+
+  /** The other bugs need many operations a second, or wait for a whole deadline. */
+  boolean suitsSlowStore() {
+    return switch (this) {
+      case NONE, CORRUPT_VALUE, REJECTED_WRITE, DUPLICATE, EXIT, FATAL_SIGNAL, LOGGED_CRASH -> true;
+      default -> false;
+    };
   }
 
   List<String> tags() {

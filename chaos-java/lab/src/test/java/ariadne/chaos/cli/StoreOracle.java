@@ -89,6 +89,9 @@ final class StoreOracle {
           .as("unproved bug")
           .anyMatch(it -> it.texts("tags").contains("slow-recovery"));
     }
+    assertThat(output.contains("without faults, so the lab waits longer"))
+        .as("wrong latency")
+        .isEqualTo(store.has(StoreTrait.LATENCY, GeneratedStore.SLOW));
     checkEarlyEnd();
     checkScreen();
     journal.assertAcknowledgements(history, store.nodes());
@@ -102,6 +105,7 @@ final class StoreOracle {
     }
     if (store.has(StoreTrait.FAULTS, "none|cut")
         && store.bug() != StoreBug.UNREADABLE_KEY // Its reads hang, and hold up their clients.
+        && !store.has(StoreTrait.LATENCY, GeneratedStore.SLOW)
         && !hasStoppedEarly()
         && results.maps("lab-stalls").stream()
             .allMatch(it -> it.number("end-nanos") - it.number("start-nanos") < SECOND / 4)) {
@@ -125,6 +129,8 @@ final class StoreOracle {
             StoreBug.FATAL_SIGNAL,
             StoreBug.LOGGED_CRASH,
             StoreBug.FAILS_TO_START,
+            StoreBug.ROLE_FAILS_TO_START,
+            StoreBug.ROLE_STAYS_UNREADY,
             StoreBug.NO_RECOVERY,
             StoreBug.SPLIT_BRAIN,
             StoreBug.DIVERGED_COPY)
@@ -213,7 +219,8 @@ final class StoreOracle {
           .doesNotContain("final read");
     } else if (journal.all("crashes").stream()
             .anyMatch(it -> 0 < it.nanos() && it.nanos() < workedNanos - 3 * SECOND / 2)
-        && store.bug() != StoreBug.FAILS_TO_START) {
+        && store.bug() != StoreBug.FAILS_TO_START
+        && !store.bug().isOfMonitor()) {
       assertThat(isAnnounced && store.has(StoreTrait.FAIL_FAST, "no"))
           .as("overlooked crash")
           .isTrue();

@@ -8,7 +8,7 @@ enum StoreTrait {
 
   /** How a node treats a request for a key that it does not own. */
   ROUTE("forward redirect refuse-updates refuse"),
-  PROTOCOL("http http redis program"),
+  PROTOCOL("http http redis program command"),
 
   /** The wording of errors; see journal_protocols.py. */
   DIALECT("plain conflict acks vague"),
@@ -16,8 +16,11 @@ enum StoreTrait {
   /** Whether some updates have an unknown outcome even without a fault. */
   ERRORS("none some"),
 
-  /** In milliseconds. */
-  LATENCY("0 20"),
+  /** In milliseconds. The last one is longer than the default timeout of HTTP and Redis. */
+  LATENCY("0 20 0 20 0 20 1600"),
+
+  /** The kind of a further node, n1, which serves no clients: with a port, or without. */
+  ROLES("none none none listener worker"),
   NODES("3 3 5"),
   CLIENTS("15 20 11"),
   LAB("namespaces proxy"),

@@ -6,6 +6,7 @@ import socket
 import sys
 
 DIALECT = os.environ.get("DIALECT", "vague")
+LATENCY = int(os.environ.get("LATENCY", 0)) / 1000
 
 # The answers for a refusal, for an unknown outcome, and for a mismatch.
 HTTP_ERRORS = {
@@ -71,7 +72,7 @@ def redis(line, stream, answer):
 
 def call(endpoint, verb, request, seconds):
     try:
-        with socket.create_connection(endpoint, seconds) as link:
+        with socket.create_connection(endpoint, seconds + LATENCY) as link:
             link.sendall(f"{verb} {json.dumps(request)}\n".encode())
             return json.loads(link.makefile().readline())
     except (OSError, ValueError):

@@ -30,7 +30,8 @@ import journal_protocols
 
 trait = os.environ.get
 NODE = os.environ["LAB_NODE"]
-PEERS = dict(peer.split("=") for peer in os.environ["LAB_PEERS"].split(","))
+PEERS = dict(peer.split("=")
+             for peer in trait("LAB_PEERS_DATA", trait("LAB_PEERS")).split(","))
 SHARED = pathlib.Path(os.environ["LAB_SHARED"])
 APPEND = os.O_WRONLY | os.O_APPEND | os.O_CREAT
 JOURNAL, UPDATES = (os.open(SHARED / name, APPEND, 0o644) for name in ("journal", "updates"))
@@ -113,7 +114,7 @@ data = Data()
 # Peers
 
 def leader():
-    return load("leader") or "n1"
+    return load("leader") or next(iter(PEERS))
 
 
 def owner(key):
@@ -318,7 +319,7 @@ def workload_update(request):
 
 def execute(request):
     f, key, value, _ = request
-    time.sleep(int(trait("LATENCY", 0)) / 1000)
+    time.sleep(journal_protocols.LATENCY)
     if not has_quorum():
         return UNCLEAR
     if f != "read" and refuses_updates():
