@@ -121,6 +121,7 @@ public final class AnyCluster implements ClusterUnderTest {
   private Map<String, String> nodeNames() {
     if (nodeNames.isEmpty()) {
       Map<String, String> names = new HashMap<>();
+      Set<String> aliases = MachineNames.read();
       for (String node : lab.nodes()) {
         names.put(node, node);
         names.put(lab.clientAddress(node), node);
@@ -129,8 +130,8 @@ public final class AnyCluster implements ClusterUnderTest {
         for (String peer : (own + "," + variables.getOrDefault("LAB_PEERS", own)).split(",", -1)) {
           String[] parts = peer.split("=", 2);
           names.put(parts[1], parts[0]);
-          for (String alias : List.of("localhost:", "[::1]:", "::1:", "0.0.0.0:", "[::]:")) {
-            names.put(parts[1].replaceFirst("^127\\.0\\.0\\.1:", alias), parts[0]);
+          for (String alias : parts[1].startsWith("127.0.0.1:") ? aliases : Set.<String>of()) {
+            names.put(alias + parts[1].substring(parts[1].indexOf(':')), parts[0]);
           }
           names.put(parts[0] + parts[1].substring(parts[1].lastIndexOf(':')), parts[0]);
         }
