@@ -68,21 +68,25 @@ public record FaultAims(Map<String, List<String>> rolesByKind) {
     FaultKind kind = choice.kind();
     List<String> named = rolesByKind.getOrDefault(kind.label(), List.of());
     boolean needsClients = kind.scope() == FaultKind.FaultScope.CLIENT_LINKS;
-    boolean needsMinority = sparesMajority || kind == FaultKind.CORRUPTION;
-    if (!roles.areNamed() || (named.isEmpty() && !needsClients && !needsMinority)) {
+    // A role must keep another copy of the data that these faults destroy.
+    int minNodes =
+        sparesMajority || kind == FaultKind.CORRUPTION ? 3 : kind == FaultKind.MEMBERSHIP ? 2 : 1;
+    if (!roles.areNamed() || (named.isEmpty() && !needsClients && minNodes == 1)) {
       return choice;
     }
     Predicate<NodeRole> fits =
-        role -> (role.hasClients() || !needsClients) && (role.minority() > 0 || !needsMinority);
+        role -> (role.hasClients() || !needsClients) && role.nodes().size() >= minNodes;
     List<NodeRole> hit =
         roles.select(fits.and(role -> named.isEmpty() || named.contains(role.name())));
     if (hit.size() < Math.max(1, named.size())) {
       throw new IllegalArgumentException(
           "--nemesis "
               + addTo(kind.label())
-              + " needs a role that has "
-              + (needsClients ? "clients" + (needsMinority ? " and " : "") : "")
-              + (needsMinority ? "three nodes, because it must spare a majority of them" : ""));
+              + " needs a role"
+              + (needsClients ? " that has clients" : "")
+              + (minNodes > 1
+                  ? " of at least " + minNodes + " nodes, to leave enough of them intact"
+                  : ""));
     }
     List<NemesisChoice.FaultShape> shapes = new ArrayList<>();
     for (NemesisChoice.FaultShape shape : choice.shapes()) {

@@ -37,7 +37,7 @@ public record NemesisChoice(FaultKind kind, List<FaultShape> shapes) {
       return aim.isEmpty() || aim.contains(node);
     }
 
-    /** Those of the nodes that it may hit. */
+    /** Selects the nodes that it may hit. */
     List<String> among(List<String> nodes) {
       return nodes.stream().filter(this::mayHit).toList();
     }

@@ -21,7 +21,7 @@ final class AdaptiveTimeout {
   private volatile long millis;
   private int timeouts;
 
-  /** Of the trials that succeeded; -1 before the first. */
+  /** The longest successful trial; -1 before the first. */
   private long slowestNanos = -1;
 
   /**

@@ -83,7 +83,7 @@ public final class AnyCluster implements ClusterUnderTest {
     return timeout;
   }
 
-  /** Process p stays with number p mod n of the n nodes for clients, so a stale node is noticed. */
+  /** If n nodes serve clients, process p always uses node p mod n, so a stale one is noticed. */
   @Override
   public Database open(long process) {
     Database first = firstClients.remove(process);

@@ -22,7 +22,8 @@ final class MachineNames {
    * @param hosts the content of /etc/hosts
    */
   static Set<String> of(String hostname, String hosts) {
-    Set<String> names = new LinkedHashSet<>(List.of("localhost", "[::1]", "::1", "0.0.0.0", "[::]"));
+    Set<String> names =
+        new LinkedHashSet<>(List.of("localhost", "[::1]", "::1", "0.0.0.0", "[::]"));
     names.add(hostname);
     for (String line : hosts.lines().toList()) {
       List<String> words = List.of(line.replaceFirst("#.*", "").strip().split("\\s+"));

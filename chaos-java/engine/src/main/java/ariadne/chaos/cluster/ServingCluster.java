@@ -241,7 +241,8 @@ public final class ServingCluster {
                 lab,
                 prober,
                 clock,
-                deadlineNanos,
+                // The trials of a slow database may have used up the time of its start.
+                Math.max(deadlineNanos, clock.getAsLong() + scale.window(0, 8)),
                 node -> lab.roles().of(node).hasClients() && cluster.readiness(node).isEmpty());
       } finally {
         prober.close();
@@ -258,9 +259,9 @@ public final class ServingCluster {
   }
 
   private String slowRemark() {
-    return ("an operation takes %s without faults, so the lab waits longer, and %s for an answer."
-            + " --time-limit and --fault-seconds should span many operations. If requests queue,"
-            + " lower --concurrency")
+    return ("an operation takes %s without faults, so the lab uses longer windows. The timeout"
+            + " is %s. --time-limit and --fault-seconds should span many operations. If requests"
+            + " queue, lower --concurrency")
         .formatted(
             ReportFormatter.time(scale.latencyNanos(), 1),
             ReportFormatter.time(scale.answerMillis() * 1_000_000, 1));

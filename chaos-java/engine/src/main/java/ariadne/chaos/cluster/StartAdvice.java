@@ -30,7 +30,7 @@ record StartAdvice(Lab lab, TestedProgram program) {
     return neverRan
             || lab.nodes().stream().noneMatch(this::hasExited)
             || program.io().keepsStdin()
-            || program.start().isEmpty()
+            || (program.start().isEmpty() && !lab.roles().areNamed())
         ? ""
         : "; its " + NodeIo.STDIN_ADVICE;
   }

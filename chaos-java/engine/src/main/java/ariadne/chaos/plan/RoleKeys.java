@@ -39,7 +39,7 @@ final class RoleKeys {
     String clients = folder.property(Contract.CLIENTS, null);
     require(
         declared != null || clients == null,
-        "target.properties: clients names roles, so it needs roles=; the kind of client is client=");
+        "target.properties: clients names roles, so it needs roles=; did you mean client?");
     List<String> names = declared == null ? List.of() : parse(declared, clients).names();
     for (String key : folder.properties().keySet()) {
       require(

@@ -272,7 +272,8 @@ public final class TestSummary {
     return plan.contract().minAvailablePercent().isEmpty()
             || result.test().exercise().possibleServedShare().isPresent()
         ? ""
-        : " The faults never left a quorum for long enough to check --served.";
+        : " The faults never left a quorum for long enough to check --served."
+            + " A longer --time-limit helps.";
   }
 
   private String separateNodes() {

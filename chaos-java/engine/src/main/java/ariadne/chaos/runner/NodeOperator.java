@@ -15,6 +15,7 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.LifecycleFault;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -187,11 +188,7 @@ final class NodeOperator {
         if (!folder.declaredProgram(program).isEmpty()
             && !await(plan.startSeconds(), () -> runOnAPeer(program, node))) {
           throw new LabException(
-              program
-                  + " "
-                  + node
-                  + " keeps failing; see "
-                  + log(program, others(List.of(node)).getFirst()));
+              program + " " + node + " keeps failing; see " + log(program, peers(node).getFirst()));
         }
       }
       lab.replace(node, replacements.incrementAndGet());
@@ -236,8 +233,16 @@ final class NodeOperator {
     return lab.nodes().stream().filter(node -> !nodes.contains(node)).toList();
   }
 
+  /** The other nodes, beginning with those of the same role. */
+  private List<String> peers(String node) {
+    List<String> role = lab.roles().of(node).nodes();
+    return others(List.of(node)).stream()
+        .sorted(Comparator.comparing(it -> !role.contains(it)))
+        .toList();
+  }
+
   private boolean runOnAPeer(String program, String node) throws InterruptedException {
-    for (String peer : others(List.of(node))) {
+    for (String peer : peers(node)) {
       if (run(program, node, peer)) {
         return true;
       }

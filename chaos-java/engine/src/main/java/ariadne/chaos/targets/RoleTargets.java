@@ -18,7 +18,7 @@ import java.util.Set;
 /**
  * Resolves the program and the port of each role.
  *
- * @param common all that the roles share
+ * @param common the settings shared by all roles
  * @param volumes of {@code --volume}, for each role that runs an image
  */
 record RoleTargets(ShellTarget common, List<String> volumes) {

@@ -267,7 +267,7 @@ final class NodeProcess {
   }
 
   void awaitReady(long timeoutMillis, SetupAdvice advice, Optional<Consumer<String>> early) {
-    boolean mayAdvise = early.isPresent();
+    boolean mayAdvise = early.isPresent() && !settings.roles().areNamed();
     long began = System.nanoTime();
     long polled = began;
     long changed = began;
@@ -275,7 +275,7 @@ final class NodeProcess {
     while (!isRunning() || !listens()) {
       if (!isRunning()) {
         throw new LabException(
-            name
+            settings.roles().label(name)
                 + " exited before it became available, with code "
                 + exitCode()
                 + (exitCode().equals("0") ? " (it must stay in the foreground)" : "")
@@ -305,9 +305,14 @@ final class NodeProcess {
   }
 
   private LabException notListening(String waited, SetupAdvice advice) {
+    String role = settings.roles().of(name).name();
     return new LabException(
-        "%s does not listen on %s after %s".formatted(name, nodeNetwork.listen(), waited)
-            + advice.addressHint(sockets(), address().getPort())
+        "%s does not listen on %s after %s"
+                .formatted(settings.roles().label(name), nodeNetwork.listen(), waited)
+            + (role.isEmpty()
+                ? advice.addressHint(sockets(), address().getPort())
+                : "; its ports are %s. Check port.%s, and that it binds $LAB_IP"
+                    .formatted(sockets().stream().map(BoundSocket::port).distinct().toList(), role))
             + runs.excerpt().quoted("; it logged "));
   }
 

@@ -371,7 +371,13 @@ public final class HuntCommand implements Subcommand {
         all.stream()
             .filter(it -> !it.startsWith(FaultKind.CORRUPTION.label()))
             .collect(Collectors.joining(","));
-    return options.nemesis(checked).resolve().with(it -> it.nemeses = all);
+    TestSpec plan = options.nemesis(checked).resolve().with(it -> it.nemeses = all);
+    try {
+      var unused = plan.choices();
+    } catch (IllegalArgumentException e) {
+      throw new BadInput("target.properties: hunt-faults: " + e.getMessage());
+    }
+    return plan;
   }
 
   /** The test of the failover pace; empty if there is no minority, or no fault to isolate it. */
@@ -408,7 +414,9 @@ public final class HuntCommand implements Subcommand {
 
   private static boolean applies(FaultKind kind, TestSpec test) {
     return switch (kind) {
-      case CLOCK -> !test.contract().clockMayBreakIt();
+      case CLOCK ->
+          test.target().folder().roles().all().stream()
+              .noneMatch(role -> test.contract().of(role).clockMayBreakIt());
       case MAINTAIN ->
           !test.workload().equals("watch") && !test.target().folder().maintenance().isEmpty();
       case LEAD -> test.isOwnDatabase() || !test.program().primaries().isEmpty();

@@ -123,7 +123,8 @@ public final class TestOptions {
       completionCandidates = FaultNames.class,
       description =
           "The faults to inject: any of ${COMPLETION-CANDIDATES}, or none. KIND:SHAPE+SHAPE selects"
-              + " variants of a fault, and KIND:ROLE aims it at a role; program:NAME+NAME selects programs in the faults directory"
+              + " variants of a fault, and KIND:ROLE aims it at a role; program:NAME+NAME selects"
+              + " programs in the faults directory"
               + " of --target (default: ${DEFAULT-VALUE}; without clock for --start and --target).")
   private List<String> nemeses;
 

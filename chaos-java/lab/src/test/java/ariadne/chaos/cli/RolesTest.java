@@ -100,8 +100,10 @@ final class RolesTest {
           test --port=80                   |               | set port.ROLE
           test --nodes=5                   |               | roles in target.properties has 3
           try --nodes=1                    |               | roles in target.properties has 3
-          test --nemesis=corruption        |               | a role that has three nodes
-          test --spare-majority            |               | a role that has three nodes
+          test --nemesis=corruption        |               | a role of at least 3 nodes
+          hunt                             | hunt-faults=corruption | a role of at least 3 nodes
+          test --nemesis=membership        |               | a role of at least 2 nodes
+          test --spare-majority            |               | a role of at least 3 nodes
           test --nemesis=kill:cache        |               | the roles are worker, db, web-ui
           test                             | nodes=5       | nodes differs from the 3 nodes
           test                             | port.cache=1  | the roles are worker, db, web-ui

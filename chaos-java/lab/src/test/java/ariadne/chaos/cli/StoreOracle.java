@@ -89,7 +89,7 @@ final class StoreOracle {
           .as("unproved bug")
           .anyMatch(it -> it.texts("tags").contains("slow-recovery"));
     }
-    assertThat(output.contains("without faults, so the lab waits longer"))
+    assertThat(output.contains("without faults, so the lab uses longer windows"))
         .as("wrong latency")
         .isEqualTo(store.has(StoreTrait.LATENCY, GeneratedStore.SLOW));
     checkEarlyEnd();

@@ -58,6 +58,25 @@ public final class ClusterHealth {
     return shortfalls.stream().filter(it -> excuse(it.node()).isPresent()).toList();
   }
 
+  /**
+   * The nodes that may be unavailable. If others fail, that includes the nodes that get no probes
+   * and have an excuse: they may listen although their data is gone.
+   */
+  List<String> excusedNodes() {
+    return Stream.concat(
+            excused().stream().map(Shortfall::node),
+            unprobed()
+                .filter(node -> unexcused().findAny().isPresent() && excuse(node).isPresent()))
+        .toList();
+  }
+
+  private Stream<String> unprobed() {
+    return now.stream()
+        .filter(it -> it.listening() && it.answers().isEmpty())
+        .map(NodeObservation::node)
+        .filter(node -> !roles.of(node).hasClients());
+  }
+
   private Stream<Shortfall> unexcused() {
     return shortfalls.stream().filter(it -> excuse(it.node()).isEmpty());
   }
@@ -100,8 +119,8 @@ public final class ClusterHealth {
   private boolean hasQuorum(NodeRole role) {
     int size = role.nodes().size();
     long absent =
-        Stream.concat(excused().stream(), inconclusive().stream())
-            .filter(it -> role.nodes().contains(it.node()))
+        Stream.concat(excusedNodes().stream(), inconclusive().stream().map(Shortfall::node))
+            .filter(role.nodes()::contains)
             .count();
     return absent == 0
         || contract
@@ -142,11 +161,7 @@ public final class ClusterHealth {
    */
   public List<String> hiddenSuspects() {
     return down().isEmpty() && hasQuorum() && !stuck().isEmpty()
-        ? now.stream()
-            .filter(it -> it.listening() && it.answers().isEmpty())
-            .map(NodeObservation::node)
-            .filter(node -> !roles.of(node).hasClients() && mayNeedRestart(node))
-            .toList()
+        ? unprobed().filter(this::mayNeedRestart).toList()
         : List.of();
   }
 

@@ -6,7 +6,7 @@ import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The power cuts that {@code may-lose} covers. Each role has its own value, and its own count. */
+/** The power cuts that {@code may-lose} covers. A role may have its own value. */
 public record ExcusedCuts(List<ExcusedCut> all) {
   /** A cut, and the contract of the role for which it is covered. */
   public record ExcusedCut(InjectedFault fault, NodeRole role, Contract contract) {
@@ -19,8 +19,9 @@ public record ExcusedCuts(List<ExcusedCut> all) {
     List<ExcusedCut> all = new ArrayList<>();
     for (NodeRole role : contract.roles(nodes).all()) {
       Contract own = contract.of(role);
-      own.mayLose()
-          .coveredCuts(faults, role.nodes())
+      boolean isCommon = own.declared(Contract.ContractKey.MAY_LOSE).role().isEmpty();
+      own.mayLose().coveredCuts(faults, isCommon ? nodes : role.nodes()).stream()
+          .filter(cut -> role.nodes().stream().anyMatch(cut::hits))
           .forEach(cut -> all.add(new ExcusedCut(cut, role, own)));
     }
     return new ExcusedCuts(all);

@@ -228,7 +228,10 @@ public record FindingText(Evidence evidence, Contract contract) {
               nodes
                   + " did not recover while "
                   + labels(basis.absent())
-                  + " stayed down, which is allowed: ";
+                  + (basis.absent().stream().allMatch(this::hasRecovered)
+                      ? " may have lost data"
+                      : " stayed down")
+                  + ", which is allowed: ";
           case SLOW_RECOVERY -> nodes + " had not recovered" + waited(shortfall) + ": ";
           default ->
               contract.nodeLabel(shortfall.node())
@@ -261,6 +264,11 @@ public record FindingText(Evidence evidence, Contract contract) {
         .orElse("");
   }
 
+  private boolean hasRecovered(String node) {
+    return new Baseline(evidence.recovery().baseline(), contract)
+        .shortfalls(evidence.recovery().last()).stream().noneMatch(it -> it.node().equals(node));
+  }
+
   private String labels(List<String> nodes) {
     return String.join(", ", nodes.stream().map(contract::nodeLabel).toList());
   }
@@ -280,8 +288,8 @@ public record FindingText(Evidence evidence, Contract contract) {
   /** Names a node that no longer does what it did, although that is no finding. */
   public static String lostRole(Shortfall node, Contract contract) {
     return plain(
-        ("%s %s at the end, but had accepted one before the faults. This is correct only if its"
-                + " role has moved to another node")
+        ("%s %s at the end, but had accepted one before the faults. This is correct only if"
+                + " another node now leads")
             .formatted(contract.nodeLabel(node.node()), symptom(node, List.of())));
   }
 

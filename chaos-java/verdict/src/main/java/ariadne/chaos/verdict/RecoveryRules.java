@@ -47,7 +47,7 @@ final class RecoveryRules {
     List<Shortfall> failing = health.down().isEmpty() ? health.stuck() : health.down();
     if (failing.isEmpty()) {
       cured().ifPresent(findings::add);
-    } else if (!health.hasQuorum() && !health.excused().isEmpty()) {
+    } else if (!health.hasQuorum() && !health.excusedNodes().isEmpty()) {
       findings.add(withoutQuorum(failing));
     } else if (!health.down().isEmpty()) {
       failing.stream()
@@ -172,7 +172,7 @@ final class RecoveryRules {
   private TestFinding finding(FindingType type, List<Shortfall> nodes) {
     Shortfall first = nodes.getFirst();
     List<NodeRun> runs = evidence.runsOf(first.node());
-    List<String> absent = health.excused().stream().map(Shortfall::node).toList();
+    List<String> absent = health.excusedNodes();
     return TestFinding.of(
             type,
             nodes.stream().map(Shortfall::node).toList(),

@@ -65,8 +65,10 @@ final class RoleRulesTest {
     "may-lose.store=2, n2, proved",
     "may-lose.gateway=2 together, n2 n3, allowed",
     "may-lose.gateway=2 together, n1 n2, proved",
-    "may-lose=2 alone, n1, allowed",
-    "may-lose=2 alone, n2, proved",
+    "may-lose.store=2 alone, n1, allowed",
+    "may-lose=2 alone, n1, proved",
+    "may-lose=all together, n1, proved",
+    "may-lose=all together, n1 n2 n3, allowed",
     "may-lose.gateway=all, n1, proved"
   })
   void aLossIsAllowedOnlyByACutOfThatRole(String declaration, String cut, String standing) {
@@ -122,6 +124,23 @@ final class RoleRulesTest {
     assertThat(scenario.verdict())
         .isEqualTo(verdict + " needs-restart n2 n3 needs-restart.store=pause");
     assertThat(scenario.sentence()).contains("only when the lab restarted n1 (store)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "may-lose.store=all, valid; allowed no-quorum",
+    "may-lose.store=2, invalid; proved no-recovery"
+  })
+  void aNodeWithoutProbesMayHaveLostWhatTheOthersNeed(String declaration, String verdict) {
+    Scenario scenario =
+        privateStore(declaration)
+            .declaring("quorum", "majority")
+            .fault(FaultKind.POWER, "n1", 10, 12)
+            .probed("listens ++ ++", "listens -- --")
+            .restarted("n2 n3 n1", "listens -- --");
+
+    assertThat(scenario.verdict()).startsWith(verdict);
+    assertThat(scenario.sentence()).doesNotContain("stayed down");
   }
 
   @Test
