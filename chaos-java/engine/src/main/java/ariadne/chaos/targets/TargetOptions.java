@@ -132,9 +132,8 @@ public final class TargetOptions {
       paramLabel = "SECONDS",
       description =
           "Timeout of an operation, 0.1 to 60 (default: 2.5; 1.5 for http and redis; 5 for"
-              + " jdbc; 10 for Java; in a crash test always at least 5; longer for a database that is"
-              + " measured to be slow). After a timeout, the next"
-              + " operation uses a new client.")
+              + " jdbc; 10 for Java; in a crash test always at least 5; longer for a database that"
+              + " is measured to be slow). After a timeout, the next operation uses a new client.")
   private String answerSeconds;
 
   @Mixin private HttpOptions http = new HttpOptions();

@@ -33,6 +33,9 @@ final class SetupOptionsTest {
           "hosts/network",
           "hosts/image");
 
+  /** Only a test with faults uses this source. */
+  private static final String NOT_OF_TRY = "ServingCluster.java";
+
   /** These sources name them only after the user gave them to another command, or in its help. */
   private static final Set<String> OF_OTHER_COMMANDS =
       Set.of("--mutant", "--maelstrom", "--nemesis", "--inventory", "--level", "--pace");
@@ -43,7 +46,8 @@ final class SetupOptionsTest {
     for (String source : SOURCES) {
       Path root = Path.of("..", source.replaceFirst("/", "/src/main/java/ariadne/chaos/"));
       try (Stream<Path> files = Files.walk(root)) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
+        for (Path file :
+            files.filter(f -> Files.isRegularFile(f) && !f.endsWith(NOT_OF_TRY)).toList()) {
           OPTION
               .matcher(Files.readString(file))
               .results()
