@@ -3,6 +3,7 @@ package ariadne.chaos.analysis;
 import ariadne.chaos.report.Silence;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -164,7 +165,7 @@ final class SilenceMeter {
 
   /** Reads the history, once. An answer after the end of the workload does not count. */
   void measure(List<Op> ops) {
-    for (Op op : ops) {
+    for (Op op : withNodesOfRequests(ops)) {
       if (!op.byClient() || op.timeNanos() >= workedNanos) {
         continue;
       }
@@ -187,6 +188,21 @@ final class SilenceMeter {
     }
     anyKind.finish();
     kinds.values().forEach(KindOfOperation::finish);
+  }
+
+  /** A history names the node only in the completion. This copies it to the invocation. */
+  private static List<Op> withNodesOfRequests(List<Op> ops) {
+    List<Op> named = new ArrayList<>(ops);
+    Map<Object, String> nodeOfProcess = new HashMap<>();
+    for (int i = named.size() - 1; i >= 0; i--) {
+      Op op = named.get(i);
+      if (op.type() == OpType.INVOKE) {
+        named.set(i, op.withNode(nodeOfProcess.get(op.process())));
+      } else if (op.node() != null) {
+        nodeOfProcess.put(op.process(), op.node());
+      }
+    }
+    return named;
   }
 
   /** Whether a wait is long enough to cost a window. */

@@ -261,9 +261,9 @@ final class ExerciseMeterTest {
   private void callsOn(
       String node, String function, long fromMillis, long untilMillis, UnaryOperator<Op> end) {
     for (long millis = fromMillis; millis < untilMillis; millis += 100) {
-      Op op = Op.invoke((long) ops.size(), function, 1L, 1L, millis * MILLI).withNode(node);
+      Op op = Op.invoke((long) ops.size(), function, 1L, 1L, millis * MILLI);
       ops.add(op);
-      ops.add(end.apply(op));
+      ops.add(end.apply(op).withNode(node)); // As in a real history, only the completion has it.
     }
   }
 
