@@ -39,6 +39,10 @@ public final class ClusterHealth {
 
   /** The fault that entitles a node to stay down: its data was damaged, or may be lost. */
   Optional<InjectedFault> excuse(String node) {
+    return excuses(node).findFirst();
+  }
+
+  private Stream<InjectedFault> excuses(String node) {
     Stream<InjectedFault> damage =
         faults.stream()
             .filter(it -> it.kind() == FaultKind.CORRUPTION || it.kind() == FaultKind.MEMBERSHIP);
@@ -46,7 +50,7 @@ public final class ClusterHealth {
         ExcusedCuts.of(contract, faults, roles.nodes()).all().stream()
             .filter(cut -> cut.givesUpEverything() && cut.role().nodes().contains(node))
             .map(ExcusedCuts.ExcusedCut::fault);
-    return Stream.concat(damage, cuts).filter(fault -> fault.hits(node)).findFirst();
+    return Stream.concat(damage, cuts).filter(fault -> fault.hits(node));
   }
 
   /** Whether a fault entitles some node to reject its data. */
@@ -59,15 +63,20 @@ public final class ClusterHealth {
   }
 
   /**
-   * The nodes that may be unavailable. If others fail, that includes the nodes that get no probes
-   * and have an excuse: they may listen although their data is gone.
+   * The nodes that may be unavailable. If clients are served by no node, that includes the nodes
+   * that get no probes and may have lost data: they may listen although their data is gone.
    */
   List<String> excusedNodes() {
+    boolean isOutage = unexcused().findAny().isPresent() && !someNodeWorks();
     return Stream.concat(
             excused().stream().map(Shortfall::node),
-            unprobed()
-                .filter(node -> unexcused().findAny().isPresent() && excuse(node).isPresent()))
+            unprobed().filter(node -> isOutage && mayHaveLostData(node)))
         .toList();
+  }
+
+  /** A replaced node has to fetch its data from the others. */
+  private boolean mayHaveLostData(String node) {
+    return excuses(node).anyMatch(fault -> fault.kind() != FaultKind.MEMBERSHIP);
   }
 
   private Stream<String> unprobed() {

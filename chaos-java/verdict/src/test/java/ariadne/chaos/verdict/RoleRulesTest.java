@@ -143,6 +143,24 @@ final class RoleRulesTest {
     assertThat(scenario.sentence()).doesNotContain("stayed down");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "POWER, listens ++ down, fails-to-start n3",
+    "POWER, listens ++ --, no-recovery n3",
+    "MEMBERSHIP, listens -- --, no-recovery n2 n3"
+  })
+  void aNodeWithoutProbesExcusesOnlyAnOutageThatItsLossExplains(
+      FaultKind kind, String after, String finding) {
+    Scenario scenario =
+        privateStore("may-lose.store=all")
+            .declaring("quorum", "majority")
+            .fault(kind, "n1", 10, 12)
+            .probed("listens ++ ++", after)
+            .restarted("n2 n3 n1", after);
+
+    assertThat(scenario.verdict()).isEqualTo("invalid; proved " + finding);
+  }
+
   @Test
   void storedEvidenceKeepsTheRoles() {
     Scenario scenario =
