@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +57,11 @@ public record FaultAims(Map<String, List<String>> rolesByKind) {
     return kind + shapes.reduce((a, b) -> a + "+" + b).map(names -> ":" + names).orElse("");
   }
 
+  /** Whether {@link #aim} accepts a choice that has to spare a majority. */
+  public boolean canSpareMajority(NemesisChoice choice, NodeRoles roles) {
+    return !roles.areNamed() || isEnough(choice.kind(), hittable(choice.kind(), roles, true));
+  }
+
   /**
    * The choice with each of its shapes once for each role that it may hit. It stays as it is if it
    * may hit any nodes.
@@ -66,24 +70,17 @@ public record FaultAims(Map<String, List<String>> rolesByKind) {
    */
   public NemesisChoice aim(NemesisChoice choice, NodeRoles roles, boolean sparesMajority) {
     FaultKind kind = choice.kind();
-    List<String> named = rolesByKind.getOrDefault(kind.label(), List.of());
-    boolean needsClients = kind.scope() == FaultKind.FaultScope.CLIENT_LINKS;
-    // A role must keep another copy of the data that these faults destroy.
-    int minNodes =
-        sparesMajority || kind == FaultKind.CORRUPTION ? 3 : kind == FaultKind.MEMBERSHIP ? 2 : 1;
-    if (!roles.areNamed() || (named.isEmpty() && !needsClients && minNodes == 1)) {
+    int minNodes = minNodes(kind, sparesMajority);
+    if (!roles.areNamed() || (named(kind).isEmpty() && !needsClients(kind) && minNodes == 1)) {
       return choice;
     }
-    Predicate<NodeRole> fits =
-        role -> (role.hasClients() || !needsClients) && role.nodes().size() >= minNodes;
-    List<NodeRole> hit =
-        roles.select(fits.and(role -> named.isEmpty() || named.contains(role.name())));
-    if (hit.size() < Math.max(1, named.size())) {
+    List<NodeRole> hit = hittable(kind, roles, sparesMajority);
+    if (!isEnough(kind, hit)) {
       throw new IllegalArgumentException(
           "--nemesis "
               + addTo(kind.label())
               + " needs a role"
-              + (needsClients ? " that has clients" : "")
+              + (needsClients(kind) ? " that has clients" : "")
               + (minNodes > 1
                   ? " of at least " + minNodes + " nodes, to leave enough of them intact"
                   : ""));
@@ -93,5 +90,33 @@ public record FaultAims(Map<String, List<String>> rolesByKind) {
       hit.forEach(role -> shapes.add(shape.aimedAt(role.nodes())));
     }
     return new NemesisChoice(kind, shapes);
+  }
+
+  private List<NodeRole> hittable(FaultKind kind, NodeRoles roles, boolean sparesMajority) {
+    return roles.select(
+        role ->
+            (role.hasClients() || !needsClients(kind))
+                && role.nodes().size() >= minNodes(kind, sparesMajority)
+                && (named(kind).isEmpty() || named(kind).contains(role.name())));
+  }
+
+  private boolean isEnough(FaultKind kind, List<NodeRole> hit) {
+    return hit.size() >= Math.max(1, named(kind).size());
+  }
+
+  private List<String> named(FaultKind kind) {
+    return rolesByKind.getOrDefault(kind.label(), List.of());
+  }
+
+  private static boolean needsClients(FaultKind kind) {
+    return kind.scope() == FaultKind.FaultScope.CLIENT_LINKS;
+  }
+
+  /** A role must keep another copy of the data that a fault destroys. */
+  private static int minNodes(FaultKind kind, boolean sparesMajority) {
+    if (sparesMajority || kind == FaultKind.CORRUPTION) {
+      return 3;
+    }
+    return kind == FaultKind.MEMBERSHIP ? 2 : 1;
   }
 }

@@ -360,12 +360,20 @@ public record TestSpec(
     }
   }
 
-  /** Without {@code watch} under maintenance, which may discard the history that it reads. */
+  /**
+   * Without {@code watch} under maintenance, which may discard the history that it reads, and
+   * without those that need a majority of right clocks if the roles are too small for that.
+   */
   public List<String> workloads() {
     boolean compacts = faultKinds().contains(FaultKind.MAINTAIN);
     return Workloads.several(workload).stream()
         .filter(name -> !(compacts && name.equals("watch")))
+        .filter(name -> !hasRoles() || canSpareMajority() || !withWorkload(name).sparesMajority)
         .toList();
+  }
+
+  private boolean canSpareMajority() {
+    return choices().stream().allMatch(choice -> aims.canSpareMajority(choice, roles()));
   }
 
   public List<NemesisChoice> choices() {

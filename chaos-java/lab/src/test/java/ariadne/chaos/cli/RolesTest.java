@@ -61,6 +61,22 @@ final class RolesTest {
         .contains("--nemesis disk:worker+slow ");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3, clock, true",
+    "3, 'clock,kill:worker', false",
+    "2, clock, false",
+    "2, kill, true"
+  })
+  void leasesAreLeftOutIfClockFaultsCannotSpareAMajority(int size, String faults, boolean hasLease)
+      throws IOException {
+    declare("roles=worker,db:" + size + ",web-ui");
+    TestSpec test = resolve("--workload=any", "--nemesis=" + faults);
+
+    assertThat(test.workloads().contains("lease")).isEqualTo(hasLease);
+    assertThat(test.workloads()).allMatch(it -> !test.withWorkload(it).choices().isEmpty());
+  }
+
   @Test
   void clientsDefaultToTheRolesThatHaveAPort() throws IOException {
     Files.writeString(
@@ -145,11 +161,11 @@ final class RolesTest {
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.history())
-        .filteredOn(op -> op.type() == OpType.OK)
+        .filteredOn(op -> op.type() != OpType.INVOKE && op.process() instanceof Number)
         .extracting(Op::node)
         .containsOnly("n2");
     assertThat(Files.readString(run.results()))
-        .contains("n1, n3 (worker, web-ui)", ":client-reset")
+        .contains("n1 and n3 (worker, web-ui)", ":client-reset")
         .doesNotContain(":not-real");
     assertThat(Files.readAllLines(run.nodeLog()))
         .contains("LAB_ROLE=worker", "LAB_IPS_WEB_UI=10.77.0.13", "LAB_PEERS_DB=n2=10.77.0.12:7100")
