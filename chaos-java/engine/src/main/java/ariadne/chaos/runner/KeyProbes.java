@@ -58,7 +58,11 @@ final class KeyProbes {
     reads.output().status("checking that each key is still available");
     if (reads.areRepeatable()) {
       FinalKeys keys = new FinalKeys(reads.recorder().ops(), workedNanos, finalReadsNanos);
-      reads.workload().finalReads(0, 0).stream().filter(keys::lacks).forEach(this::addRead);
+      boolean hasDropped =
+          reads.recorder().ops().stream().anyMatch(op -> op.isLastRead() && isDropped(op));
+      reads.workload().finalReads(0, 0).stream()
+          .filter(keys::lacks)
+          .forEach(read -> addRead(read, hasDropped));
       if (!pending.isEmpty()) {
         if (!sendPending()) {
           return 0;
@@ -85,20 +89,26 @@ final class KeyProbes {
         .ifPresent(update -> add(update.function() + " of key " + key, update.request()));
   }
 
-  private void addRead(Op read) {
+  /**
+   * Queues a read. An answer that the lab drops is no outage, but counts only after a dropped final
+   * read: that one is in the history, where it prevents a pass.
+   */
+  private void addRead(Op read, boolean acceptsDropped) {
     add(
         "read of key "
             + FinalKeys.keysOf(read).map(String::valueOf).collect(Collectors.joining(", ")),
         client -> {
           Op done = reads.workload().execute(read, client, reads.clock());
-          // An answer that the lab drops is no outage. The history then prevents a pass.
-          boolean isAnswered =
-              done.type() == OpType.OK || DroppedAnswers.isReportedBy(done.error());
+          boolean isAnswered = done.type() == OpType.OK || (acceptsDropped && isDropped(done));
           return new Database.Reply(
               isAnswered ? ReplyStatus.OK : ReplyStatus.FAILED,
               null,
               Objects.toString(done.error(), ""));
         });
+  }
+
+  private static boolean isDropped(Op op) {
+    return DroppedAnswers.isReportedBy(op.error());
   }
 
   private void add(String name, TrialOperation.TrialRequest request) {
