@@ -27,7 +27,7 @@ final class MachineNames {
     names.add(hostname);
     for (String line : hosts.lines().toList()) {
       List<String> words = List.of(line.replaceFirst("#.*", "").strip().split("\\s+"));
-      if (words.getFirst().matches("127[.].*|::1") || words.contains(hostname)) {
+      if (words.contains("localhost") || words.contains(hostname)) {
         names.addAll(words);
       }
     }

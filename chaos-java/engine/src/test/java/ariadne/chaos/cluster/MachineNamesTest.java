@@ -9,7 +9,8 @@ final class MachineNamesTest {
   void onlyThisMachinesEntriesCount() {
     String hosts =
         """
-        127.0.1.1\talias # note
+        127.0.1.1\talias localhost # note
+        127.0.0.1 blocked.example
         192.0.2.1 desk.example desk
 
         192.0.2.2 other
@@ -18,7 +19,7 @@ final class MachineNamesTest {
 
     assertThat(MachineNames.of("desk", hosts))
         .contains("localhost", "desk", "desk.example", "192.0.2.1", "127.0.1.1", "alias")
-        .doesNotContain("other", "192.0.2.2", "old", "note", "");
+        .doesNotContain("other", "192.0.2.2", "old", "blocked.example", "note", "");
     assertThat(MachineNames.of("desk", "")).contains("desk");
   }
 }
