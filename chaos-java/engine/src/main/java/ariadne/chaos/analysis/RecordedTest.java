@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TestRecord;
@@ -44,6 +45,7 @@ public record RecordedTest(
     List<MeasuredOffset> clockSteps,
     LinkEffects links,
     LabDelays delays,
+    TimeScale timeScale,
     Map<String, Long> events,
     List<NodeChain> chains,
     CarriedMessages messages,

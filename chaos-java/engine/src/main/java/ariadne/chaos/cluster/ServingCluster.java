@@ -260,8 +260,9 @@ public final class ServingCluster {
 
   private String slowRemark() {
     return ("an operation takes %s without faults, so the lab uses longer windows. The timeout"
-            + " is %s. --time-limit and --fault-seconds should span many operations. If requests"
-            + " queue, lower --concurrency")
+            + " is %s. Outages of less than ten operations may go unnoticed. --time-limit and"
+            + " --fault-seconds should span many operations. If requests queue, lower"
+            + " --concurrency")
         .formatted(
             ReportFormatter.time(scale.latencyNanos(), 1),
             ReportFormatter.time(scale.answerMillis() * 1_000_000, 1));

@@ -45,7 +45,11 @@ record StartAdvice(Lab lab, TestedProgram program) {
     Stream<String> traces =
         lab.nodes().stream()
             .filter(lab::isRunning)
-            .flatMap(node -> trace(node).map(it -> node + " runs, but logged " + it).stream());
+            .flatMap(
+                node ->
+                    trace(node)
+                        .map(it -> lab.roles().label(node) + " runs, but logged " + it)
+                        .stream());
     return Stream.concat(missingOptions().stream(), traces).toList();
   }
 
@@ -59,7 +63,11 @@ record StartAdvice(Lab lab, TestedProgram program) {
         .flatMap(
             node ->
                 trace(node)
-                    .map(it -> node + " does not answer before any fault, and logged " + it)
+                    .map(
+                        it ->
+                            lab.roles().label(node)
+                                + " does not answer before any fault, and logged "
+                                + it)
                     .stream())
         .toList();
   }

@@ -64,6 +64,9 @@ final class ResultsMap {
     map.put(Keyword.of("skipped"), EdnRecords.toEdn(judged.recorded().skippedFaults()));
     map.put(Keyword.of("lab-stalls"), EdnRecords.toEdn(judged.recorded().delays().stalls()));
     map.put(Keyword.of("dropped-packets"), judged.recorded().links().traffic().droppedPackets());
+    if (judged.recorded().timeScale().isSlow()) {
+      map.put(Keyword.of(RunResult.SLOW_KEY), judged.recorded().timeScale().latencyNanos());
+    }
     if (judged.plan().pacesFailovers()) {
       map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
       map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().freezes()));

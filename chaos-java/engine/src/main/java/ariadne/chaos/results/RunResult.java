@@ -43,6 +43,9 @@ public record RunResult(
   public static final String TEST_FILE = "results.edn";
   public static final String CRASH_TEST_FILE = "crash-test.edn";
 
+  /** The key of {@link #TEST_FILE} that has the measured latency of a slow database. */
+  public static final String SLOW_KEY = "slow-latency-nanos";
+
   public RunResult {
     findings = List.copyOf(findings);
   }

@@ -50,7 +50,6 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
-import ariadne.faults.Grudge;
 import ariadne.faults.LabKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -251,7 +250,6 @@ final class TestRunner {
     JvmExit.blockIfBegun(); // Nodes that the exit has killed must not get a verdict.
     recorder.requireReadableAnswers();
     List<NemesisEvent> faults = nemesis.occurred().stream().map(links::judged).toList();
-    Map<InjectedFault, Grudge> cutLinks = links.isBypassed() ? Map.of() : nemesis.cutLinks();
 
     Exercise exercise = exercise(ops, faults, runs, workedNanos);
     TestRecord test =
@@ -277,11 +275,12 @@ final class TestRunner {
         clockSteps(faults),
         links,
         stalls.between(0, workedNanos),
+        serving.timeScale(),
         events.counts(),
         chains,
         cluster.messages(),
         nemesis.injected(),
-        cutLinks,
+        links.isBypassed() ? Map.of() : nemesis.cutLinks(),
         runs,
         recovery,
         stoppedEarly ? finalReads.afterStop() : finalReads,

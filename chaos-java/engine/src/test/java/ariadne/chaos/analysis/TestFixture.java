@@ -10,6 +10,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultLook;
@@ -388,6 +389,7 @@ public final class TestFixture {
             List.of(),
             LinkEffects.UNOBSERVED,
             LabDelays.NONE,
+            new TimeScale(0, 1000),
             Map.of(),
             chains,
             (operations, values) -> MessageDrawing.NONE,

@@ -42,6 +42,11 @@ final class ShrunkTest {
   /** The same for {@code --served}, which gives nodes some time before it counts. */
   private static final long SERVED_REST_MILLIS = 15_000;
 
+  /** The same two times for a slow database, in operations. The second spans three windows. */
+  private static final int REST_OPERATIONS = 6;
+
+  private static final int SERVED_REST_OPERATIONS = 20;
+
   /** Some databases fail without any fault, but not within the first seconds. */
   private static final long LEAST_MILLIS = 10_000;
 
@@ -357,7 +362,11 @@ final class ShrunkTest {
 
   /** The time limit of a test that runs a part of the stored schedule. */
   static int seconds(StoredTest test, FaultSchedule schedule) {
-    long restMillis = test.asksForServed() ? SERVED_REST_MILLIS : REST_MILLIS;
+    long latencyMillis = test.latencyNanos() / 1_000_000;
+    long restMillis =
+        test.asksForServed()
+            ? Math.max(SERVED_REST_MILLIS, SERVED_REST_OPERATIONS * latencyMillis)
+            : Math.max(REST_MILLIS, REST_OPERATIONS * latencyMillis);
     return (int) (Math.max(LEAST_MILLIS, schedule.endMillis() + restMillis) + 999) / 1000;
   }
 

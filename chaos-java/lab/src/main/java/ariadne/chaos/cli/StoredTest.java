@@ -1,5 +1,6 @@
 package ariadne.chaos.cli;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
@@ -12,6 +13,8 @@ import java.util.List;
 
 /**
  * The inputs for repeating a stored test, from its {@link StoredSettings} and {@code schedule.txt}.
+ *
+ * @param latencyNanos of a slow database; else 0
  */
 record StoredTest(
     RunResult result,
@@ -22,7 +25,8 @@ record StoredTest(
     int seconds,
     List<String> nodes,
     FaultSchedule schedule,
-    boolean hasImpliedLevel) {
+    boolean hasImpliedLevel,
+    long latencyNanos) {
   /**
    * Reads the folder of a test.
    *
@@ -45,7 +49,8 @@ record StoredTest(
           seconds,
           test.nodes(),
           FaultSchedule.parse(Files.readString(directory.resolve("schedule.txt")), seconds * 1000L),
-          test.hasImpliedLevel());
+          test.hasImpliedLevel(),
+          EdnMap.read(directory.resolve(RunResult.TEST_FILE)).number(RunResult.SLOW_KEY));
     } catch (ArithmeticException | IllegalArgumentException e) {
       throw new BadInput("the files in " + directory + " can't be read: " + e.getMessage());
     }

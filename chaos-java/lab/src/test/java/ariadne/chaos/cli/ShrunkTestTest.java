@@ -42,6 +42,26 @@ final class ShrunkTestTest {
         .endsWith("3 of 3 failed: unsynced files are not the cause.");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, false, 24", "0, true, 36", "2, false, 33", "2, true, 61"})
+  void aReplayOfASlowStoreGoesOnForLonger(long latency, boolean asksForServed, int seconds) {
+    FaultSchedule kill = FaultSchedule.parse("ariadne schedule 1\n20 kill n1 for 1\n", 90_000);
+    StoredTest test =
+        new StoredTest(
+            null,
+            "",
+            "",
+            asksForServed,
+            1,
+            90,
+            List.of("n1"),
+            kill,
+            false,
+            latency * 1_000_000_000);
+
+    assertThat(ShrunkTest.seconds(test, kill)).isEqualTo(seconds);
+  }
+
   @Test
   void aSuspicionThatDoesNotRepeatIsNotShrunk(@TempDir Path directory) throws Exception {
     assertThat(shrink(directory, false, schedule -> false))
@@ -78,7 +98,8 @@ final class ShrunkTestTest {
             10,
             List.of("n1", "n2", "n3"),
             faults,
-            false);
+            false,
+            0);
     List<String> lines = new ArrayList<>();
     TestProcess.TestStarter starter =
         spec -> {
@@ -129,7 +150,8 @@ final class ShrunkTestTest {
             60,
             List.of("n1", "n2", "n3"),
             faults,
-            false);
+            false,
+            0);
     List<String> lines = new ArrayList<>();
     AtomicInteger runs = new AtomicInteger();
     TestProcess.TestStarter starter =
@@ -184,7 +206,8 @@ final class ShrunkTestTest {
             30,
             List.of("n1", "n2", "n3"),
             faults,
-            false);
+            false,
+            0);
     AtomicInteger luck = new AtomicInteger(1);
     TestProcess.TestStarter starter =
         spec -> {

@@ -89,8 +89,9 @@ final class StoreOracle {
           .as("unproved bug")
           .anyMatch(it -> it.texts("tags").contains("slow-recovery"));
     }
-    assertThat(output.contains("without faults, so the lab uses longer windows"))
+    assertThat(results.has("slow-latency-nanos"))
         .as("wrong latency")
+        .isEqualTo(output.contains("without faults, so the lab uses longer windows"))
         .isEqualTo(store.has(StoreTrait.LATENCY, GeneratedStore.SLOW));
     checkEarlyEnd();
     checkScreen();
