@@ -2,6 +2,7 @@ package ariadne.chaos.clients;
 
 import ariadne.command.BadInput;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
  * @param directory of the node's logs
  * @param nodeAddresses for each HOST:PORT by which the nodes know each other, where a client
  *     reaches that node
+ * @param servingAddresses those of the nodes that serve clients. Only a redirect leads to another
  * @param nodeNames the name of the node for each of its names and addresses
  * @param environments the environment of a client of each node, by the node's name
  * @param breaks how many connections of any client the lab has broken so far
@@ -29,6 +31,7 @@ public record ClientSite(
     Path directory,
     long answerMillis,
     Map<String, String> nodeAddresses,
+    List<String> servingAddresses,
     Map<String, String> nodeNames,
     Function<String, Map<String, String>> environments,
     LongSupplier breaks,
@@ -50,6 +53,7 @@ public record ClientSite(
         directory,
         answerMillis,
         nodeAddresses,
+        List.copyOf(nodeAddresses.values()),
         Map.of(address, node),
         any -> environment,
         breaks,

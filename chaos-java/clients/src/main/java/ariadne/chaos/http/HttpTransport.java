@@ -56,10 +56,10 @@ final class HttpTransport {
     this.site = site;
   }
 
-  /** This transport, followed by one for each other node. */
+  /** This transport, followed by one for each other node that serves clients. */
   List<HttpTransport> withOtherNodes() {
     Stream<HttpTransport> others =
-        site.nodeAddresses().values().stream()
+        site.servingAddresses().stream()
             .filter(address -> !address.equals(nodeAddress))
             .distinct()
             .sorted()

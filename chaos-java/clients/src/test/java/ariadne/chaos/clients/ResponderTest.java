@@ -24,6 +24,7 @@ final class ResponderTest {
         directory,
         20_000,
         Map.of(other, other),
+        List.of(own, other),
         Map.of(own, "n1", other, "n2", "n2", "n2"),
         node -> Map.of(),
         () -> 0,

@@ -111,6 +111,7 @@ public final class AnyCluster implements ClusterUnderTest {
         directory(node),
         timeout.millis(),
         addresses,
+        clientNodes.stream().map(lab::clientAddress).toList(),
         names,
         this::environment,
         breaks(node) < 0 ? () -> 0 : () -> lab.nodes().stream().mapToLong(this::breaks).sum(),

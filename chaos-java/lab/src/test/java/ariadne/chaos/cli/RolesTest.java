@@ -148,10 +148,11 @@ final class RolesTest {
     assertThat(CommandOutput.of("test", "--target=" + folder).err()).contains("needs roles=");
   }
 
-  private ScheduledRun run(String faults) throws IOException {
+  private ScheduledRun run(String faults, String... options) throws IOException {
     ScheduledRun.assumeFaultyDisks();
-    return ScheduledRun.of(
-        folder, faults, 4, "--nodes=3", "--target=" + folder, "--start-seconds=8");
+    List<String> words = new ArrayList<>(List.of(options));
+    words.addAll(List.of("--nodes=3", "--target=" + folder, "--start-seconds=8"));
+    return ScheduledRun.of(folder, faults, 4, words.toArray(String[]::new));
   }
 
   @Tag("slow")
@@ -171,6 +172,16 @@ final class RolesTest {
         .contains("LAB_ROLE=worker", "LAB_IPS_WEB_UI=10.77.0.13", "LAB_PEERS_DB=n2=10.77.0.12:7100")
         .filteredOn("LAB_NODES_WORKER=n1"::equals)
         .hasSize(2);
+  }
+
+  @Tag("slow")
+  @Test
+  void aFailedCalibrationAsksNoRoleWithoutClients() throws IOException {
+    declare("delete=PATCH /{key}");
+    ScheduledRun run = run("1 pause n1 for 1", "--workload=register:deletes");
+
+    assertThat(run.results()).content().contains("testing without delete");
+    assertThat(run.folder().resolve("n3/node.log")).content().doesNotContain("HTTP/1.1");
   }
 
   @Tag("slow")
