@@ -458,7 +458,7 @@ final class ShrunkTest {
                 launcher,
                 folder.isEmpty()
                     ? ""
-                    : " --target " + (ownFolder ? "target" : ShellQuotes.quote(folder)),
+                    : " --target " + (ownFolder ? "\"$dir/target\"" : ShellQuotes.quote(folder)),
                 options(seconds)));
     if (!run.toFile().setExecutable(true)) {
       throw new IOException(run + " can't be made executable");

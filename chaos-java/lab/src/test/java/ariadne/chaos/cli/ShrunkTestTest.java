@@ -77,6 +77,7 @@ final class ShrunkTestTest {
     String url = "jdbc:h2:tcp://$LAB_ADDRESS/x;PASSWORD=zq8&zq8";
     Files.writeString(folder.resolve("target.properties"), "header=Key: zq8\nclient=" + url);
     shrink(directory, true, schedule -> true);
+    assertThat(directory.resolve("run")).content().contains("--target \"$dir/target\"");
     assertThat(directory.resolve("target/target.properties")).content().doesNotContain("zq8");
     assertThat(
             Secrets.reveal(TargetFolder.read(directory.resolve("target")).property("client", "")))
