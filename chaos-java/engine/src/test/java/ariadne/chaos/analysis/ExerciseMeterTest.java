@@ -243,6 +243,58 @@ final class ExerciseMeterTest {
     assertThat(measured("").possibleServedShare()).hasValue(0.25);
   }
 
+  @Test
+  void refusalsOfAnotherShardsKeysAreNoOutage() {
+    shardsGetOnlyForeignKeysUntil(7_000);
+    assertThat(measured("").possibleServedShare()).hasValue(1);
+  }
+
+  @Test
+  void theyAreAnOutageIfAShardRefusesItsOwnKey() {
+    shardsGetOnlyForeignKeysUntil(7_000);
+    casOn("n1", 1, 6_000, 6_001, false);
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+  }
+
+  @Test
+  void theyAreAnOutageIfAShardBlocksItsClients() {
+    shardsGetOnlyForeignKeysUntil(7_000);
+    callsOn("n1", "read", 5_000, 5_001, op -> op.ok(8_000 * MILLI));
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+  }
+
+  @Test
+  void theyAreAnOutageIfTheyLastLong() {
+    shardsGetOnlyForeignKeysUntil(11_000);
+    assertThat(measured("").possibleServedShare()).hasValue(0.7);
+  }
+
+  @Test
+  void theyAreAnOutageIfAKeyMovesAsWithALeader() {
+    shardsGetOnlyForeignKeysUntil(7_000);
+    casOn("n2", 1, 19_000, 19_001, true);
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+  }
+
+  /** Node n1 owns key 1, and n2 key 2. They get none of their own keys from 5 s on. */
+  private void shardsGetOnlyForeignKeysUntil(long untilMillis) {
+    for (int key = 1; key <= 2; key++) {
+      casOn("n" + key, key, 0, 5_000, true);
+      casOn("n" + key, key, untilMillis, 20_000, true);
+      casOn("n" + key, 3 - key, 10, 20_000, false);
+    }
+    callsOn("n2", "read", 20, 20_000, op -> op.ok(op.timeNanos() + MILLI));
+  }
+
+  private void casOn(String node, long key, long fromMillis, long untilMillis, boolean isOk) {
+    for (long millis = fromMillis; millis < untilMillis; millis += 100) {
+      Op op = Op.invoke((long) ops.size(), "cas", key, 1L, millis * MILLI);
+      long endNanos = op.timeNanos() + MILLI;
+      ops.add(op);
+      ops.add((isOk ? op.ok(endNanos) : op.fail("not mine", endNanos)).withNode(node));
+    }
+  }
+
   private void leaderGetsNoCasForTwoSeconds() {
     callsOn("n1", "cas", 0, 5_000, op -> op.ok(op.timeNanos() + MILLI));
     callsOn("n1", "cas", 7_000, 20_000, op -> op.ok(op.timeNanos() + MILLI));
