@@ -73,13 +73,9 @@ public record LossAllowance(double seconds, CutScope scope) {
     return seconds + SLACK_SECONDS;
   }
 
-  /** The power cuts of these nodes that the declaration covers. */
+  /** The power cuts that the declaration covers, if its scope counts these nodes. */
   List<InjectedFault> coveredCuts(List<InjectedFault> faults, List<String> nodes) {
-    List<InjectedFault> cuts =
-        faults.stream()
-            .filter(
-                fault -> fault.kind() == FaultKind.POWER && nodes.stream().anyMatch(fault::hits))
-            .toList();
+    List<InjectedFault> cuts = faults.stream().filter(it -> it.kind() == FaultKind.POWER).toList();
     return cuts.stream()
         .filter(
             cut ->
