@@ -186,6 +186,30 @@ final class StaleReadsTest {
     assertThat(isValid(SequentialModel.REGISTERS_AND_SETS, FINAL_NANOS)).isFalse();
   }
 
+  @ParameterizedTest
+  @MethodSource("updates")
+  void aValueIsFromNowhereOnlyIfItsUpdateFailed(SequentialModel model, String f, OpType outcome) {
+    update(f, 1, outcome);
+    read(state(f, 1L), 0);
+    assertThat(StaleReads.haveValueFromNowhere(ops, model)).isEqualTo(outcome == OpType.FAIL);
+    ops.add(ops.removeLast().withDoubt("the reply belongs to this request"));
+    assertThat(StaleReads.haveValueFromNowhere(ops, model)).as("with a doubt").isFalse();
+  }
+
+  @Test
+  void aWrongOrderIsNoValueFromNowhere() {
+    aWrongOrderIsNotExcused();
+    assertThat(StaleReads.haveValueFromNowhere(ops, SequentialModel.REGISTERS_AND_SETS)).isFalse();
+  }
+
+  @Test
+  void onlyRegistersAndSetsAreSearchedForValuesFromNowhere() {
+    Op dequeue = Op.invoke(0, "dequeue", 7L, null, 0);
+    ops.addAll(List.of(dequeue, dequeue.ok(1L, 1)));
+    assertThat(isValid(SequentialModel.QUEUE, 0)).isFalse();
+    assertThat(StaleReads.haveValueFromNowhere(ops, SequentialModel.QUEUE)).isFalse();
+  }
+
   private void update(String f, long value, OpType outcome) {
     Op op =
         Op.invoke(

@@ -8,6 +8,7 @@ import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +103,16 @@ final class RecoveryRulesTest {
         .extracting(Shortfall::node)
         .containsExactly("n3");
     assertThat(baseline.lostRoles(probed("write", "---"))).isEmpty();
+  }
+
+  @Test
+  void aProbeThatWasNotSentShowsNoLostRole() {
+    RecoveryEvidence probes =
+        new Scenario().probed("_+ ++ ++", "++ _+ -+").file().evidence().recovery();
+
+    assertThat(new Baseline(probes.baseline(), Contract.NONE).lostRoles(probes.afterFaults()))
+        .extracting(Shortfall::node)
+        .containsExactly("n3");
   }
 
   private static Scenario withCorruptedNode(String after) {

@@ -3,10 +3,17 @@ package ariadne.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.evidence.NodeActivity;
+import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.faults.FaultKind;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +28,18 @@ final class RoleRulesTest {
 
   private static Scenario privateStore(String declaration) {
     return tiers(declaration).declaring("clients", "gateway");
+  }
+
+  private static ClusterHealth health(Scenario scenario) {
+    EvidenceFile file = scenario.file();
+    Evidence evidence = file.evidence();
+    Baseline baseline = new Baseline(evidence.recovery().baseline(), file.contract());
+    return new ClusterHealth(baseline, evidence.recovery().afterFaults(), evidence.faults());
+  }
+
+  private static NodeObservation keyProbe(String node, ProbeOutcome outcome) {
+    List<ProbeAnswer> answers = List.of(new ProbeAnswer("read of key 7", outcome, ""));
+    return new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE);
   }
 
   @Test
@@ -161,6 +180,145 @@ final class RoleRulesTest {
     assertThat(scenario.verdict()).isEqualTo("invalid; proved " + finding);
   }
 
+  @ParameterizedTest
+  @CsvSource({"DONE, 0", "REJECTED, 3"})
+  void aNodeOfAnyRoleMayServeAKey(ProbeOutcome ofStore, int failingNodes) {
+    EvidenceFile file = tiers("").file();
+    Baseline baseline = new Baseline(file.evidence().recovery().baseline(), file.contract());
+    List<NodeObservation> now =
+        List.of(
+            keyProbe("n1", ofStore),
+            keyProbe("n2", ProbeOutcome.REJECTED),
+            keyProbe("n3", ProbeOutcome.REJECTED));
+
+    assertThat(baseline.shortfalls(now)).hasSize(failingNodes);
+  }
+
+  @Test
+  void aCutOfTwoRolesExcusesOnlyTheRoleThatMayLoseItsData() {
+    Scenario scenario =
+        tiers("may-lose.store=all")
+            .fault(FaultKind.POWER, "n1 n2", 10, 12)
+            .probed("++ ++ ++", "++ down ++");
+
+    assertThat(scenario.verdict()).isEqualTo("invalid; proved fails-to-start n2");
+  }
+
+  @Test
+  void aLossIsAllowedByTheLongestDeclaration() {
+    Scenario scenario =
+        tiers("may-lose.store=2")
+            .declaring("may-lose.gateway", "5")
+            .fault(FaultKind.POWER, "n1 n2", 40, 42)
+            .anomaly(Validity.VALID, 36);
+
+    assertThat(scenario.verdict()).isEqualTo("invalid; allowed lost-writes may-lose.gateway=5");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "may-lose=0, false", "may-lose=2, true", "may-lose.gateway=0.5, true"})
+  void writesMayBeLostIfAnyRoleDeclaresALoss(String declaration, boolean mayLose) {
+    assertThat(tiers(declaration).file().contract().mayLoseWrites()).isEqualTo(mayLose);
+  }
+
+  @Test
+  void aReadyNodeWithoutClientsDoesNotProveAQuorum() {
+    Scenario scenario =
+        privateStore("").fault(FaultKind.CORRUPTION, "n2", 10, 12).probed("++ ++ ++", "++ down --");
+
+    assertThat(scenario.verdict()).contains("suspected no-quorum n3 quorum.gateway=all");
+  }
+
+  @Test
+  void aNodeWithoutProbesIsNotBlamedForAnOutageThatIsAlreadyExcused() {
+    Scenario scenario =
+        privateStore("may-lose=all")
+            .fault(FaultKind.POWER, "n1 n2 n3", 10, 12)
+            .probed("listens ++ ++", "listens down down");
+
+    assertThat(health(scenario).excusedNodes()).containsExactly("n2", "n3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "clients=gateway, listens -- --, n1",
+    "clients=gateway, listens ++ ++, ''",
+    "clients=gateway, listens -- down, ''",
+    "clients=gateway, ++ -- --, ''",
+    "clients=, listens -- --, ''",
+    "quorum=all, listens -- busy, ''",
+    "needs-restart.store=never, listens -- --, ''"
+  })
+  void nodesWithoutProbesAreRestartedOnlyForAStuckNode(
+      String declaration, String after, String suspects) {
+    String[] parts = declaration.split("=", 2);
+    Scenario scenario =
+        privateStore("").declaring(parts[0], parts[1]).probed("listens ++ ++", after);
+
+    assertThat(String.join(" ", health(scenario).hiddenSuspects())).isEqualTo(suspects);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gateway, listens -- --, n2 n3 n1, n1",
+    "gateway, listens -- --, n2 n3, ''",
+    "gateway, deaf ++ ++, n1, ''",
+    "gateway, -- ++ ++, n1, ''",
+    "'', listens -- --, n2 n3 n1, ''"
+  })
+  void aRestartIsHiddenOnlyIfItsNodeCouldShowNoSymptom(
+      String clients, String after, String restarted, String hidden) {
+    EvidenceFile file =
+        tiers("clients=" + clients).probed("++ ++ ++", after).restarted(restarted, "").file();
+
+    assertThat(String.join(" ", RecoveryRules.hiddenRestarts(file.evidence(), file.contract())))
+        .isEqualTo(hidden);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"meta", "store"})
+  void anyRestartedRoleWithoutProbesMayDeclareTheRestart(String role) {
+    Scenario scenario =
+        privateStore("needs-restart." + role + "=pause")
+            .declaring("roles", "meta,store,gateway")
+            .declaring("needs-restart.gateway", "never")
+            .fault(FaultKind.PAUSE, "n1 n2", 10, 12)
+            .probed("listens listens ++", "listens listens --")
+            .restarted("n1 n2", "listens listens ++");
+
+    assertThat(scenario.verdict())
+        .isEqualTo("valid; allowed needs-restart n3 needs-restart." + role + "=pause");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"store, gateway", "gateway, store"})
+  void everyStuckRoleMustDeclareItsRestart(String declared, String missing) {
+    Scenario scenario =
+        tiers("needs-restart." + declared + "=pause")
+            .fault(FaultKind.PAUSE, "n1 n2", 10, 12)
+            .probed("++ ++ ++", "-- -- ++")
+            .restarted("n1 n2", "++ ++ ++");
+
+    assertThat(scenario.verdict())
+        .isEqualTo("unknown; suspected needs-restart n1 n2 needs-restart." + missing + "=pause");
+  }
+
+  @Test
+  void onlyTheDocumentedKeysCanHaveARole() {
+    assertThat(Stream.of(ContractKey.values()).filter(ContractKey::isPerRole))
+        .extracting(ContractKey::label)
+        .containsExactlyInAnyOrder(
+            "quorum",
+            "may-exit",
+            "needs-restart",
+            "may-lose",
+            "may-break",
+            "survives-corruption",
+            "crash");
+    Contract contract = tiers("served=90").declaring("served.store", "50").file().contract();
+    assertThat(contract.ofNode("n1").declared(ContractKey.SERVED).line()).isEqualTo("served=90");
+  }
+
   @Test
   void storedEvidenceKeepsTheRoles() {
     Scenario scenario =
@@ -177,6 +335,7 @@ final class RoleRulesTest {
     assertThat(contract.ofNode("n1").quorum(3)).contains(1);
     assertThat(contract.ofNode("n4").quorum(1)).isEmpty();
     assertThat(contract.with(ContractKey.QUORUM, "all").ofNode("n1").quorum(3)).contains(3);
+    assertThat(contract.with(ContractKey.MAY_LOSE, "2").ofNode("n1").quorum(3)).contains(1);
   }
 
   @ParameterizedTest
