@@ -209,6 +209,23 @@ class BackupCommandTest {
     assertThat(heights("kept")).containsExactly(9L);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, false, false", "1, false, true", "1, true, false"})
+  void aRetentionDropsBlocksOnlyAboveItsLimitAndWithoutAnAlarm(
+      int excessBytes, boolean hasAlarm, boolean drops) throws Exception {
+    backUp(0, chain(7, 0));
+    backUp(0, withSnapshot(9, 0));
+    if (hasAlarm) {
+      Files.writeString(backups.resolve("ALARM"), "an earlier alarm\n");
+    }
+    long limit = Files.size(latest) - excessBytes;
+    backUp(hasAlarm ? 1 : 0, withSnapshot(11, 0), "--retention-bytes=" + limit);
+    ChainReplay newest = ChainReplay.of(new ExportedChain(files("chain").getLast()));
+    assertThat(newest.head().height()).isEqualTo(11);
+    assertThat(newest.coverage().gaps())
+        .isEqualTo(drops ? List.of(new HeightRange(1, 8)) : List.of());
+  }
+
   @Test
   void aRetentionNeverStartsFromAForgedSnapshot() throws Exception {
     backUp(0, chain(7, 0));
