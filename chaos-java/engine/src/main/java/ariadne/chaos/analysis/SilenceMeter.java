@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * the same kind is answered: reads may work while all writes hang. Its length excludes the time in
  * which the lab stalled or had no request in flight. Followers may refuse requests, so there is no
  * outage as long as the node that last answered the kind answers all of its requests promptly.
- * Likewise, {@link KeyOwners shards} may refuse each other's keys.
+ * {@link MisroutedRequests} do not count either.
  */
 final class SilenceMeter {
   /** Two failures that are further apart say nothing about the time between them. */
@@ -49,11 +49,6 @@ final class SilenceMeter {
   private final Map<String, Long> lastFailureNanos = new HashMap<>();
 
   private final Map<String, Long> lastAnswerNanos = new HashMap<>();
-
-  private KeyOwners owners = KeyOwners.of(List.of());
-
-  /** When a request was last completed late, or without an answer by the owner of its key. */
-  private long lastShardFailureNanos = -1;
 
   /** The current outage of one kind of operation. */
   private final class KindOfOperation {
@@ -128,17 +123,8 @@ final class SilenceMeter {
               .noneMatch(it -> server.equals(it.node()) && isLate(it.timeNanos(), timeNanos));
     }
 
-    /** A long outage counts anyway: a key whose updates were all refused has no known owner. */
-    private boolean areShardsResponsive(long timeNanos) {
-      return owners.areShards()
-          && timeNanos - sinceNanos < longNanos
-          && lastShardFailureNanos <= answeredNanos
-          && open.values().stream().noneMatch(it -> isLate(it.timeNanos(), timeNanos));
-    }
-
     private void end(long timeNanos, int untilWindow) {
-      if (isLate(sinceNanos, timeNanos)
-          && (isServerResponsive(timeNanos) || areShardsResponsive(timeNanos))) {
+      if (isLate(sinceNanos, timeNanos) && isServerResponsive(timeNanos)) {
         return;
       }
       int from = Math.min(untilWindow, Math.max(answeredWindow + 1, nearestWindow(sinceNanos)));
@@ -180,8 +166,8 @@ final class SilenceMeter {
 
   /** Reads the history, once. An answer after the end of the workload does not count. */
   void measure(List<Op> ops) {
-    owners = KeyOwners.of(ops);
-    for (Op op : withNodesOfRequests(ops)) {
+    List<Op> routed = MisroutedRequests.removeFrom(ops, windowNanos / 2, longNanos);
+    for (Op op : withNodesOfRequests(routed)) {
       if (!op.byClient() || op.timeNanos() >= workedNanos) {
         continue;
       }
@@ -193,11 +179,7 @@ final class SilenceMeter {
       } else {
         Op request = open.remove(op.process());
         boolean isAnswer = ExerciseMeter.isAnswer(op);
-        boolean isLate = isLate(request.timeNanos(), op.timeNanos());
-        if (isLate || (!isAnswer && owners.reachedOwner(request))) {
-          lastShardFailureNanos = op.timeNanos();
-        }
-        if (!isAnswer || isLate) {
+        if (!isAnswer || isLate(request.timeNanos(), op.timeNanos())) {
           lastFailureNanos.put(request.node(), op.timeNanos());
         } else {
           lastAnswerNanos.put(request.node(), op.timeNanos());

@@ -250,27 +250,35 @@ final class ExerciseMeterTest {
   }
 
   @Test
-  void theyAreAnOutageIfAShardRefusesItsOwnKey() {
+  void oneErrorOfAShardDoesNotMakeThemAnOutage() {
     shardsGetOnlyForeignKeysUntil(7_000);
-    casOn("n1", 1, 6_000, 6_001, false);
+    casOn("n2", 2, 5_100, 5_101, false);
+    assertThat(measured("").possibleServedShare()).hasValue(1);
+  }
+
+  @Test
+  void shardsThatRefuseTheirOwnKeysAreAnOutage() {
+    shardsGetOnlyForeignKeysUntil(7_000);
+    casOn("n1", 1, 5_000, 7_000, false);
+    casOn("n2", 2, 5_000, 7_000, false);
     assertThat(measured("").possibleServedShare()).hasValue(0.9);
   }
 
   @Test
-  void theyAreAnOutageIfAShardBlocksItsClients() {
+  void aShardThatHangsOnAForeignKeyIsAnOutage() {
     shardsGetOnlyForeignKeysUntil(7_000);
-    callsOn("n1", "read", 5_000, 5_001, op -> op.ok(8_000 * MILLI));
+    callsOn("n2", "cas", 5_000, 5_001, op -> op.info("timeout", 7_000 * MILLI));
     assertThat(measured("").possibleServedShare()).hasValue(0.9);
   }
 
   @Test
-  void theyAreAnOutageIfTheyLastLong() {
-    shardsGetOnlyForeignKeysUntil(11_000);
-    assertThat(measured("").possibleServedShare()).hasValue(0.7);
+  void refusalsOfForeignKeysCountAfterFiveSeconds() {
+    shardsGetOnlyForeignKeysUntil(12_000);
+    assertThat(measured("").possibleServedShare()).hasValue(0.9);
   }
 
   @Test
-  void theyAreAnOutageIfAKeyMovesAsWithALeader() {
+  void theyAlsoCountIfAKeyMovesAsWithALeader() {
     shardsGetOnlyForeignKeysUntil(7_000);
     casOn("n2", 1, 19_000, 19_001, true);
     assertThat(measured("").possibleServedShare()).hasValue(0.9);
