@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class AppendOrderTest {
+  /** The search over lists tries every order of the open adds. */
+  private static final int MAX_OPEN = 6;
+
   private static final Model LIST =
       new Model() {
         @Override
@@ -51,7 +54,7 @@ final class AppendOrderTest {
     List<Op> running = new ArrayList<>();
     List<Object> list = new ArrayList<>();
     for (long time = 0; time < 12 || !running.isEmpty(); time++) {
-      if (running.isEmpty() || (time < 12 && random.nextBoolean())) {
+      if (running.isEmpty() || (time < 12 && running.size() < MAX_OPEN && random.nextBoolean())) {
         boolean isRead = random.nextBoolean();
         running.add(Op.invoke(time, isRead ? "read" : "add", null, isRead ? null : time, time));
         ops.add(running.getLast());
@@ -70,7 +73,9 @@ final class AppendOrderTest {
   }
 
   private static boolean isValid(List<Op> ops, Model model) {
-    return Checker.check(History.of(ops), model, CheckBudget.ofSeconds(60)).linearizability()
-        instanceof Verdict.Valid;
+    Verdict verdict =
+        Checker.check(History.of(ops), model, CheckBudget.ofSeconds(60)).linearizability();
+    assertThat(verdict).isNotInstanceOf(Verdict.Unknown.class);
+    return verdict instanceof Verdict.Valid;
   }
 }
