@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -418,6 +420,18 @@ class BackupCommandTest {
     Files.move(damaged, backups.resolve("notes"));
     assertThat(backUp(0, chain(12, 0), "--keep=1")).isEmpty();
     assertThat(files("/blocks/.*")).isEmpty();
+  }
+
+  @EnabledOnOs(OS.LINUX)
+  @Test
+  void aFileThatCannotBeReadMayBeARenamedBackup() throws Exception {
+    backUp(0, chain(3, 0));
+    backUp(0, chain(6, 0));
+    List<Path> blocks = files("/blocks/.*");
+    // A read at offset 0 fails with EIO, even for root.
+    Files.createSymbolicLink(backups.resolve("year-end"), Path.of("/proc/self/mem"));
+    assertThat(backUp(0, chain(9, 0), "--keep=1")).contains("all block files are kept");
+    assertThat(files("/blocks/.*")).isNotEmpty().isEqualTo(blocks);
   }
 
   @Test
