@@ -76,6 +76,26 @@ class StartValueTest {
     recorder.assertLinearizable();
   }
 
+  @Test
+  void aMismatchOfAnotherValueDoesNotShowThatTheStartValueIsGone() {
+    String history =
+        """
+        {:process 1, :type :invoke, :f :write, :value 1, :initial 0}
+        {:process 2, :type :invoke, :f :cas, :value [%1$s 2]}
+        {:process 2, :type :fail, :f :cas, :value [%1$s 2], :executed true}
+        {:process 3, :type :invoke, :f :cas, :value [0 3]}
+        {:process 2, :type :invoke, :f :write, :value 0}
+        {:process 3, :type :ok, :f :cas, :value [0 3]}
+        {:process 2, :type :ok, :f :write, :value 0}
+        {:process 2, :type :invoke, :f :read, :value nil}
+        {:process 1, :type :ok, :f :write, :value 1}
+        {:process 2, :type :ok, :f :read, :value 0}
+        """;
+
+    assertThat(check(history.formatted(1)).verdict()).isInstanceOf(Verdict.Valid.class);
+    assertThat(check(history.formatted(0)).verdict()).isInstanceOf(Verdict.Invalid.class);
+  }
+
   /** The value is written again at most once, so zones can tell the two apart nearly always. */
   @Test
   void every_check_agrees_with_brute_force() {

@@ -150,7 +150,7 @@ public final class StartValue {
     int replaced =
         history.calls().stream()
             .filter(call -> !call.isStartValue())
-            .filter(call -> call == again || !Objects.equals(call.valueAfter(), value))
+            .filter(call -> call == again || leavesOtherThan(call, value))
             .mapToInt(Call::end)
             .min()
             .orElse(Call.NEVER);
@@ -165,6 +165,13 @@ public final class StartValue {
       calls.add(call.isStartValue() || early || !late ? renamed(call, value, first) : call);
     }
     return history.withCalls(calls);
+  }
+
+  /** A mismatch that does not report the value rules out only the expected one. */
+  private static boolean leavesOtherThan(Call call, Object value) {
+    return call.action() instanceof Action.UnexplainedCas cas
+        ? value.equals(cas.expected())
+        : !Objects.equals(call.valueAfter(), value);
   }
 
   private static boolean replaces(Call call, Object value) {
