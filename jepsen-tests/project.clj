@@ -33,7 +33,7 @@
   (let [chosen (System/getenv "JAVA_CMD")]
     (if (contains? #{nil "java"} chosen) (run-program "ariadne" "--java") chosen)))
 
-(defproject ariadne/jepsen-tests "0.7.0"
+(defproject ariadne/jepsen-tests "0.8.0"
   :description "Jepsen tests of Ariadne, checked by Knossos, Elle and its own checker"
   :min-lein-version "2.9.0"
   :dependencies [[org.clojure/clojure "1.12.5"]
