@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -381,9 +380,9 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
       environment.entrySet().stream()
           .map(variable -> "may-lose." + variable.getKey() + "." + variable.getValue())
           .filter(properties::containsKey)
-          .map(name -> property(name, ""))
-          .max(Comparator.comparingDouble(value -> LossAllowance.parse(value).seconds()))
-          .ifPresent(value -> keys.put(ContractKey.MAY_LOSE.label(), value));
+          .map(name -> Map.entry(name, LossAllowance.parse(name, property(name, "")).seconds()))
+          .max(Map.Entry.comparingByValue())
+          .ifPresent(it -> keys.put(ContractKey.MAY_LOSE.label(), property(it.getKey(), "")));
       return Contract.of(keys);
     } catch (IllegalArgumentException e) {
       throw new BadInput("target.properties: " + e.getMessage());

@@ -95,23 +95,30 @@ public record Contract(
   }
 
   private static Contract parse(SortedMap<String, String> keys, String role) {
-    Function<ContractKey, String> value = key -> keys.getOrDefault(label(keys, key, role), "");
+    Function<ContractKey, String> name = key -> label(keys, key, role);
+    Function<ContractKey, String> value = name.andThen(label -> keys.getOrDefault(label, ""));
     boolean hasOwnQuorum = keys.containsKey(ContractKey.QUORUM.label() + "." + role);
     String quorum = hasOwnQuorum ? "majority|all|[0-9]" : "majority|all|[1-9]";
-    require(value, ContractKey.MAY_BREAK, "clock", "it can only be clock");
-    require(value, ContractKey.QUORUM, quorum, "majority, all, or a number of nodes");
-    require(value, ContractKey.MAY_LAG, "\\d{1,3}", "0 to 999 seconds");
-    require(value, ContractKey.SURVIVES_CORRUPTION, "yes|unknown", "yes or unknown");
-    require(value, ContractKey.APPEND_ORDER, "yes|no|true|false", "yes or no");
+    require(keys, name.apply(ContractKey.MAY_BREAK), "clock", "it can only be clock");
+    require(keys, name.apply(ContractKey.QUORUM), quorum, "majority, all, or a number of nodes");
+    require(
+        keys,
+        name.apply(ContractKey.MAY_LAG),
+        "\\d{1,3}",
+        "a whole number of seconds from 0 to 999; round a fraction up");
+    require(keys, name.apply(ContractKey.SURVIVES_CORRUPTION), "yes|unknown", "yes or unknown");
+    require(keys, name.apply(ContractKey.APPEND_ORDER), "yes|no|true|false", "yes or no");
     String share = "total|0?[.]\\d{1,9}|0|1([.]0{1,9})?";
-    require(value, ContractKey.AVAILABILITY, share, "a fraction such as 0.99, or total");
+    require(keys, name.apply(ContractKey.AVAILABILITY), share, "a fraction such as 0.99, or total");
     return new Contract(
         Collections.unmodifiableSortedMap(keys),
-        LossAllowance.parse(value.apply(ContractKey.MAY_LOSE)),
+        LossAllowance.parse(name.apply(ContractKey.MAY_LOSE), value.apply(ContractKey.MAY_LOSE)),
         !value.apply(ContractKey.MAY_BREAK).isEmpty(),
-        DeclaredFaults.parse(ContractKey.MAY_EXIT, value.apply(ContractKey.MAY_EXIT)),
-        DeclaredFaults.parse(ContractKey.NEEDS_RESTART, value.apply(ContractKey.NEEDS_RESTART)),
-        Optional.ofNullable(keys.get(label(keys, ContractKey.CRASH, role))).map(Contract::pattern),
+        DeclaredFaults.parse(name.apply(ContractKey.MAY_EXIT), value.apply(ContractKey.MAY_EXIT)),
+        DeclaredFaults.parse(
+            name.apply(ContractKey.NEEDS_RESTART), value.apply(ContractKey.NEEDS_RESTART)),
+        Optional.ofNullable(keys.get(name.apply(ContractKey.CRASH)))
+            .map(text -> pattern(name.apply(ContractKey.CRASH), text)),
         Optional.ofNullable(keys.get(ContractKey.SERVED.label())).map(Contract::percent),
         Optional.ofNullable(keys.get(ROLES))
             .map(roles -> NodeRoles.parse(roles, keys.getOrDefault(CLIENTS, ""))),
@@ -149,19 +156,19 @@ public record Contract(
   }
 
   private static void require(
-      Function<ContractKey, String> values, ContractKey key, String pattern, String expected) {
-    String value = values.apply(key);
+      Map<String, String> keys, String label, String pattern, String expected) {
+    String value = keys.getOrDefault(label, "");
     if (!value.isEmpty() && !value.matches(pattern)) {
-      throw new IllegalArgumentException(key.label() + " " + value + ": " + expected);
+      throw new IllegalArgumentException(label + " " + value + ": " + expected);
     }
   }
 
-  private static Pattern pattern(String text) {
+  private static Pattern pattern(String label, String text) {
     try {
       return Pattern.compile(text);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
-          "crash is not a regular expression: " + e.getDescription(), e);
+          label + " is not a regular expression: " + e.getDescription(), e);
     }
   }
 

@@ -1,7 +1,6 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.faults.FaultKind;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record DeclaredFaults(Set<FaultKind> kinds, boolean never) {
 
-  static DeclaredFaults parse(ContractKey key, String text) {
+  static DeclaredFaults parse(String label, String text) {
     Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
     if (text.isEmpty() || text.equals("never")) {
       return new DeclaredFaults(kinds, !text.isEmpty());
@@ -25,7 +24,7 @@ public record DeclaredFaults(Set<FaultKind> kinds, boolean never) {
     for (String name : text.split(",", -1)) {
       if (!FaultKind.labels().contains(name.strip())) {
         throw new IllegalArgumentException(
-            key.label()
+            label
                 + " "
                 + text
                 + ": never, or kinds of faults with commas between them: "

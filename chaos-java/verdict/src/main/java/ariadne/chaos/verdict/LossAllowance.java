@@ -49,12 +49,18 @@ public record LossAllowance(double seconds, CutScope scope) {
    * @throws IllegalArgumentException if it is malformed
    */
   public static LossAllowance parse(String text) {
+    return parse(Contract.ContractKey.MAY_LOSE.label(), text);
+  }
+
+  /** Parses the value of a key such as {@code may-lose.cache}, which an error then names. */
+  public static LossAllowance parse(String label, String text) {
     Matcher words = FORMAT.matcher(text);
     if (text.isEmpty()) {
       return new LossAllowance(-1, CutScope.ANY);
     } else if (!words.matches()) {
       throw new IllegalArgumentException(
-          "may-lose "
+          label
+              + " "
               + text
               + ": the seconds before the power fails, or all; optionally followed by alone,"
               + " majority or together");

@@ -1,6 +1,7 @@
 package ariadne.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -64,6 +65,13 @@ final class ContractTest {
         .hasValue("panic");
     assertThat(contract.with(ContractKey.MAY_LAG, "7").mayLagSeconds()).isEqualTo(7);
     assertThat(Contract.NONE.quorum(5)).isEmpty();
+  }
+
+  @Test
+  void aFractionOfASecondOfLagIsToldTheRightForm() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Contract.NONE.with(ContractKey.MAY_LAG, "0.5"))
+        .withMessageStartingWith("may-lag 0.5: a whole number of seconds");
   }
 
   @Test

@@ -339,10 +339,20 @@ final class RoleRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"quorum.a, 4", "quorum, 0", "may-exit.b, often", "crash.a, (", "may-lose.b, x"})
-  void aBadValueOfAnyRoleIsRefusedAtOnce(String key, String value) {
+  @CsvSource({"quorum.a, 4", "quorum, 0"})
+  void aQuorumThatARoleCannotHaveIsRefusedAtOnce(String key, String value) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Contract.of(Map.of("roles", "a:3,b", key, value)))
-        .withMessageStartingWith(key.replaceFirst("[.].*", ""));
+        .withMessageStartingWith(key + " " + value + ": ");
+  }
+
+  @Test
+  void theErrorForABadValueNamesItsKeyWithTheRole() {
+    for (ContractKey key : ContractKey.values()) {
+      String label = key.label() + (key.isPerRole() ? ".b" : "");
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> Contract.of(Map.of("roles", "a:3,b", label, "(")))
+          .withMessageStartingWith(label + " ");
+    }
   }
 }
