@@ -53,6 +53,7 @@ public interface ClientFactory {
                 site.node(),
                 site.answerMillis())
             .withNodeNames(site.nodeNames())
+            .withReadyMillis(site.readyMillis())
             .started();
   }
 

@@ -1,5 +1,6 @@
 package ariadne.chaos.clients;
 
+import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
  * @param address HOST:PORT of its node
  * @param environment the variables of the node, with {@code LAB_ADDRESS}
  * @param directory of the node's logs
+ * @param startMillis how long a node may take to start
  * @param nodeAddresses for each HOST:PORT by which the nodes know each other, where a client
  *     reaches that node
  * @param servingAddresses those of the nodes that serve clients. Only a redirect leads to another
@@ -30,6 +32,7 @@ public record ClientSite(
     Map<String, String> environment,
     Path directory,
     long answerMillis,
+    long startMillis,
     Map<String, String> nodeAddresses,
     List<String> servingAddresses,
     Map<String, String> nodeNames,
@@ -52,12 +55,18 @@ public record ClientSite(
         environment,
         directory,
         answerMillis,
+        0,
         nodeAddresses,
         List.copyOf(nodeAddresses.values()),
         Map.of(address, node),
         any -> environment,
         breaks,
         remarks);
+  }
+
+  /** How long a client program may take to start. A short limit for nodes does not reduce it. */
+  long readyMillis() {
+    return Math.max(ProgramDatabase.MIN_READY_MILLIS, startMillis);
   }
 
   /** A variable of the lab in a URL or a path. */

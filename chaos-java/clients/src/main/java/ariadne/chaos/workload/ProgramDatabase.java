@@ -34,11 +34,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * line, both as JSON. Its first line is {@code {"ready":true}}.
  */
 public final class ProgramDatabase implements Database {
-  private static final long READY_MILLIS = 20_000;
+  /** A program has at least this long to print its first line. */
+  public static final long MIN_READY_MILLIS = 20_000;
 
   /** The reason of a reply if the program starts too slowly. It says nothing about the node. */
   public static final String NOT_READY =
-      "the client was not ready within " + READY_MILLIS / 1000 + " s";
+      "the client was not ready in time; --start-seconds gives it more";
 
   /** How long the lab waits for an answer unless it is told otherwise. */
   public static final long ANSWER_MILLIS = 2_500;
@@ -60,6 +61,7 @@ public final class ProgramDatabase implements Database {
   private Exchange lastExchange;
   private Map<String, String> nodeNames = Map.of();
   private String responder;
+  private long readyMillis = MIN_READY_MILLIS;
 
   /** Whether it has printed a blank line since the last answer. */
   private final AtomicBoolean hasBlankLine = new AtomicBoolean();
@@ -89,6 +91,12 @@ public final class ProgramDatabase implements Database {
   /** Sets the names and addresses by which the field {@code node} of a response names a node. */
   public ProgramDatabase withNodeNames(Map<String, String> names) {
     nodeNames = names;
+    return this;
+  }
+
+  /** Sets how long the program may take to print its first line. */
+  public ProgramDatabase withReadyMillis(long millis) {
+    readyMillis = millis;
     return this;
   }
 
@@ -254,7 +262,7 @@ public final class ProgramDatabase implements Database {
     lines = received;
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
     Thread.ofVirtual().start(() -> readLines(output, received));
-    String first = lines.poll(READY_MILLIS, TimeUnit.MILLISECONDS);
+    String first = lines.poll(readyMillis, TimeUnit.MILLISECONDS);
     if (first == null) {
       throw new IOException(NOT_READY);
     } else if (first.equals(END)) {

@@ -23,12 +23,19 @@ final class ResponderTest {
         Map.of(),
         directory,
         20_000,
+        120_000,
         Map.of(other, other),
         List.of(own, other),
         Map.of(own, "n1", other, "n2", "n2", "n2"),
         node -> Map.of(),
         () -> 0,
         remark -> {});
+  }
+
+  @Test
+  void aProgramHasAsLongToStartAsANodeButAtLeastTwentySeconds() {
+    assertThat(site("a:1", "b:1").readyMillis()).isEqualTo(120_000);
+    assertThat(LoopbackServer.site("a:1", Map.of()).readyMillis()).isEqualTo(20_000);
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients are shells. */
@@ -29,6 +30,15 @@ final class ProgramDatabaseTest {
   private Reply answered(String line) throws InterruptedException {
     try (ProgramDatabase client = client(READY + "read line; echo '" + line + "'; read line")) {
       return client.get("r1");
+    }
+  }
+
+  @Test
+  @Timeout(10)
+  void aWriteFailsIfTheProgramIsNotReadyWithinItsLimit() throws Exception {
+    try (ProgramDatabase client = client("read line").withReadyMillis(1)) {
+      assertThat(client.put("r1", "1"))
+          .isEqualTo(new Reply(ReplyStatus.FAILED, null, ProgramDatabase.NOT_READY));
     }
   }
 

@@ -59,6 +59,7 @@ public final class AnyCluster implements ClusterUnderTest {
       Thread.ofPlatform().daemon().name("who leads").unstarted(this::observeLeaders);
 
   private ServingCheck check;
+  private long startMillis;
   private volatile Map<String, String> nodeNames = Map.of();
 
   private volatile List<String> leaders = List.of();
@@ -77,6 +78,12 @@ public final class AnyCluster implements ClusterUnderTest {
         new AdaptiveTimeout(program.answerMillis(), program.adaptsTimeout(), clientNodes.size());
     this.concurrency = concurrency;
     this.eventListener = eventListener;
+  }
+
+  /** Gives each client program as long to start as a node has. */
+  public AnyCluster startingWithin(int seconds) {
+    startMillis = TimeUnit.SECONDS.toMillis(seconds);
+    return this;
   }
 
   AdaptiveTimeout timeout() {
@@ -110,6 +117,7 @@ public final class AnyCluster implements ClusterUnderTest {
         environment(node),
         directory(node),
         timeout.millis(),
+        startMillis,
         addresses,
         clientNodes.stream().map(lab::clientAddress).toList(),
         names,

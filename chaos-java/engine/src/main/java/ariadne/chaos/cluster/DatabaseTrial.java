@@ -100,6 +100,10 @@ public final class DatabaseTrial {
     return isRight;
   }
 
+  private int startSeconds(Patience patience) {
+    return startSeconds == null ? patience.listenSeconds() : startSeconds;
+  }
+
   /** Returns why the nodes don't serve; empty if they do. */
   private String askNodes(int nodes, Patience patience) throws InterruptedException {
     startErrors.clear();
@@ -111,6 +115,7 @@ public final class DatabaseTrial {
           .filter(it -> !program.io().logFiles().isEmpty())
           .forEach(it -> lab.followLogs(it, program.io().logFiles()).skipExisting());
       start(lab, patience);
+      cluster.startingWithin(startSeconds(patience));
       cluster.setUp(patience.setUpSeconds());
       long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
       List<String> asked = lab.roles().clientNodes();
@@ -160,7 +165,7 @@ public final class DatabaseTrial {
       advisor.adviseEarly(text -> output.print("waiting", text));
     }
     StartAdvice advice = new StartAdvice(lab, program);
-    int seconds = startSeconds == null ? patience.listenSeconds() : startSeconds;
+    int seconds = startSeconds(patience);
     try {
       lab.startAll(seconds * 1000L, program.startOrder());
     } catch (LabException e) {

@@ -150,7 +150,9 @@ public record TargetNodes(Target target) {
       case OwnTarget own -> DefaultDatabase.find()::connect;
       case MaelstromTarget maelstrom -> new MaelstromProgram(maelstrom)::connect;
       default ->
-          (lab, test, events) -> new AnyCluster(lab, target.program(), test.concurrency(), events);
+          (lab, test, events) ->
+              new AnyCluster(lab, target.program(), test.concurrency(), events)
+                  .startingWithin(test.startSeconds());
     };
   }
 }

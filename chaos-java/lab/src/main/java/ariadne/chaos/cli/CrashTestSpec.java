@@ -51,10 +51,15 @@ public record CrashTestSpec(
     String name();
 
     /** Blocks while a database is fetched. */
-    CrashPlan.CrashProgram program() throws IOException, InterruptedException;
+    CrashPlan.CrashProgram program(int startSeconds) throws IOException, InterruptedException;
   }
 
   record TestedCommands(CrashPlan.FileCommands program) implements CrashTarget {
+    @Override
+    public CrashPlan.FileCommands program(int startSeconds) {
+      return program;
+    }
+
     @Override
     public String name() {
       return "commands";
@@ -71,7 +76,8 @@ public record CrashTestSpec(
     }
 
     @Override
-    public CrashPlan.DatabaseProgram program() throws IOException, InterruptedException {
+    public CrashPlan.DatabaseProgram program(int startSeconds)
+        throws IOException, InterruptedException {
       LabLauncher.fetch(target, false);
       LocalLabChoice labs = LocalLabChoice.of("namespaces");
       if (target instanceof OwnTarget ours) {
@@ -92,7 +98,7 @@ public record CrashTestSpec(
       return new CrashPlan.DatabaseProgram(
           patient,
           labs.factory(new TargetNodes(target).program(), DataDisks.RECORDED),
-          lab -> new AnyCluster(lab, patient, 0, event -> {}),
+          lab -> new AnyCluster(lab, patient, 0, event -> {}).startingWithin(startSeconds),
           nodes,
           target.folder().reopens(),
           /* allowsFastClock= */ false,
@@ -110,7 +116,7 @@ public record CrashTestSpec(
   CrashPlan plan() throws IOException, InterruptedException {
     return new CrashPlan(
         tested.name(),
-        tested.program(),
+        tested.program(startSeconds),
         contract,
         seconds,
         maxStates,
