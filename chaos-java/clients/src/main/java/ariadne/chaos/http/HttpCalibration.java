@@ -200,10 +200,18 @@ final class HttpCalibration {
   /** Tries each node in turn, because a shard may refuse the keys of other shards. */
   private static <T> T onAnyNode(HttpTransport first, String key, KeyExperiment<T> experiment)
       throws NoHttpAnswer, InterruptedException {
+    return onAnyNode(new ArrayList<>(first.withOtherNodes()), key, experiment);
+  }
+
+  /** Moves the node that succeeds to the front, so that the next experiment skips the followers. */
+  private static <T> T onAnyNode(List<HttpTransport> nodes, String key, KeyExperiment<T> experiment)
+      throws NoHttpAnswer, InterruptedException {
     Map<String, String> errors = new LinkedHashMap<>();
-    for (HttpTransport node : first.withOtherNodes()) {
+    for (int i = 0; i < nodes.size(); i++) {
       try {
-        return experiment.run(node, key);
+        T result = experiment.run(nodes.get(i), key);
+        nodes.addFirst(nodes.remove(i));
+        return result;
       } catch (NoHttpAnswer e) {
         errors.putIfAbsent(e.getMessage().replaceAll("[\\d.:]{4,}", ""), e.getMessage());
         if (e.mayHaveArrived()) {
@@ -279,14 +287,15 @@ final class HttpCalibration {
       RequestTemplate.unknownPlaceholder(api.read().source() + api.write().source())
           .ifPresent(remarks);
     }
+    List<HttpTransport> nodes = new ArrayList<>(node.withOtherNodes());
     while (writes.size() < SAMPLES) {
       // Creates a key, then overwrites it.
-      writes.add(onAnyNode(node, keyPrefix + "-w" + writes.size() / 2, this::confirmWrite));
+      writes.add(onAnyNode(nodes, keyPrefix + "-w" + writes.size() / 2, this::confirmWrite));
     }
     while (absentReads.size() < SAMPLES) {
       String value = newValue();
       absentReads.add(
-          onAnyNode(node, newKey("absent"), (owner, key) -> confirmAbsence(owner, key, value)));
+          onAnyNode(nodes, newKey("absent"), (owner, key) -> confirmAbsence(owner, key, value)));
     }
     boolean isByStatus = absentReads.stream().allMatch(this::saysAbsent);
     AnswerShape absent = isByStatus ? null : new AnswerShape(absentReads);
@@ -329,8 +338,7 @@ final class HttpCalibration {
     } else if (!mayMeanAbsent(read) || place.in(read).equals(Optional.of(value))) {
       throw notYet(read);
     } else if (!saysAbsent(read)) {
-      requireSuccess(node.write(key, value));
-      if (!holds(node, key, value)) {
+      if (!isStored(node, requireSuccess(node.write(key, value)))) {
         noteMessage(read);
         throw notYet(read);
       }
@@ -371,7 +379,8 @@ final class HttpCalibration {
   private HttpAnswer confirmWrite(HttpTransport node, String key)
       throws NoHttpAnswer, InterruptedException {
     String value = newValue();
-    unconfirmed.put(value, requireSuccess(node.write(key, value)));
+    HttpAnswer write = requireSuccess(node.write(key, value));
+    unconfirmed.put(value, write);
     HttpAnswer read = null;
     for (int i = 0; i < READ_BACK_TRIES; i++, Thread.sleep(READ_BACK_MILLIS)) {
       read = node.read(key);
@@ -385,6 +394,9 @@ final class HttpCalibration {
           unconfirmed.clear();
           return confirmed;
         }
+      }
+      if (looksRejected(write, read)) {
+        break;
       }
     }
     if (place == null
@@ -473,7 +485,7 @@ final class HttpCalibration {
   private String overwrite(HttpTransport node, String key)
       throws NoHttpAnswer, InterruptedException {
     HttpAnswer written = requireSuccess(node.write(key, newValue()));
-    if (!holds(node, key, written.request().value())) {
+    if (!isStored(node, written)) {
       throw notYet(written);
     }
     return written.request().value();
@@ -517,6 +529,24 @@ final class HttpCalibration {
                     it.isSuccess() || HttpStatus.isConflict(it.status()) || it.isExplainedFailure())
             .toList();
     return new CasAnswers(swapped, new AnswerShape(definite), createsKeys, null);
+  }
+
+  /** Reads a write back. Waits for a lagging copy, unless the node seems to have rejected it. */
+  private boolean isStored(HttpTransport node, HttpAnswer write)
+      throws NoHttpAnswer, InterruptedException {
+    RequestValues sent = write.request();
+    HttpAnswer read = node.read(sent.key());
+    return place.in(read).equals(Optional.of(sent.value()))
+        || (!looksRejected(write, read) && holds(node, sent.key(), sent.value()));
+  }
+
+  /**
+   * Whether a write that a read did not return was a rejection with a successful status. Such an
+   * answer lacks the mark of {@code --success}, or is a new message that the read got as well.
+   */
+  private boolean looksRejected(HttpAnswer write, HttpAnswer read) {
+    return !api.isSuccess(write, new AnswerShape(writes))
+        && (api.success() != null || (!write.body().isBlank() && write.body().equals(read.body())));
   }
 
   private boolean holds(HttpTransport node, String key, String value)

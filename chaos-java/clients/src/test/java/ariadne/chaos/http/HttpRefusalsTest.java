@@ -107,4 +107,26 @@ final class HttpRefusalsTest {
           .isIn(ReplyStatus.FAILED, ReplyStatus.INDETERMINATE);
     }
   }
+
+  /** Each further read of a refused write would follow a pause. */
+  @ParameterizedTest
+  @CsvSource({
+    "--success=acks=2, 200 not the leader RANDOM, 4",
+    "--failure=unused, 200 not the leader, 4",
+    "--failure=unused, 200 not the leader RANDOM, 13"
+  })
+  void calibrationAsksAFollowerOnlyOnce(String option, String refusal, int requests)
+      throws Exception {
+    try (MockStore leader = new MockStore()) {
+      leader.written = "200 acks=2";
+      leader.found = "200 {\"value\":\"VALUE\"}";
+      leader.absent = "200 {\"value\":null}";
+      store.always = refusal;
+      store.client(List.of(leader), option).get("r1");
+      assertThat(store.remarks).anyMatch(it -> it.startsWith("calibrated: a write succeeds"));
+      assertThat(store.refused)
+          .as("a write, its reads, an absent key, and the get")
+          .hasValue(requests);
+    }
+  }
 }

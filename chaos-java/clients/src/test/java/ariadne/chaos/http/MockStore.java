@@ -87,6 +87,9 @@ public final class MockStore implements AutoCloseable {
   /** How many updates have arrived. */
   public final AtomicInteger updates = new AtomicInteger();
 
+  /** How many requests got the answer {@link #always}. */
+  final AtomicInteger refused = new AtomicInteger();
+
   private final Map<String, Integer> versions = new ConcurrentHashMap<>();
 
   private final HttpServer server;
@@ -187,10 +190,10 @@ public final class MockStore implements AutoCloseable {
                   body,
                   exchange.getRequestHeaders().getFirst("Content-Type"),
                   exchange.getRequestHeaders().getFirst("Authorization"));
+      boolean isRefused = always != null && refuses.test(key);
+      refused.addAndGet(isRefused ? 1 : 0);
       String answer =
-          always != null && refuses.test(key)
-              ? always
-              : execute(exchange, key, body.replaceAll("^\\{\"v\":|}$|^v=", ""));
+          isRefused ? always : execute(exchange, key, body.replaceAll("^\\{\"v\":|}$|^v=", ""));
       String value = values.getOrDefault(key, "");
       byte[] bytes =
           answer
