@@ -1,6 +1,6 @@
 """The client protocol of docs/client-protocol.md, for the bundled Python clients.
 
-The lab adds this directory to the PYTHONPATH of a target's programs.
+The lab adds this directory to the PYTHONPATH of every client program, and of a target's programs.
 """
 from __future__ import annotations
 

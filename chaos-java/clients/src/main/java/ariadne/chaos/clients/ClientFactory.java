@@ -6,6 +6,7 @@ import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.chaos.workload.RedisDatabase;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -45,10 +46,15 @@ public interface ClientFactory {
 
   /** Each client is a process that speaks JSON lines. */
   static ClientFactory ofProgram(String command) {
+    return ofProgram(command, Map.of());
+  }
+
+  /** The same with variables that only the clients get. */
+  static ClientFactory ofProgram(String command, Map<String, String> variables) {
     return site ->
         new ProgramDatabase(
                 command,
-                site.environment(),
+                site.environmentWith(variables),
                 site.directory().resolve("client.log"),
                 site.node(),
                 site.answerMillis())

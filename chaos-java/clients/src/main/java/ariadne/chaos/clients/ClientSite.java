@@ -3,6 +3,7 @@ package ariadne.chaos.clients;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -67,6 +68,13 @@ public record ClientSite(
   /** How long a client program may take to start. A short limit for nodes does not reduce it. */
   long readyMillis() {
     return Math.max(ProgramDatabase.MIN_READY_MILLIS, startMillis);
+  }
+
+  /** The environment, in which these variables are added or replaced. */
+  Map<String, String> environmentWith(Map<String, String> variables) {
+    Map<String, String> all = new HashMap<>(environment);
+    all.putAll(variables);
+    return all;
   }
 
   /** A variable of the lab in a URL or a path. */

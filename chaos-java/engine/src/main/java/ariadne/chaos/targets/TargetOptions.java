@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
 
 /** The options of a test that describe somebody's own database. */
 public final class TargetOptions {
+  private static final String PYTHONPATH = "PYTHONPATH";
   private static final Pattern FILE_NAME = Pattern.compile("(?:\\S*/)?([\\w.-]+)");
   private static final Pattern SECONDS = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");
 
@@ -495,7 +496,7 @@ public final class TargetOptions {
                     ? ClientFactory.ofJava(javaStore)
                     : named.equals("redis")
                         ? ClientFactory.ofRedis()
-                        : ClientFactory.ofProgram(named));
+                        : ClientFactory.ofProgram(named, clientVariables()));
   }
 
   private long answerMillis(long usualMillis) {
@@ -530,12 +531,17 @@ public final class TargetOptions {
       all.put("PATH", System.getenv("PATH") + File.pathSeparator + KnownTargets.programs());
     }
     all.putAll(environment);
-    if (folder.path() != null) { // The module of the bundled clients.
-      String own = all.getOrDefault("PYTHONPATH", System.getenv().getOrDefault("PYTHONPATH", ""));
-      Path modules = KnownTargets.programs().resolve("python");
-      all.put("PYTHONPATH", (own.isEmpty() ? "" : own + File.pathSeparator) + modules);
+    if (folder.path() != null) {
+      all.putAll(clientVariables());
     }
     return all;
+  }
+
+  /** Lets a bundled client or a copy of one import {@code lab_client}, with any kind of target. */
+  private Map<String, String> clientVariables() {
+    String own = environment.getOrDefault(PYTHONPATH, System.getenv().getOrDefault(PYTHONPATH, ""));
+    Path modules = KnownTargets.programs().resolve("python");
+    return Map.of(PYTHONPATH, (own.isEmpty() ? "" : own + File.pathSeparator) + modules);
   }
 
   /** The name of the folder or program. */
