@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,8 +28,8 @@ import java.util.stream.Stream;
 /**
  * Applies {@code may-lag} to a history of registers, sets or counters. A read during the workload
  * proves nothing if staleness can explain it. The final reads still show a loss, and a read of
- * something that nobody has written, of an element twice, or of elements in a forbidden order,
- * stays an anomaly.
+ * something that nobody has written, of an element twice, of elements in a forbidden order, or of a
+ * count that the updates so far cannot have reached, stays an anomaly.
  */
 public final class StaleReads {
   private static final Set<SequentialModel> MODELS =
@@ -88,7 +89,8 @@ public final class StaleReads {
     ops.stream()
         .filter(op -> op.type() == OpType.FAIL)
         .forEach(op -> written(op).ifPresent(failed::add));
-    Set<Op> reordered = reorderedReads(ops, model);
+    Set<Op> unexcused =
+        model == SequentialModel.COUNTER ? impossibleCounts(ops) : reorderedReads(ops, model);
     Set<List<Object>> begun = new HashSet<>();
     Map<Object, Op> invocations = new HashMap<>();
     List<Op> excused = new ArrayList<>(ops.size());
@@ -100,7 +102,7 @@ public final class StaleReads {
       excused.add(
           op.timeNanos() < finalReadsNanos
                   && mayBeStale(op, model, begun)
-                  && !reordered.contains(op)
+                  && !unexcused.contains(op)
               ? invocations
                   .get(op.process())
                   .fail("may be stale", op.timeNanos())
@@ -109,6 +111,35 @@ public final class StaleReads {
               : op);
     }
     return excused;
+  }
+
+  /** The counts that are outside the range of all states that their counter may have had. */
+  private static Set<Op> impossibleCounts(List<Op> history) {
+    List<Op> ops = history.stream().filter(Op::byClient).toList();
+    Set<Integer> failedStarts = new HashSet<>();
+    Calls.paired(ops).stream().filter(Call::failed).forEach(call -> failedStarts.add(call.start()));
+    Map<Object, Long> lowest = new HashMap<>();
+    Map<Object, Long> highest = new HashMap<>();
+    Set<Op> impossible = new HashSet<>();
+    for (int place = 0; place < ops.size(); place++) {
+      Op op = ops.get(place);
+      if (isRead(op)) {
+        if (!(Objects.requireNonNullElse(op.value(), 0L) instanceof Long count)
+            || count < lowest.getOrDefault(op.key(), 0L)
+            || count > highest.getOrDefault(op.key(), 0L)) {
+          impossible.add(op);
+        }
+      } else if (op.type() == OpType.INVOKE
+          && op.value() instanceof Long amount
+          && !failedStarts.contains(place)) {
+        (amount < 0 ? lowest : highest).merge(op.key(), amount, Long::sum);
+      }
+    }
+    return impossible;
+  }
+
+  private static boolean isRead(Op op) {
+    return op.type() == OpType.OK && (op.f().equals("read") || op.f().equals("count"));
   }
 
   private static Set<Op> reorderedReads(List<Op> ops, SequentialModel model) {
@@ -124,7 +155,7 @@ public final class StaleReads {
 
   private static boolean mayBeStale(Op op, SequentialModel model, Set<List<Object>> begun) {
     boolean isMismatch = op.f().equals("cas") && op.type() == OpType.FAIL && op.error() == null;
-    boolean isRead = op.type() == OpType.OK && (op.f().equals("read") || op.f().equals("count"));
+    boolean isRead = isRead(op);
     Object seen = isRead ? op.value() : op.seen() == null ? null : op.seen().value();
     Stream<?> values = seen instanceof Collection<?> all ? all.stream() : Stream.ofNullable(seen);
     boolean hasDuplicate = seen instanceof List<?> list && new HashSet<>(list).size() < list.size();

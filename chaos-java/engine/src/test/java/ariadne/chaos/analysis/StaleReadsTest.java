@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.checker.CheckBudget;
 import ariadne.checker.Checker;
+import ariadne.checker.edn.Edn;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -16,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -120,6 +122,32 @@ final class StaleReadsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "OK, 3, nil, true",
+    "OK, 3, 5, true",
+    "OK, 3, 6, false",
+    "INFO, 3, 5, true",
+    "FAIL, 3, 2, true",
+    "FAIL, 3, 5, false",
+    "OK, 3, -1, false",
+    "INFO, -3, -3, true",
+    "OK, -3, 2, true",
+    "OK, -3, -4, false",
+    "OK, 3, q, false"
+  })
+  void aCountIsExcusedOnlyIfEarlierUpdatesCanHaveReachedIt(
+      OpType outcome, long amount, String count, boolean isExcused) {
+    Op other = Op.invoke(99, "increment", 8L, 50L, 0);
+    ops.addAll(List.of(Op.nemesis("kill", null, 0), other, other.ok(0)));
+    update("increment", 2, OpType.OK);
+    update("increment", amount, outcome);
+    Op read = Op.invoke(98, "count", 7L, null, ops.size());
+    ops.addAll(List.of(read, read.ok(Edn.parse(count), ops.size())));
+    update("increment", 50, OpType.OK);
+    assertThat(isValid(SequentialModel.COUNTER, FINAL_NANOS)).isEqualTo(isExcused);
+  }
+
+  @ParameterizedTest
   @MethodSource("updates")
   void theLagHasEndedOnlyIfAllReadsSucceedAndAreCurrent(
       SequentialModel model, String f, OpType outcome) {
@@ -157,7 +185,7 @@ final class StaleReadsTest {
   @ParameterizedTest
   @EnumSource(SequentialModel.class)
   void otherModelsExcuseNothing(SequentialModel model) {
-    update("write", 1, OpType.OK);
+    update(model == SequentialModel.COUNTER ? "add" : "write", 1, OpType.OK);
     read(1L, 0);
     boolean isExcused =
         switch (model) {
