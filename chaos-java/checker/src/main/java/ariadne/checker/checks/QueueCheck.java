@@ -184,11 +184,16 @@ final class QueueCheck implements KeyCheck {
     for (int moment = from; moment < dequeue.end(); moment++) {
       if (lost[moment] == 0
           ? present[moment] + missing[moment] == 0
-          : missing[moment] <= lost[moment]) {
+          : missing[moment] <= allLost()) {
         return true;
       }
     }
     return false;
+  }
+
+  /** A later dequeue without an answer may have taken an element that was hidden before. */
+  private int allLost() {
+    return lost[lost.length - 1];
   }
 
   private Counterexample notEmpty(Call dequeue, List<Call> calls) {
@@ -200,7 +205,9 @@ final class QueueCheck implements KeyCheck {
       List<Call> out = entry.getValue().dequeues();
       boolean cameOut = cameOut(entry.getValue());
       if (in.end() > last
-          || cameOut && (missing[last] > lost[last] || out.getFirst().start() <= last)) {
+          || cameOut
+              && (missing[last] > (lost[last] == 0 ? 0 : allLost())
+                  || out.getFirst().start() <= last)) {
         continue;
       }
       String value = CallFormatter.value(entry.getKey());

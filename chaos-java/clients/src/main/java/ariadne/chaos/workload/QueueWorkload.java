@@ -5,15 +5,16 @@ import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 
 /** Puts elements into queues and takes them out. In the end it empties the queues. */
 final class QueueWorkload implements Workload {
@@ -42,14 +43,14 @@ final class QueueWorkload implements Workload {
   private final Runnable pause;
   private final AtomicLong values = new AtomicLong();
 
-  /** Acknowledged, and not received yet. */
-  private final Set<Object> waiting = ConcurrentHashMap.newKeySet();
+  /** The queue of each element that is acknowledged, and not received yet. */
+  private final Map<Object, Object> waiting = new ConcurrentHashMap<>();
 
   /** Received before their enqueue was acknowledged. */
   private final Set<Object> early = ConcurrentHashMap.newKeySet();
 
-  /** Dequeues without an answer. Each may have taken an element. */
-  private final AtomicInteger unanswered = new AtomicInteger();
+  /** For each queue, the dequeues without an answer. Each may have taken an element. */
+  private final Map<Object, Integer> unanswered = new ConcurrentHashMap<>();
 
   /** In the end, for each queue that may have more: how often the node failed to answer. */
   private final Map<Object, Integer> open = new HashMap<>();
@@ -133,18 +134,18 @@ final class QueueWorkload implements Workload {
     if (op.f().equals("dequeue")) {
       countDequeue(done);
     } else if (done.type() == OpType.OK && !early.remove(op.value())) {
-      waiting.add(op.value());
+      waiting.put(op.value(), op.key());
     }
     return done.withNode(database.node());
   }
 
   private void countDequeue(Op done) {
     if (done.type() != OpType.OK) {
-      unanswered.addAndGet(done.type() == OpType.INFO ? 1 : 0);
+      unanswered.merge(done.key(), done.type() == OpType.INFO ? 1 : 0, Integer::sum);
       open.computeIfPresent(done.key(), (key, failed) -> failed + 1 < TRIES ? failed + 1 : null);
     } else if (done.value() == null) {
       open.remove(done.key());
-    } else if (!waiting.remove(done.value())) {
+    } else if (waiting.remove(done.value()) == null) {
       early.add(done.value());
     }
   }
@@ -168,16 +169,21 @@ final class QueueWorkload implements Workload {
   /** Goes on until the node says that all are empty, and longer if elements may be hidden. */
   @Override
   public List<Op> furtherReads(long process, long timeNanos) {
-    boolean mayBeHidden =
-        model == SequentialModel.QUEUE_TWICE
-            && waiting.size() > unanswered.get()
-            && timeNanos < deadlineNanos;
-    if (open.isEmpty() && mayBeHidden) {
+    if (open.isEmpty()
+        && timeNanos < deadlineNanos
+        && LongStream.range(0, KEYS).anyMatch(this::mayHideElements)) {
       pause.run();
       openAll();
     }
     List<Op> reads = new ArrayList<>();
     open.keySet().forEach(key -> reads.add(dequeue(process, key, timeNanos)));
     return reads;
+  }
+
+  /** A queue that delivers exactly once may hide elements only after an unanswered dequeue. */
+  private boolean mayHideElements(long key) {
+    int taken = unanswered.getOrDefault(key, 0);
+    return (model == SequentialModel.QUEUE_TWICE || taken > 0)
+        && Collections.frequency(waiting.values(), key) > taken;
   }
 }

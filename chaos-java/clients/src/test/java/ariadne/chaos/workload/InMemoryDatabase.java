@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** A linearizable database in memory, in which one bug can be injected. */
 final class InMemoryDatabase {
-  /** The injected bug. */
+  /** The injected bug, or a behaviour that only some workloads and isolation levels allow. */
   enum Bug {
     NONE,
     STALE_READS,
@@ -40,13 +40,22 @@ final class InMemoryDatabase {
     /** Some elements stay in their queue when somebody gets them, and some ids are given again. */
     REPEATED_ELEMENTS,
     /** Logs lose their last element sometimes, as with a leader that did not have it. */
-    LOST_END
+    LOST_END,
+    /** After a dequeue without an answer, its queue delivers nothing for a while. */
+    HIDDEN_ELEMENTS,
+    /**
+     * Snapshot isolation: a transaction reads the state at its start, and the first writer wins.
+     */
+    SNAPSHOT_READS,
+    /** Read committed: other transactions commit between the reads of a transaction. */
+    COMMITTED_READS
   }
 
   private static final int BUG_PERCENT = 10;
   private static final int FAILED_PERCENT = 3;
   private static final int INDETERMINATE_PERCENT = 4;
   private static final long LEASE_SECONDS = 2;
+  private static final long HIDDEN_NANOS = 1_500_000_000;
 
   private final Bug bug;
   private final Random random;
@@ -61,6 +70,7 @@ final class InMemoryDatabase {
   private final List<List<Object>> events = new ArrayList<>();
 
   private final Map<String, Queue<String>> queues = new HashMap<>();
+  private final Map<String, Long> hiddenUntilNanos = new HashMap<>();
   private final Map<String, List<Object>> logs = new HashMap<>();
   private final Map<String, String> previous = new HashMap<>();
   private final Queue<Runnable> delayed = new ArrayDeque<>();
@@ -166,15 +176,24 @@ final class InMemoryDatabase {
 
     @Override
     public Reply transaction(List<?> steps) {
+      Map<String, String> early = earlyReads(steps);
       return write(
           () -> {
+            if (bug == Bug.SNAPSHOT_READS && hasWriteConflict(steps, early)) {
+              return new Reply(ReplyStatus.FAILED, null, "write conflict");
+            }
             boolean isStale = bug == Bug.STALE_READS && chance(BUG_PERCENT);
+            Map<String, String> unwritten = new HashMap<>(early);
             List<Object> reads = new ArrayList<>();
             for (Object step : steps) {
               List<?> parts = (List<?>) step;
-              String key = parts.get(1).toString();
+              String key = key(step);
+              if (!TransactionWorkload.isRead(step)) {
+                unwritten.remove(key);
+              }
+              Map<String, String> visible = unwritten.containsKey(key) ? unwritten : values;
               switch (((Keyword) parts.getFirst()).name()) {
-                case "r" -> reads.add(value(isStale ? previous : values, key));
+                case "r" -> reads.add(value(isStale ? previous : visible, key));
                 case "w" -> set(key, Edn.print(parts.get(2)));
                 default -> {
                   List<Object> list = new ArrayList<>();
@@ -188,6 +207,31 @@ final class InMemoryDatabase {
             }
             return new Reply(ReplyStatus.OK, Edn.print(reads), "");
           });
+    }
+
+    /** The values that a transaction sees before it commits; none if it is serializable. */
+    private Map<String, String> earlyReads(List<?> steps) {
+      Map<String, String> early = new HashMap<>();
+      for (Object step : steps) {
+        if (bug == Bug.SNAPSHOT_READS || bug == Bug.COMMITTED_READS) {
+          early.put(key(step), values.get(key(step)));
+        }
+        if (bug == Bug.COMMITTED_READS) {
+          scheduler.yieldTurn();
+        }
+      }
+      return early;
+    }
+
+    private boolean hasWriteConflict(List<?> steps, Map<String, String> snapshot) {
+      return steps.stream()
+          .filter(step -> !TransactionWorkload.isRead(step))
+          .map(Client::key)
+          .anyMatch(key -> !Objects.equals(snapshot.get(key), values.get(key)));
+    }
+
+    private static String key(Object step) {
+      return ((List<?>) step).get(1).toString();
     }
 
     private static Object value(Map<String, String> texts, String key) {
@@ -278,6 +322,15 @@ final class InMemoryDatabase {
     }
 
     private Reply dequeue(String key) {
+      if (bug == Bug.HIDDEN_ELEMENTS) {
+        long nowNanos = clockNanos.getAsLong();
+        if (nowNanos < hiddenUntilNanos.getOrDefault(key, 0L)) {
+          return new Reply(ReplyStatus.OK, null, "");
+        } else if (!queue(key).isEmpty() && chance(BUG_PERCENT)) {
+          hiddenUntilNanos.put(key, nowNanos + HIDDEN_NANOS);
+          return new Reply(ReplyStatus.INDETERMINATE, null, "timed out");
+        }
+      }
       String element = queue(key).poll();
       if (bug == Bug.REPEATED_ELEMENTS && element != null && chance(BUG_PERCENT)) {
         queue(key).add(element);

@@ -20,11 +20,13 @@ public final class SimulatedWorkload {
 
   private SimulatedWorkload() {}
 
-  /** The history up to the final reads, with the bug of this name or {@code NONE}. */
-  public static List<Op> untilFinalReads(String name, String bug, long seed) throws Exception {
-    return run(name, Bug.valueOf(bug), seed).stream()
-        .takeWhile(op -> (Long) op.process() < FIRST_FINAL_READER)
-        .toList();
+  /** The whole history, with the bug of this name or {@code NONE}. */
+  public static List<Op> history(String name, String bug, long seed) throws Exception {
+    return run(name, Bug.valueOf(bug), seed);
+  }
+
+  public static List<Op> untilFinalReads(List<Op> history) {
+    return history.stream().takeWhile(op -> (Long) op.process() < FIRST_FINAL_READER).toList();
   }
 
   static List<Op> run(String name, Bug bug, long seed) throws Exception {

@@ -117,6 +117,16 @@ final class WorkloadsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"queue", "queue:twice"})
+  void theDrainWaitsForElementsThatAnUnansweredDequeueHides(String name) throws Exception {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      assertThat(check(name, run(name, Bug.HIDDEN_ELEMENTS, seed)))
+          .as("seed %d", seed)
+          .isInstanceOf(Verdict.Valid.class);
+    }
+  }
+
   @Test
   void aQueueThatDeliversAtLeastOnceIsValidAsSuch() throws Exception {
     for (long seed = 1; seed <= SEEDS; seed++) {

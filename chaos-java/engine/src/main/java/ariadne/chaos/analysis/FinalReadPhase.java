@@ -33,6 +33,10 @@ public record FinalReadPhase(
     return new FinalReadPhase(startNanos, reappeared, extent, true);
   }
 
+  boolean hasBegun() {
+    return startNanos != Long.MAX_VALUE;
+  }
+
   /** A write is lost if no read since this time shows it. */
   long lossNanos() {
     return extent == ReadExtent.WHOLE ? startNanos : Long.MAX_VALUE;

@@ -71,10 +71,7 @@ public record JudgedTest(
     HistoryChecks checks =
         HistoryChecks.of(
             TestAnalyzer.analyze(
-                plan.contract().mayLagSeconds() == 0
-                    ? recorded.ops()
-                    : StaleReads.excused(
-                        recorded.ops(), workload.model(), recorded.finalReads().startNanos()),
+                checkedOps(plan, recorded, workload.model()),
                 workload.model(),
                 recorded.chains(),
                 recorded.test().samples(),
@@ -211,15 +208,28 @@ public record JudgedTest(
         Optional.of(reason));
   }
 
-  /** The history with the responses that {@code may-lag} hides from the checker. */
+  /** The history in which the responses that prove nothing have failed. */
+  private static List<Op> checkedOps(TestSpec plan, RecordedTest recorded, SequentialModel model) {
+    List<Op> ops =
+        plan.contract().mayLagSeconds() == 0
+            ? recorded.ops()
+            : StaleReads.excused(recorded.ops(), model, recorded.finalReads().startNanos());
+    return recorded.finalReads().hasBegun() ? ops : HistoryPrefix.settled(ops, model);
+  }
+
+  private boolean checksAllResponses() {
+    return plan.contract().mayLagSeconds() == 0 && recorded.finalReads().hasBegun();
+  }
+
+  /** The history with the responses that {@link #checkedOps} hides from the checker. */
   public History observed() {
-    return plan.contract().mayLagSeconds() == 0 ? analysis.history() : History.of(recorded.ops());
+    return checksAllResponses() ? analysis.history() : History.of(recorded.ops());
   }
 
   /** The checker's report, with the counts of the {@link #observed} history. */
   public CheckerReport report() {
     CheckerReport it = analysis.report();
-    return plan.contract().mayLagSeconds() == 0
+    return checksAllResponses()
         ? it
         : new CheckerReport(
             it.verdict(),

@@ -100,7 +100,10 @@ public final class PrefixJudge {
     List<Op> judged =
         plan.contract().mayLagSeconds() == 0 ? ops : StaleReads.excused(ops, model, Long.MAX_VALUE);
     History history =
-        History.of(windows.isEmpty() ? judged : HistoryChecks.asIndeterminate(judged, windows));
+        History.of(
+            HistoryPrefix.settled(
+                windows.isEmpty() ? judged : HistoryChecks.asIndeterminate(judged, windows),
+                model));
     return new TestAnalyzer.Analysis(
         history,
         Checker.check(history, model, BUDGET, CheckOptions.standard(), plan.level()),

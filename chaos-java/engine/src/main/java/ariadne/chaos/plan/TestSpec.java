@@ -316,7 +316,7 @@ public record TestSpec(
     public int rounds = rounds();
     public FaultPace pace = pace();
     public StopGoal stopGoal = stopGoal();
-    private IsolationLevel level = level();
+    public IsolationLevel level = level();
     private List<String> targetOptions = targetOptions();
   }
 

@@ -17,15 +17,24 @@ import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.workload.SimulatedWorkload;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.CheckBudget;
+import ariadne.checker.CheckOptions;
+import ariadne.checker.Checker;
+import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
+import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultKind;
 import ariadne.testing.Scale;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +43,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class PrefixJudgeTest {
   private static final HostState HOST = new HostState(0, 2, 0, "", false, Optional.empty());
+
+  /** The behaviours of a store that some workload, isolation level or contract allows. */
+  private static final List<String> TOLERATED =
+      List.of(
+          "NONE",
+          "STALE_READS",
+          "REPEATED_ELEMENTS",
+          "HIDDEN_ELEMENTS",
+          "SNAPSHOT_READS",
+          "COMMITTED_READS");
 
   private final List<Op> unread = new ArrayList<>();
   private final List<InjectedFault> faults = new ArrayList<>();
@@ -49,7 +68,7 @@ final class PrefixJudgeTest {
   }
 
   private Op add(Op op) {
-    unread.add(op.withIndex(index++).withNode("n1"));
+    unread.add((op.type() == OpType.INVOKE ? op : op.withNode("n1")).withIndex(index++));
     return op;
   }
 
@@ -161,17 +180,15 @@ final class PrefixJudgeTest {
         .isEqualTo(isMet);
   }
 
-  /** Feeds a simulated run to a judge in small steps, and returns whether it proves a failure. */
-  private boolean isAnnounced(String name, String bug, long seed) throws Exception {
+  /** Feeds a history to a judge in small steps, and returns whether it proves a failure. */
+  private boolean isAnnounced(TestSpec plan, List<Op> history, long seed) {
     judge =
         new PrefixJudge(
-            TestFixture.plan(name),
-            TestFixture.NODES,
-            Workloads.named(name, SimulatedWorkload.CLIENTS));
+            plan, TestFixture.NODES, Workloads.named(plan.workload(), SimulatedWorkload.CLIENTS));
     Random random = new Random(seed);
-    for (Op op : SimulatedWorkload.untilFinalReads(name, bug, seed)) {
+    for (Op op : SimulatedWorkload.untilFinalReads(history)) {
       unread.add(op.withIndex(index++));
-      if (random.nextInt(30) == 0 && !provedAt(op.timeNanos() / SECOND + 1).isEmpty()) {
+      if (random.nextInt(100) == 0 && !provedAt(op.timeNanos() / SECOND + 1).isEmpty()) {
         return true;
       }
     }
@@ -179,13 +196,88 @@ final class PrefixJudgeTest {
     return false;
   }
 
+  /** The plans under which the checker applies different rules to a workload. */
+  private static List<TestSpec> plans(String name) {
+    TestSpec plan = TestFixture.plan(name);
+    SequentialModel model = Workloads.named(name, 1).model();
+    if (model.isTransactional() || model == SequentialModel.BANK) {
+      return Stream.of(IsolationLevel.values())
+          .map(level -> plan.with(it -> it.level = level))
+          .toList();
+    }
+    Contract lag = Contract.NONE.with(ContractKey.MAY_LAG, "1");
+    return StaleReads.areExcusedIn(model)
+        ? List.of(plan, TestFixture.plan(name, 3, 20, 100, 2, List.of(), Path.of("store"), lag))
+        : List.of(plan);
+  }
+
+  private static boolean failsInTheEnd(TestSpec plan, List<Op> history) {
+    SequentialModel model = Workloads.named(plan.workload(), 1).model();
+    long finalNanos = SimulatedWorkload.untilFinalReads(history).getLast().timeNanos() + 1;
+    List<Op> ops =
+        plan.contract().mayLagSeconds() == 0
+            ? history
+            : StaleReads.excused(history, model, finalNanos);
+    return Checker.check(
+            History.of(ops).withStartValue(null),
+            model,
+            CheckBudget.ofSeconds(60),
+            CheckOptions.standard(),
+            plan.level())
+        .counterexample()
+        .isPresent();
+  }
+
   @ParameterizedTest
   @FieldSource("ariadne.chaos.workload.Workloads#NAMES")
   @ValueSource(strings = {"register:failover", "register:rejects", "queue:twice"})
-  void noPrefixOfACorrectHistoryFails(String name) throws Exception {
+  void theFinalCheckConfirmsWhatIsAnnounced(String name) throws Exception {
     for (long seed = 1; seed <= Scale.rounds(1); seed++) {
-      assertThat(isAnnounced(name, "NONE", seed)).as("seed %d", seed).isFalse();
+      Set<List<Op>> histories = new HashSet<>();
+      for (String bug : TOLERATED) {
+        List<Op> history = SimulatedWorkload.history(name, bug, seed);
+        // Each behaviour leaves most workloads unchanged.
+        for (TestSpec plan : histories.add(history) ? plans(name) : List.<TestSpec>of()) {
+          if (bug.equals("NONE") || !failsInTheEnd(plan, history)) {
+            assertThat(isAnnounced(plan, history, seed))
+                .as("%s, %s, %s, seed %d", bug, plan.level(), plan.contract().keys(), seed)
+                .isFalse();
+          }
+        }
+      }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "append, SNAPSHOT_READS, SNAPSHOT_ISOLATION, SERIALIZABLE",
+    "wr, SNAPSHOT_READS, SNAPSHOT_ISOLATION, SERIALIZABLE",
+    "append, COMMITTED_READS, READ_COMMITTED, SNAPSHOT_ISOLATION",
+    "wr, COMMITTED_READS, READ_COMMITTED, SNAPSHOT_ISOLATION",
+    "bank, COMMITTED_READS, READ_COMMITTED, SNAPSHOT_ISOLATION"
+  })
+  void onlyTheAnomaliesOfTheTestsIsolationLevelAreAnnounced(
+      String name, String bug, IsolationLevel kept, IsolationLevel broken) throws Exception {
+    List<Op> history = SimulatedWorkload.history(name, bug, 1);
+    TestSpec plan = TestFixture.plan(name);
+    assertThat(isAnnounced(plan.with(it -> it.level = kept), history, 1)).isFalse();
+    assertThat(isAnnounced(plan.with(it -> it.level = broken), history, 1)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"queue, 1, 0", "queue, 2, 1", "queue:twice, 2, 0"})
+  void aStoppedTestDoesNotBlameAQueueThatMayHideElements(String name, long key, int findings) {
+    Op unanswered = Op.invoke(9, "dequeue", key, null, 3 * SECOND);
+    JudgedTest test =
+        TestFixture.of(name)
+            .ok(1, "n1", "enqueue", 1, "5")
+            .ok(2, "n1", "enqueue", 1, "6")
+            .with(unanswered, unanswered.info("timed out", 4 * SECOND))
+            .ok(5, "n2", "dequeue", 1, "nil")
+            .stoppedEarly()
+            .result(Path.of("store"));
+    assertThat(test.findings()).filteredOn(TestFinding::failsTest).hasSize(findings);
+    assertThat(test.observed().ops().getLast().type()).isEqualTo(OpType.OK);
   }
 
   @ParameterizedTest
@@ -205,7 +297,8 @@ final class PrefixJudgeTest {
     "unique-ids, REPEATED_ELEMENTS"
   })
   void aBugIsAnnouncedBeforeTheFinalReads(String name, String bug) throws Exception {
-    assertThat(isAnnounced(name, bug, 1)).isTrue();
+    assertThat(isAnnounced(TestFixture.plan(name), SimulatedWorkload.history(name, bug, 1), 1))
+        .isTrue();
   }
 
   @Test
