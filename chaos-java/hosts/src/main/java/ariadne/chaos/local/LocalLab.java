@@ -172,7 +172,7 @@ final class LocalLab
     BridgePorts bridge = network.bridge().orElseThrow();
     if (file.isEmpty()) {
       nodes.forEach(bridge::disable);
-      killAll(nodes);
+      NodeProcess.stopBeforeKill(nodes.stream().map(this::process).toList());
     }
     together(nodes, node -> disks.cutPower(node, loss, file, () -> killSilently(node, bridge)));
   }
@@ -180,8 +180,8 @@ final class LocalLab
   /** Returns how long the node has been dead. */
   private Duration killSilently(String node, BridgePorts bridge) {
     bridge.disable(node);
-    process(node).kill();
-    bridge.forgetConnections(node);
+    bridge.killSilently(
+        node, () -> NodeProcess.stopBeforeKill(List.of(process(node))), process(node)::kill);
     return process(node).killedFor();
   }
 

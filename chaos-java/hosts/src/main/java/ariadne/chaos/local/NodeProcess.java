@@ -332,13 +332,26 @@ final class NodeProcess {
   /** Signals all nodes before it waits for any. */
   static void pauseAll(List<NodeProcess> nodes) {
     List<NodeProcess> running = nodes.stream().filter(NodeProcess::isRunning).toList();
-    for (NodeProcess node : running) {
+    sendPause(running);
+    ParallelTasks.forEach(running, NodeProcess::pause);
+  }
+
+  /**
+   * Stops the nodes, which count as killed from now on; {@link #kill} must follow for each. It does
+   * not wait: a process whose write has cut the power stays in that call until it is killed.
+   */
+  static void stopBeforeKill(List<NodeProcess> nodes) {
+    nodes.forEach(NodeProcess::aboutToKill);
+    sendPause(nodes);
+  }
+
+  private static void sendPause(List<NodeProcess> nodes) {
+    for (NodeProcess node : nodes) {
       if (node.wallClock != null) {
         node.wallClock.pause(() -> {}); // Patching a clock would resume the process.
       }
     }
-    ProcessFamily.sendPause(families(running));
-    ParallelTasks.forEach(running, NodeProcess::pause);
+    ProcessFamily.sendPause(families(nodes));
   }
 
   private static List<ProcessFamily> families(List<NodeProcess> nodes) {

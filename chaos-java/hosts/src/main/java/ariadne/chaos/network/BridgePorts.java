@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -16,13 +17,11 @@ import org.apache.logging.log4j.Logger;
 public final class BridgePorts implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(BridgePorts.class);
 
-  /**
-   * Destroys the TCP sockets of dead processes, and drops the packets that wait for ARP. Then lists
-   * the sockets that would still retransmit their FIN.
-   */
-  private static final String FORGET =
+  private static final String DESTROY_SOCKETS = "ss -K -tan";
+
+  /** Drops the packets that wait for ARP, and lists the sockets that would retransmit their FIN. */
+  private static final String LIST_LEFTOVERS =
       """
-      ss -K -tan >/dev/null 2>&1
       ip neigh flush dev eth0 nud incomplete
       ss -Htn state fin-wait-1 state last-ack state closing
       """;
@@ -30,8 +29,15 @@ public final class BridgePorts implements AutoCloseable {
   private final IpSession ip = new IpSession();
   private final Set<String> disabled = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final Function<List<String>, SystemTool.ToolResult> tools;
 
-  BridgePorts() {}
+  BridgePorts() {
+    this(SystemTool::attempt);
+  }
+
+  BridgePorts(Function<List<String>, SystemTool.ToolResult> tools) {
+    this.tools = tools;
+  }
 
   /** Adds the node's port to the bridge. This also starts the session, so that no cut is late. */
   void add(String node) {
@@ -48,16 +54,29 @@ public final class BridgePorts implements AutoCloseable {
     return disabled.contains(node);
   }
 
-  /** Discards the connections of a dead node. Its disabled port keeps the resets from the peers. */
-  public void forgetConnections(String node) {
-    SystemTool.ToolResult left =
-        SystemTool.attempt(List.of("ip", "netns", "exec", node, "/bin/sh", "-c", FORGET));
+  /**
+   * Kills a node and discards its connections. Its disabled port keeps the resets from the peers.
+   * The sockets are destroyed while their processes exist: on older kernels, {@code ss -K} leaves
+   * an orphaned socket open. The processes are stopped first, so that they open no new ones.
+   */
+  public void killSilently(String node, Runnable stop, Runnable kill) {
+    try {
+      stop.run();
+      var unused = run(node, DESTROY_SOCKETS); // The leftovers show whether it worked.
+    } finally {
+      kill.run();
+    }
+    SystemTool.ToolResult left = run(node, LIST_LEFTOVERS);
     if (!left.output().isBlank() && !hasWarned.getAndSet(true)) {
       LOG.debug("after ss -K on {}: {}", node, left.output());
       LOG.warn(
           "after a silent power cut, peers may see old connections close when the node restarts,"
               + " because ss -K failed; it needs a kernel with CONFIG_INET_DIAG_DESTROY");
     }
+  }
+
+  private SystemTool.ToolResult run(String node, String script) {
+    return tools.apply(List.of("ip", "netns", "exec", node, "/bin/sh", "-c", script));
   }
 
   public synchronized void enable(String node) {
