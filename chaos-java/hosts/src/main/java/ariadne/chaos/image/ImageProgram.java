@@ -4,6 +4,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.NodeProgram.NodeContext;
+import ariadne.chaos.lab.ProxyBypass;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.logs.NodeLog;
@@ -202,7 +203,7 @@ public final class ImageProgram implements NodeProgram {
       String folder =
           image.config().workingFolder().isEmpty() ? "/" : image.config().workingFolder();
       tree.folder(folder);
-      List<String> all = environment(node.name(), user, known);
+      List<String> all = environment(node, user, known);
       List<String> program = new ArrayList<>();
       if (!all.stream().allMatch(each -> FOR_SHELL.matcher(each).matches())) {
         program.add("env");
@@ -238,9 +239,10 @@ public final class ImageProgram implements NodeProgram {
   }
 
   /** Later ones win. */
-  private List<String> environment(String node, ImageUser user, Map<String, String> known) {
+  private List<String> environment(NodeContext node, ImageUser user, Map<String, String> known) {
     Map<String, String> all = new LinkedHashMap<>(NodeLog.UNBUFFERED);
-    List<String> said = new ArrayList<>(List.of(PATH, "HOME=" + user.home(), "HOSTNAME=" + node));
+    List<String> said =
+        new ArrayList<>(List.of(PATH, "HOME=" + user.home(), "HOSTNAME=" + node.name()));
     said.addAll(image.config().environment());
     for (String each : said) {
       int equals = each.indexOf('=');
@@ -248,6 +250,12 @@ public final class ImageProgram implements NodeProgram {
     }
     all.putAll(known);
     variables.forEach((name, value) -> all.put(name, replaced(value, known)));
+    if (ProxyBypass.hasProxy(
+        all)) { // It is the image's or the user's; the host's is not passed on.
+      List<String> hosts = new ArrayList<>(node.hosts());
+      hosts.addAll(node.members().keySet());
+      all.putAll(ProxyBypass.variables(all, variables, hosts));
+    }
     return all.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
   }
 

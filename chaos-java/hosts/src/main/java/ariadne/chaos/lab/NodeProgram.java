@@ -32,6 +32,11 @@ public interface NodeProgram {
       Map<String, String> members,
       int joinId,
       LabSettings settings) {
+    /** The IP addresses or names at which this node reaches the members. */
+    public List<String> hosts() {
+      return members.values().stream().map(it -> it.substring(0, it.lastIndexOf(':'))).toList();
+    }
+
     /** Tells the node how its clocks differ from the machine's. */
     public Path labClock() {
       return directory.resolve("lab-clock");

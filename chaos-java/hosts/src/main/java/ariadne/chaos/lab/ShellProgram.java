@@ -83,7 +83,7 @@ public record ShellProgram(
   @Override
   public Map<String, String> environment(NodeContext node) {
     Map<String, String> environment = new LinkedHashMap<>(variables);
-
+    environment.putAll(ProxyBypass.variables(System.getenv(), variables, node.hosts()));
     environment.put("LAB_NODE", node.name());
     environment.put("LAB_IP", ip(node.listen()));
     environment.put("LAB_LISTEN", node.listen());

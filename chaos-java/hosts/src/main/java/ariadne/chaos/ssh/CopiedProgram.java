@@ -3,6 +3,7 @@ package ariadne.chaos.ssh;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeProgram;
+import ariadne.chaos.lab.ProxyBypass;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
@@ -193,6 +194,9 @@ record CopiedProgram(
     variables.putAll(NodeLog.UNBUFFERED);
     variables.put("LAB_CACHE", node + "/cache");
     variables.putAll(database.variables());
+    if (ProxyBypass.hasProxy(variables)) {
+      variables.putAll(ProxyBypass.variables(Map.of(), database.variables(), hosts.values()));
+    }
     StringBuilder script = new StringBuilder("PATH=$PATH:" + node + "/programs\nexec env --");
     variables.forEach(
         (name, value) -> script.append(' ').append(ShellQuotes.quote(name + "=" + value)));

@@ -20,7 +20,7 @@ class LabSettingsTest {
   private static final NodeCommand COMMAND =
       new NodeCommand(List.of("java", "-Xmx1m", "Main"), List.of("--mutant", "x"));
 
-  private static NodeProgram.NodeContext context(NodeProgram program, String listen) {
+  static NodeProgram.NodeContext context(NodeProgram program, String listen) {
     return new NodeProgram.NodeContext(
         "n1",
         Path.of("/lab/n1"),
@@ -83,7 +83,8 @@ class LabSettingsTest {
     assertThat(program.port()).hasValue(8080);
     assertThat(new ShellProgram("./mykv $LAB_IP:1", OptionalInt.of(2), Map.of(), false).port())
         .hasValue(2);
-    assertThat(program.environment(context(program, "10.0.0.1:8080")))
+    assertThat(program.environment(context(program, "10.0.0.1:8080")).entrySet())
+        .filteredOn(it -> it.getKey().startsWith("LAB_"))
         .containsExactly(
             Map.entry("LAB_NODE", "n1"),
             Map.entry("LAB_IP", "10.0.0.1"),

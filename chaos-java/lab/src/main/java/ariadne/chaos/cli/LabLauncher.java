@@ -10,6 +10,7 @@ import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
+import ariadne.chaos.lab.ProxyBypass;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.maelstrom.MaelstromProgram;
 import ariadne.chaos.network.NetworkNamespaces;
@@ -220,7 +221,9 @@ final class LabLauncher {
     List<String> options =
         new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
     options.add(ChildJvm.DISTINCT_EXIT_OPTION);
-    ProcessBuilder child = jvm(options, arguments);
+    ProcessBuilder child = jvm(options, List.of());
+    ProxyBypass.removeProxy(child);
+    child.command().addAll(arguments);
     return child.command(
         NetworkNamespaces.command(child.command(), target != null && !target.images().isEmpty()));
   }
