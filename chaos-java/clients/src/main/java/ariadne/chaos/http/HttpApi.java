@@ -1,8 +1,11 @@
 package ariadne.chaos.http;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the user says about the API of a database.
@@ -52,9 +55,22 @@ record HttpApi(
     return read instanceof CommandTemplate;
   }
 
+  /** Advice about each {@code ${key}} or the like, which may be meant as a placeholder. */
+  List<String> dollarAdvice() {
+    List<String> advice = new ArrayList<>();
+    for (String name : List.of("key", "old", "value", "version")) {
+      Stream.of(read, write, cas, delete, append, localRead)
+          .filter(Objects::nonNull)
+          .flatMap(request -> request.dollarAdvice(name).stream())
+          .findFirst()
+          .ifPresent(it -> advice.add("a request has ${" + name + "}; " + it));
+    }
+    return advice;
+  }
+
   /** Whether this kind of request uses up a sequence number. */
   boolean isNumbered(RequestKind request) {
-    return request.source().contains(RequestValues.SEQUENCE)
+    return request.has("lab:seq")
         || headers.stream().anyMatch(header -> header.getValue().contains(RequestValues.SEQUENCE));
   }
 

@@ -287,6 +287,7 @@ final class HttpCalibration {
       RequestTemplate.unknownPlaceholder(api.read().source() + api.write().source())
           .ifPresent(remarks);
     }
+    api.dollarAdvice().forEach(remarks);
     List<HttpTransport> nodes = new ArrayList<>(node.withOtherNodes());
     while (writes.size() < SAMPLES) {
       // Creates a key, then overwrites it.

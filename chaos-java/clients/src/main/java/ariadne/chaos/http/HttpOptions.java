@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -222,15 +223,31 @@ public final class HttpOptions implements ClientKind {
     BadInput.require(
         api.headers().isEmpty() && tls == null,
         "--header and --tls-ca belong to --client http; give a command its own options");
+    rejectVariables("--read", api.read(), "key");
+    rejectVariables("--write", api.write(), "key", "value");
+    if (api.cas() != null) {
+      rejectVariables("--cas", api.cas(), "key", "value", "version");
+      if (!api.cas().hasVersion()) {
+        rejectVariables("--cas", api.cas(), "old");
+      }
+    }
     BadInput.require(
-        api.read().source().contains("{key")
-            && api.write().source().contains("{key")
-            && api.write().source().contains("{value"),
+        api.read().has("key") && api.write().has("key") && api.write().has("value"),
         "--read takes a command with {key}, and --write one with {key} and {value}");
     BadInput.require(
         api.versionAt() == null
             || (api.versionAt().startsWith("/") && api.cas() != null && api.cas().hasVersion()),
         "with --client command, --version-at takes a JSON pointer, and needs {version} in --cas");
+  }
+
+  /** Fails if the request has a shell variable in place of one of these placeholders. */
+  private static void rejectVariables(String option, RequestKind request, String... placeholders) {
+    for (String name : placeholders) {
+      Optional<String> advice = request.has(name) ? Optional.empty() : request.dollarAdvice(name);
+      if (advice.isPresent()) {
+        throw new BadInput(option + ": " + advice.get());
+      }
+    }
   }
 
   /** Parses a request that must have these placeholders. Returns null for "none". */
@@ -239,10 +256,13 @@ public final class HttpOptions implements ClientKind {
     if (text.equals("none")) {
       return null;
     }
-    BadInput.require(
-        Stream.of(placeholders).allMatch(name -> text.contains("{" + name)),
-        option + " takes a request with {" + String.join("} and {", placeholders) + "}, or none");
-    return parser.apply(text);
+    String usage =
+        option + " takes a request with {" + String.join("} and {", placeholders) + "}, or none";
+    BadInput.require(text.contains("{"), usage);
+    RequestKind request = parser.apply(text);
+    rejectVariables(option, request, placeholders);
+    BadInput.require(Stream.of(placeholders).allMatch(request::has), usage);
+    return request;
   }
 
   /** Null for plain HTTP. */
