@@ -1,13 +1,17 @@
 package ariadne.command;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -16,7 +20,58 @@ public final class Arguments {
   /** The character that replaces bytes which could not be decoded. */
   public static final char REPLACEMENT_CHARACTER = '\ufffd';
 
+  /** Hyphens, dashes and minus signs that editors and web pages put in place of ASCII hyphens. */
+  private static final String TYPOGRAPHIC_DASHES = "\\u2010-\\u2015\\u2212\\ufe58\\ufe63\\uff0d";
+
+  private static final Pattern DASHED_WORD =
+      Pattern.compile(
+          "(?s)(?=-?[%1$s])([-%1$s]{1,2})([A-Za-z][\\w%1$s-]*)(=.*)?"
+              .formatted(TYPOGRAPHIC_DASHES));
+
   private Arguments() {}
+
+  /**
+   * Returns a warning for each word that looks like an option, but begins with a typographic dash.
+   * The values of options and the words after {@code --} get none.
+   */
+  public static List<String> dashWarnings(CommandSpec root, List<String> arguments) {
+    List<String> warnings = new ArrayList<>();
+    CommandSpec command = root;
+    for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
+      String word = arguments.get(i);
+      OptionSpec option = command.optionsMap().get(word);
+      if (option != null) {
+        i += option.arity().min();
+      } else if (command.subcommands().containsKey(word)) {
+        command = command.subcommands().get(word).getCommandSpec();
+      } else {
+        intendedOption(word, command)
+            .map(
+                name ->
+                    ShellQuotes.quote(word.replaceFirst("(?s)=.*", ""))
+                        + " begins with a typographic dash, so it is no option; if you meant one,"
+                        + " write "
+                        + name)
+            .ifPresent(warnings::add);
+      }
+    }
+    return warnings;
+  }
+
+  /** Editors also turn two hyphens into one dash. A key may begin so, unless it names an option. */
+  private static Optional<String> intendedOption(String word, CommandSpec command) {
+    Matcher dashed = DASHED_WORD.matcher(word);
+    if (!dashed.matches()) {
+      return Optional.empty();
+    }
+    String name = dashed.group(2).replaceAll("[" + TYPOGRAPHIC_DASHES + "]", "-");
+    List<String> options = List.copyOf(command.optionsMap().keySet());
+    return Stream.of("-" + name, "--" + name)
+        .filter(options::contains)
+        .findFirst()
+        .or(() -> mostSimilar("--" + name, options).filter(it -> name.length() > 5))
+        .or(() -> Optional.of("--" + name).filter(it -> dashed.group(1).length() == 2));
+  }
 
   /**
    * Refuses arguments that were not decoded fully. Otherwise two different keys could become the
@@ -90,11 +145,14 @@ public final class Arguments {
    * swapped letters.
    */
   public static Optional<String> suggestion(String word, List<String> names) {
-    String typed = word.replaceFirst("=.*", "");
+    return mostSimilar(word.replaceFirst("=.*", ""), names)
+        .map(name -> "; did you mean " + name + "?");
+  }
+
+  private static Optional<String> mostSimilar(String typed, List<String> names) {
     return names.stream()
         .min(Comparator.comparingInt(name -> editDistance(typed, name)))
-        .filter(name -> typed.length() > 2 && editDistance(typed, name) <= 1 + typed.length() / 5)
-        .map(name -> "; did you mean " + name + "?");
+        .filter(name -> typed.length() > 2 && editDistance(typed, name) <= 1 + typed.length() / 5);
   }
 
   /** The number of characters that were added, omitted, changed, or swapped with the next. */

@@ -111,6 +111,8 @@ public final class Main {
         });
     try {
       Arguments.requireReadable(args);
+      Arguments.dashWarnings(commandLine.getCommandSpec(), List.of(args))
+          .forEach(warning -> printError(commandLine, "warning: " + warning));
       return commandLine.execute(args);
     } catch (BadInput e) {
       printError(commandLine, e.getMessage());

@@ -9,7 +9,11 @@ import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Every command ends with an exit code, and with one line if it failed. */
@@ -24,6 +28,9 @@ final class MainTest {
 
     @Parameters(arity = "0..*")
     private List<String> words;
+
+    @Option(names = {"-n", "--node-count"})
+    private String count;
 
     Work(Callable<Integer> action) {
       this.action = action;
@@ -106,5 +113,29 @@ final class MainTest {
     assertThat(errorOutput).isEqualTo("ariadne: unknown command wrok; did you mean work?");
     assertThat(run(() -> Main.DONE, "work", "a\ufffd")).isEqualTo(Main.BAD_INPUT);
     assertThat(errorOutput).contains("can't be read as").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "–-node-count, --node-count",
+    "—node-count=3, --node-count",
+    "−−node‑count, --node-count",
+    "—node-cuont, --node-count",
+    "–n, -n",
+    "––other, --other"
+  })
+  void aTypographicDashGetsAWarningAndStaysAnArgument(String word, String option) {
+    assertThat(run(() -> Main.DONE, "work", word)).isEqualTo(Main.DONE);
+    assertThat(receivedArguments).containsExactly(word);
+    assertThat(errorOutput)
+        .startsWith("ariadne: warning: " + word.replace("=3", "") + " begins with a typographic")
+        .endsWith("write " + option);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-- –-node-count", "-n –-node-count", "—hello", "−5", "—", "a–-n"})
+  void otherWordsWithSuchADashGetNone(String words) {
+    assertThat(run(() -> Main.DONE, ("work " + words).split(" "))).isEqualTo(Main.DONE);
+    assertThat(errorOutput).isEmpty();
   }
 }
