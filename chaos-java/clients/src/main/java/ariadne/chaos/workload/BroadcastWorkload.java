@@ -17,6 +17,12 @@ final class BroadcastWorkload implements Workload {
           TrialOperation.call("messages", "lab-messages", null)
               .returning("a list with the 1", TrialOperation.LIST_WITH_ONE));
 
+  private static final List<TrialOperation> SET_TRIALS =
+      List.of(
+          TrialOperation.call("add", "lab-members", "1"),
+          TrialOperation.call("members", "lab-members", null)
+              .returning("a list with the 1", TrialOperation.LIST_WITH_ONE));
+
   private final AtomicLong messages = new AtomicLong();
   private boolean isSet;
 
@@ -34,7 +40,7 @@ final class BroadcastWorkload implements Workload {
 
   @Override
   public List<TrialOperation> trials() {
-    return TRIALS;
+    return isSet ? SET_TRIALS : TRIALS;
   }
 
   @Override

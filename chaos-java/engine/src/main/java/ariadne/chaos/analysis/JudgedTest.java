@@ -89,7 +89,7 @@ public record JudgedTest(
             recorded.recovery(),
             checks.evidence(recorded.finalReads()),
             recorded.unsynced(),
-            availability(recorded),
+            plan.rate() == 0 ? Availability.UNMEASURED : availability(recorded),
             recorded.host());
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
@@ -116,7 +116,9 @@ public record JudgedTest(
             new FindingText(evidence, plan.contract()),
             recorded),
         directory,
-        obstacle(recorded, checks.whole().report(), findings));
+        plan.rate() == 0
+            ? Optional.of("--rate 0 sends no requests; read the node.log in each node's folder")
+            : obstacle(recorded, checks.whole().report(), findings));
   }
 
   /** A wrong answer that may be missing from the history prevents a pass. */

@@ -6,6 +6,8 @@ import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
 
 /** What each node has to know in the end, where nodes may learn of it late. */
@@ -14,6 +16,9 @@ final class Acknowledged {
   private String read = "";
 
   private final Set<Object> elements = new HashSet<>();
+
+  /** The keys and logs that have an acknowledged update, oldest first. */
+  private final SequencedSet<Long> keys = new LinkedHashSet<>();
 
   /** A counter is between them: some increments may have happened. */
   private long least;
@@ -48,9 +53,17 @@ final class Acknowledged {
     }
   }
 
-  /** The function that reads what was changed; the other one if nothing was. */
-  synchronized String readOr(String function) {
-    return read.isEmpty() ? function : read;
+  synchronized void addKey(long key) {
+    keys.add(key);
+  }
+
+  synchronized boolean hasKey(long key) {
+    return keys.contains(key);
+  }
+
+  /** A key that exists. Without one, the first key of every workload. */
+  synchronized long anyKey() {
+    return keys.isEmpty() ? 0 : keys.getFirst();
   }
 
   /**

@@ -113,6 +113,9 @@ final class MaelstromClient implements Database {
   public Reply put(String key, String value) throws InterruptedException {
     Map<String, Object> request = request("write", "key", number(key), "value", number(value));
     NodeAnswer answer = ask(AnswerForm.DONE, request);
+    if (answer.isOk()) {
+      acknowledged.addKey(number(key));
+    }
     return answer.isOk() ? new Reply(ReplyStatus.OK, null, "") : answer.failed();
   }
 
@@ -152,6 +155,9 @@ final class MaelstromClient implements Database {
     NodeAnswer answer = ask(form(function), request);
     Reply reply = answer.isOk() ? answered(function, answer.body()) : answer.failed();
     acknowledged.add(function, argument, reply);
+    if (answer.isOk() && function.equals("send")) {
+      acknowledged.addKey(number(key));
+    }
     return reply;
   }
 
@@ -169,20 +175,22 @@ final class MaelstromClient implements Database {
 
   /**
    * Reads on in a log. As in Maelstrom, a client asks first how far others have read, and then says
-   * how far it has. Without these answers it has read nothing.
+   * how far it has. Without these answers it has read nothing. A node may say that a key does not
+   * exist if nobody has committed an offset, or written to the log.
    */
   private Reply poll(String log, Object offset) throws InterruptedException {
     if (!assigned.contains(log)) {
       NodeAnswer list =
           ask(AnswerForm.OFFSETS, request("list_committed_offsets", "keys", List.of(log)));
-      if (!list.isOk()) {
+      if (!list.isOk() && !list.hasCode(MessageService.NO_SUCH_KEY)) {
         return list.failed();
       }
       committed.listed(node, log, field(list.body().get("offsets"), log));
       assigned.add(log);
     }
+    boolean mayBeAbsent = !acknowledged.hasKey(number(log));
     NodeAnswer answer = ask(AnswerForm.POLLED, request("poll", "offsets", Map.of(log, offset)));
-    if (!answer.isOk()) {
+    if (!answer.isOk() && !(mayBeAbsent && answer.hasCode(MessageService.NO_SUCH_KEY))) {
       return answer.failed();
     }
     List<?> elements =
@@ -226,6 +234,13 @@ final class MaelstromClient implements Database {
     }
     Map<String, Object> request = request("txn", "txn", sent);
     NodeAnswer answer = ask(AnswerForm.STEPS, request);
+    for (Object step : answer.isOk() ? sent : List.of()) {
+      if (step instanceof List<?> parts
+          && !parts.get(0).equals("r")
+          && parts.get(1) instanceof Long key) {
+        acknowledged.addKey(key);
+      }
+    }
     return answer.isOk()
         ? new Reply(ReplyStatus.OK, Edn.print(steps.reads(request, answer.body())), "")
         : answer.failed();

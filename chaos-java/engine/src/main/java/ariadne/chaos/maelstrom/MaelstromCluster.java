@@ -7,6 +7,7 @@ import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
+import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import java.util.Arrays;
 import java.util.List;
@@ -26,9 +27,6 @@ final class MaelstromCluster implements ClusterUnderTest {
   private static final long MOST_RECOVERY_NANOS = 60_000_000_000L;
 
   private static final long POLL_MILLIS = 100;
-
-  /** Keys are numbers there, and workloads begin with small ones. */
-  private static final String UNUSED_KEY = "999999999";
 
   private final MaelstromLab lab;
   private final long answerMillis;
@@ -88,28 +86,27 @@ final class MaelstromCluster implements ClusterUnderTest {
     return BaselineSource.HISTORY;
   }
 
-  /** {@inheritDoc} A program knows the read of its workload, and keys that nobody wrote. */
+  /** {@inheritDoc} A program need only answer the read of its workload. */
   @Override
   public List<NodeProbe> probes(List<TrialOperation> served) {
     String function = served.getLast().function();
     TrialOperation read =
         new TrialOperation(
-            "read",
-            client ->
-                switch (function) {
-                  case "read", "write", "cas" -> client.get(UNUSED_KEY);
-                  case "r", "w", "append" ->
-                      client.transaction(
-                          List.of(Arrays.asList(Keyword.of("r"), Long.valueOf(UNUSED_KEY), null)));
-                  case "poll" -> client.call(function, UNUSED_KEY, "0");
-                  case "echo" -> client.call(function, UNUSED_KEY, "1");
-                  default -> client.call(acknowledged.readOr(function), UNUSED_KEY, null);
-                },
-            "",
-            reply -> true,
-            true,
-            false);
+            "read", client -> read(client, function), "", reply -> true, true, false);
     return List.of(NodeProbe.of(List.of(read)));
+  }
+
+  /** Sends a read with the keys and types of the workload that has this function. */
+  private Database.Reply read(Database client, String function) throws InterruptedException {
+    long key = acknowledged.anyKey();
+    return switch (function) {
+      case "read", "write", "cas" -> client.get(Long.toString(key));
+      case "r", "w", "append" ->
+          client.transaction(List.of(Arrays.asList(Keyword.of("r"), key, null)));
+      case "poll" -> client.call(function, Long.toString(key), "0");
+      case "echo" -> client.call(function, null, Edn.print("Please echo 0"));
+      default -> client.call(function, null, null);
+    };
   }
 
   /** {@inheritDoc} Programs may need some seconds after a partition. */

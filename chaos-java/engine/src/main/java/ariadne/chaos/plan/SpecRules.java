@@ -70,7 +70,9 @@ public final class SpecRules {
         !kinds.containsAll(EnumSet.of(FaultKind.CORRUPTION, FaultKind.MEMBERSHIP)),
         "--nemesis: corruption and membership together would leave no quorum of intact disks");
     double rate = test.rate();
-    require(rate > 0 && rate <= 100_000, "--rate " + rate + ": above 0, at most 100000");
+    require(
+        (rate > 0 || (rate == 0 && isMaelstrom)) && rate <= 100_000,
+        "--rate " + rate + (isMaelstrom ? ": 0 to 100000" : ": above 0, at most 100000"));
     int clients = test.concurrency();
     require(clients >= 1 && clients <= 1000, "--concurrency " + clients + ": 1 to 1000");
     require(

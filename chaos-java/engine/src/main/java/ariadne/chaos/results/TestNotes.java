@@ -83,7 +83,10 @@ record TestNotes(JudgedTest result, TestSummary summary) {
         result.decisive().filter(it -> it.type().kind() == FindingKind.AVAILABILITY).isPresent()
             ? NoteKind.EVIDENCE
             : NoteKind.STATISTIC;
-    notes.add(ofAvailability.note("available", exercise.served() + "; longest outage " + longest));
+    if (result.plan().rate() > 0) {
+      notes.add(
+          ofAvailability.note("available", exercise.served() + "; longest outage " + longest));
+    }
     notes.add(
         ofAvailability
             .note(
@@ -174,7 +177,9 @@ record TestNotes(JudgedTest result, TestSummary summary) {
       summary.unfinished().ifPresent(warnings::add);
       return warnings;
     }
-    warnings.addAll(new CoverageSummary(result).warnings());
+    if (result.plan().rate() > 0) {
+      warnings.addAll(new CoverageSummary(result).warnings());
+    }
     if (result.plan().isOwnDatabase() && result.analysis().report().claimedOrderIsWrong()) {
       warnings.add("the order in the chain does not explain every response");
     }

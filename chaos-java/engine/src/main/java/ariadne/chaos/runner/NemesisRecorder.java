@@ -89,6 +89,10 @@ final class NemesisRecorder implements NemesisListener {
   private final long electionNanos;
   private final boolean cutsOften;
   private final boolean isHunted;
+
+  /** Without requests, nothing shows that the cluster has recovered, so no fault waits for it. */
+  private final boolean hasRequests;
+
   private final NodeOperator operator;
   private final boolean replacesItself;
   private final long maxStallNanos;
@@ -138,6 +142,7 @@ final class NemesisRecorder implements NemesisListener {
     this.maxStallNanos =
         TimeUnit.SECONDS.toNanos(Math.max(MIN_STALL_SECONDS, plan.timeLimitSeconds()));
     this.startMillis = plan.startSeconds() * 1000L;
+    this.hasRequests = plan.rate() > 0;
     this.cutsOften = plan.schedule().isEmpty() && plan.pace().cutsOften(plan.choices());
     this.isHunted = plan.schedule().isEmpty() && plan.isHunted() && !plan.pacesFailovers();
     this.planned = planned;
@@ -369,7 +374,8 @@ final class NemesisRecorder implements NemesisListener {
   public boolean isRecovering() {
     long now = System.nanoTime() + offsetNanos;
     long silentNanos = now - recorder.lastOkNanos();
-    return silentNanos < HOPELESS_ELECTIONS * electionNanos
+    return hasRequests
+        && silentNanos < HOPELESS_ELECTIONS * electionNanos
         && (silentNanos > electionNanos || isBackTooShortly(now));
   }
 

@@ -192,7 +192,7 @@ final class TestRunner {
       cluster.beginRound();
     }
     long workedNanos = workUnderFaults(nemesis, check);
-    if (stoppedEarly && !workload.needsFinalReads()) {
+    if (plan.rate() == 0 || (stoppedEarly && !workload.needsFinalReads())) {
       return recordStopped(nemesis, workedNanos);
     }
     attempt(supervisor::startAll);
@@ -221,7 +221,7 @@ final class TestRunner {
   /** Only the user's machines must be left in working order. */
   private RecordedTest recordStopped(NemesisRecorder nemesis, long workedNanos)
       throws InterruptedException {
-    finalReads = FinalReadPhase.SKIPPED;
+    finalReads = stoppedEarly ? FinalReadPhase.SKIPPED : FinalReadPhase.NONE;
     if (plan.hosts().isRemote()) {
       attempt(supervisor::startAll);
       attempt(cluster::finishReplacements);

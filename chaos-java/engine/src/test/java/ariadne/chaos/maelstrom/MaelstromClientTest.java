@@ -309,4 +309,15 @@ class MaelstromClientTest {
     network.send(MaelstromMessage.of("n1", "c9", Map.of())); // A client that has gone.
     assertThat(problems).containsExactly("n1 sent a message to n9, which does not exist");
   }
+
+  @Test
+  void onlyALogWithoutAcknowledgedElementsMayBeAbsent() throws Exception {
+    nodeAnswers(Map.of("type", "send_ok", "offset", 0L));
+    client.call("send", "g1", "7");
+    nodeAnswers(error(20));
+    assertThat(client.call("poll", "g2", "0")).isEqualTo(new Reply(ReplyStatus.OK, "[]", ""));
+    assertThat(client.call("poll", "g1", "0").status()).isEqualTo(ReplyStatus.FAILED);
+    nodeAnswers(error(11));
+    assertThat(client.call("poll", "g2", "0").status()).isEqualTo(ReplyStatus.FAILED);
+  }
 }

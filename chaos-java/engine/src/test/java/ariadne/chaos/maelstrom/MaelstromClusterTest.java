@@ -9,12 +9,15 @@ import ariadne.chaos.nemesis.FaultProbe;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.edn.Keyword;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.Fault;
 import ariadne.faults.KillFault;
 import ariadne.faults.PauseFault;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,45 +32,72 @@ final class MaelstromClusterTest {
   @ParameterizedTest
   @EnumSource(MaelstromWorkload.class)
   void inTheEndAProgramIsAskedWhatItsWorkloadAsks(MaelstromWorkload workload) throws Exception {
-    List<Object> asked = new ArrayList<>();
+    List<Map<String, Object>> asked = new ArrayList<>();
     try (MaelstromLab lab =
         new MaelstromLab(List.of("n1"), List.of("true"), directory, Latency.NONE, Map.of(), 1)) {
       lab.network()
           .connect(
               "n1",
               message -> {
-                asked.add(message.body().get("type"));
-                lab.network().send(message.answer(answer(message.body())));
+                asked.add(message.body());
+                lab.network().send(message.answer(answer(workload, message.body())));
                 return "";
               });
       MaelstromCluster cluster = new MaelstromCluster(lab, 1_000, problem -> {});
       List<TrialOperation> served = new ArrayList<>();
       Workloads.named(workload.workload(), 1).adaptTo(served::add);
+      NodeProbe probe = cluster.probes(served).getFirst();
       try (Database client = cluster.open(0)) {
-        for (NodeProbe probe : cluster.probes(served)) {
-          assertThat(probe.request().send("n1", () -> client).status())
-              .isEqualTo(Database.ReplyStatus.OK);
+        assertThat(probe.request().send("n1", () -> client).status())
+            .isEqualTo(Database.ReplyStatus.OK);
+        assertThat(asked)
+            .extracting(it -> it.get("type"))
+            .isSubsetOf("read", "echo", "generate", "txn", "poll", "list_committed_offsets");
+        switch (workload) {
+          case LIN_KV -> client.put("r3", "1");
+          case KAFKA -> client.call("send", "g3", "1");
+          case TXN_LIST_APPEND ->
+              client.transaction(List.of(List.of(Keyword.of("append"), 3L, 1L)));
+          case TXN_RW_REGISTER -> client.transaction(List.of(List.of(Keyword.of("w"), 3L, 1L)));
+          default -> {}
         }
+        probe.request().send("n1", () -> client);
       }
       cluster.close();
     }
-    assertThat(asked)
-        .isSubsetOf(
-            "read", "echo", "generate", "txn", "poll", "list_committed_offsets", "commit_offsets");
+    Map<String, Object> last = new HashMap<>(asked.getLast());
+    last.remove("msg_id");
+    assertThat(last).isEqualTo(probe(workload));
   }
 
-  private static Map<String, Object> answer(Map<String, Object> request) {
+  /** The request after an update of key 3. */
+  private static Map<String, Object> probe(MaelstromWorkload workload) {
+    return switch (workload) {
+      case ECHO -> Map.of("type", "echo", "echo", "Please echo 0");
+      case UNIQUE_IDS -> Map.of("type", "generate");
+      case BROADCAST, G_SET, G_COUNTER, PN_COUNTER -> Map.of("type", "read");
+      case LIN_KV -> Map.of("type", "read", "key", 3L);
+      case KAFKA -> Map.of("type", "poll", "offsets", Map.of("3", 0L));
+      case TXN_LIST_APPEND, TXN_RW_REGISTER ->
+          Map.of("type", "txn", "txn", List.of(Arrays.asList("r", 3L, null)));
+    };
+  }
+
+  private static Map<String, Object> answer(
+      MaelstromWorkload workload, Map<String, Object> request) {
     return switch (request.get("type").toString()) {
       case "echo" -> Map.of("type", "echo_ok", "echo", request.get("echo"));
       case "generate" -> Map.of("type", "generate_ok", "id", "n1-1");
       case "txn" -> Map.of("type", "txn_ok", "txn", request.get("txn"));
-      case "poll" -> Map.of("type", "poll_ok", "msgs", Map.of());
-      case "list_committed_offsets" ->
-          Map.of("type", "list_committed_offsets_ok", "offsets", Map.of());
+      case "write" -> Map.of("type", "write_ok");
+      case "send" -> Map.of("type", "send_ok", "offset", 0L);
       default ->
-          request.containsKey("key")
-              ? Map.of("type", "error", "code", 20L, "text", "no such key")
-              : Map.of("type", "read_ok", "value", 0L, "messages", List.of());
+          switch (workload) {
+            case BROADCAST -> Map.of("type", "read_ok", "messages", List.of());
+            case G_SET -> Map.of("type", "read_ok", "value", List.of());
+            case G_COUNTER, PN_COUNTER -> Map.of("type", "read_ok", "value", 0L);
+            default -> Map.of("type", "error", "code", 20L, "text", "no such key");
+          };
     };
   }
 

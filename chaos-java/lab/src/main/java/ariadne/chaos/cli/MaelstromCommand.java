@@ -6,6 +6,7 @@ import ariadne.chaos.maelstrom.StableLatencies;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.transactions.IsolationLevel;
+import ariadne.command.Arguments;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
@@ -102,7 +103,9 @@ public final class MaelstromCommand implements Subcommand {
       names = "--rate",
       paramLabel = "PER_SECOND",
       defaultValue = "5",
-      description = "Total requests per second of all clients (default: ${DEFAULT-VALUE}).")
+      description =
+          "Total requests per second of all clients (default: ${DEFAULT-VALUE}). With 0, the nodes"
+              + " only run and log, and get no requests.")
   private double rate;
 
   @Option(
@@ -225,11 +228,17 @@ public final class MaelstromCommand implements Subcommand {
         .forEach((option, reason) -> warnings.add(option + " has no effect here: " + reason));
     warnings.addAll(weakerLevels());
     warnings.forEach(System.out::println);
+    // They have been printed already, but the verdict must repeat them.
+    warnings.addAll(
+        Arguments.dashWarnings(spec, spec.commandLine().getParseResult().originalArgs()));
     int exitCode = Main.DONE;
     for (int i = 0; i < tests && exitCode == Main.DONE; i++) {
       exitCode = LabLauncher.run(test(), verbose.isOn, warnings, this::printLatencies);
     }
-    printNext(exitCode);
+    if (exitCode == Main.NOT_DONE && nemesis.contains("kill")) {
+      System.out.println(
+          "Maelstrom kills no nodes, so its challenges allow a program that keeps all in memory.");
+    }
     return exitCode;
   }
 
@@ -247,18 +256,6 @@ public final class MaelstromCommand implements Subcommand {
                     + judgedFor(name).label()
                     + ", the next weaker isolation level that is supported")
         .toList();
-  }
-
-  private void printNext(int exitCode) {
-    boolean kills = nemesis.contains("kill");
-    if (exitCode == Main.NOT_DONE && kills) {
-      System.out.println(
-          "Maelstrom kills no nodes, so its challenges allow a program that keeps all in memory.");
-    } else if (exitCode == Main.DONE && schedule == null && !kills) {
-      System.out.println(
-          "next         the same with --nemesis "
-              + (nemesis.equals("none") ? "partition" : nemesis + ",kill"));
-    }
   }
 
   /** The test that the options describe, each time with a new seed unless one was given. */
@@ -375,7 +372,7 @@ public final class MaelstromCommand implements Subcommand {
   /** Prints how soon messages were everywhere, as Maelstrom does. */
   private void printLatencies(Path directory) {
     boolean spreads = workload.equals("broadcast") || workload.equals("g-set");
-    String latencies = spreads ? StableLatencies.of(HistoryReader.read(directory)) : "";
+    String latencies = spreads && rate > 0 ? StableLatencies.of(HistoryReader.read(directory)) : "";
     if (!latencies.isEmpty()) {
       System.out.println("stable       " + latencies + " ms until all reads had a message");
     }

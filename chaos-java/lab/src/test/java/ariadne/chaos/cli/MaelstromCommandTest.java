@@ -7,6 +7,9 @@ import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,5 +139,34 @@ final class MaelstromCommandTest {
                 "-w",
                 "echo"))
         .isEqualTo(Main.BAD_INPUT);
+  }
+
+  @Test
+  @Tag("slow")
+  void withARateOfZeroTheNodesOnlyRunAndLog() throws Exception {
+    String node =
+        """
+        while read -r line; do
+          echo "got $line" >&2
+          echo "$line" | sed -E 's/"src"/"DEST"/; s/"dest"/"src"/; s/"DEST"/"dest"/
+            s/"type":"(\\w+)"/"type":"\\1_ok"/; s/"msg_id"/"in_reply_to"/'
+        done
+        """;
+    Path script = Files.writeString(folder.resolve("node"), node);
+    String words =
+        "maelstrom test -w broadcast --bin /bin/sh --node-count 1 --time-limit 6 --rate 0"
+            + " --nemesis pause --nemesis-interval 1 --seed 1 --store";
+    List<String> arguments = new ArrayList<>(List.of(words.split(" ")));
+    arguments.addAll(List.of(folder.toString(), script.toString(), "–-nemesis"));
+    assertThat(Main.run(new MaelstromCommand(), arguments.toArray(String[]::new)))
+        .isEqualTo(Main.UNKNOWN);
+    assertThat(Files.readAllLines(folder.resolve("latest/n0/node.log")))
+        .filteredOn(line -> line.startsWith("got "))
+        .extracting(line -> line.replaceFirst(".*\"type\":\"(\\w+).*", "$1"))
+        .containsExactly("init", "topology");
+    assertThat(folder.resolve("latest/schedule.txt")).content().contains("pause n0");
+    assertThat(folder.resolve("latest/results.json"))
+        .content()
+        .contains("--rate 0", "typographic dash");
   }
 }
