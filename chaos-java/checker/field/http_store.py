@@ -42,7 +42,7 @@ def write(key: str, body: str, old: str | None, content_type: str) -> tuple[int,
         body = json.loads(body)["value"]
     values[key] = body
     if QUIRK == "done-but-answered-400" and is_tenth:
-        return 400, "leadership lost"
+        return 400, "not the leader"
     return 200, json.dumps({"changed": 1}) if QUIRK == "error-in-the-body" else "true"
 
 

@@ -10,10 +10,12 @@ import java.util.regex.Pattern;
  * a client notes it as failed, and then a sound database seems to show what was never written.
  */
 public final class UnclearError {
+  /** etcd applies a write that reaches its quota, and then reports "database space exceeded". */
   private static final Pattern UNCLEAR =
       Pattern.compile(
           "time[ds]?[ _-]?out|deadline|context cancel|reset|broken[ _-]?pipe|unavailable"
               + "|hang ?up|\\beof\\b|end of (file|stream)|interrupted|indeterminate"
+              + "|leadership (was )?lost|lost (its |the )?leadership|database space exceeded"
               + "|no (response|answer|reply)|(result|outcome|state|status)[ _-]?(is )?unknown"
               + "|unknown (result|outcome|state|status)|gateway|(http|status|code)\\W*50[234]"
               + "|(connection|socket|channel|stream|link)\\W.*(clos|lost|drop|fail|abort|terminat)"

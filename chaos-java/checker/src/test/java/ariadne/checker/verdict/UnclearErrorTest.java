@@ -40,6 +40,9 @@ class UnclearErrorTest {
         "Lost connection to MySQL server during query",
         "Connection to node 3 was lost",
         "transaction result is unknown",
+        "leadership lost while committing log",
+        "n1 lost its leadership",
+        "etcdserver: mvcc: database space exceeded",
         "etcdserver: request timed out, possibly due to previous leader failure",
       })
   void nobodyKnows(String error) {

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Classifies the errors of HTTP and Redis stores. An update is indeterminate after an error, unless
- * that is a known refusal. The reply always keeps the error, so it never counts as availability.
+ * that is a known refusal whose text leaves no doubt. The reply always keeps the error, so it never
+ * counts as availability.
  */
 public final class ErrorReplies {
   /**
@@ -69,7 +70,7 @@ public final class ErrorReplies {
 
   /** The reply to an HTTP answer that is neither a success nor a mismatch. */
   public static Reply ofHttp(boolean isRead, int status, String answer) {
-    return reply(isRead, REFUSING_STATUSES.contains(status), answer);
+    return reply(isRead, REFUSING_STATUSES.contains(status) && !UnclearError.isOf(answer), answer);
   }
 
   /**

@@ -238,6 +238,20 @@ final class HttpDatabaseTest {
     assertThat(client.get("r1").status()).isEqualTo(read);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "429 etcdserver: mvcc: database space exceeded, INDETERMINATE",
+    "400 leadership lost while committing log, INDETERMINATE",
+    "409 the request timed out, INDETERMINATE",
+    "429 too many requests, FAILED",
+    "400 the leader refused the connection, FAILED"
+  })
+  void theTextOfARefusalMayLeaveAWriteOpen(String answer, ReplyStatus write) throws Exception {
+    Database client = calibrated();
+    store.always = answer;
+    assertThat(client.put("r1", "5").status()).isEqualTo(write);
+  }
+
   @Test
   void aWriteThatWasNeverSentFailed() throws Exception {
     Database client = store.client(List.of());

@@ -93,6 +93,7 @@ final class RedisDatabaseTest {
   @ParameterizedTest
   @CsvSource({
     "READONLY You can't write against a read only replica., FAILED, FAILED",
+    "CLUSTERDOWN leadership lost while committing log, INDETERMINATE, INDETERMINATE",
     "NOREPLICAS Not enough good replicas to write., FAILED, FAILED",
     "MOVED 3999 127.0.0.1:6381, FAILED, FAILED",
     "LOADING Redis is loading the dataset in memory, FAILED, FAILED",
