@@ -96,10 +96,9 @@ final class Worker implements Runnable, AutoCloseable {
         isWaiting = true;
         clock.waitUntil((long) dueNanos);
         isWaiting = false;
-        if (!recorder.isOpen()) {
+        if (!recorder.isOpen() || !isReadyInTime()) {
           return;
         }
-        openEarly();
         perform(workload.next(process, random, clock.getAsLong()), false);
         dueNanos =
             Math.max(
@@ -111,6 +110,17 @@ final class Worker implements Runnable, AutoCloseable {
     } finally {
       close();
     }
+  }
+
+  /** Opens a new client if necessary. The time limit may pass while a slow one starts. */
+  private boolean isReadyInTime() {
+    if (database != null) {
+      return true;
+    }
+    openEarly();
+    return clock.getAsLong() < endNanos.getAsLong()
+        && recorder.isOpen()
+        && !Thread.currentThread().isInterrupted();
   }
 
   /**

@@ -63,6 +63,15 @@ final class WorkerTest {
     assertComplete();
   }
 
+  @Test
+  void noOperationBeginsIfTheTimeLimitPassesWhileItsClientStarts() {
+    script.addAll(List.of("info", "ok"));
+    LongSupplier endNanos = () -> events.contains("open 17") ? 0 : Long.MAX_VALUE;
+    new Worker(2, plan(300), workload(2), Client::new, recorder, clock, endNanos).run();
+    assertThat(processes()).containsExactly(2L);
+    assertThat(events).endsWith("close 17");
+  }
+
   /** Else others could see a write before it began. */
   @Test
   void anInvocationIsRecordedBeforeItIsExecuted() {
