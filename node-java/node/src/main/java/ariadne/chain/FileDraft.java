@@ -14,7 +14,7 @@ record FileDraft(FileSystem disk, Path draft) {
     void writeTo(DataFile file) throws IOException;
   }
 
-  private static final int COPY_BUFFER_BYTES = 256 << 10;
+  static final int COPY_BUFFER_BYTES = 256 << 10;
 
   void publish(Path target, DraftContent content) throws IOException {
     discard(); // After a crash it may be a second name of a published file.

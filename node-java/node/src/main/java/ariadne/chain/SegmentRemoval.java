@@ -16,7 +16,7 @@ public final class SegmentRemoval {
   /** Removes no files. */
   static final SegmentRemoval NONE = new SegmentRemoval(null, null, List.of(), null);
 
-  private static final int COMPARE_BYTES = 64 << 10;
+  static final int COMPARE_BYTES = 64 << 10;
 
   private final FileSystem fileSystem;
   private final Path directory;
