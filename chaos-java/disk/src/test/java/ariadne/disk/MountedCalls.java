@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** The calls that databases use, on a mounted disk. Runs in namespaces of its own. */
@@ -25,6 +26,7 @@ final class MountedCalls {
   private static final int BLOCK = 4096;
   private static final String NODE = "n1";
   private static final int RANDOM_CALLS = Integer.getInteger("disk.calls", 2000);
+  private static final int SYNCHRONOUS_WRITES = 60;
   private static final long SEED = Long.getLong("disk.seed", 1);
 
   private interface Check {
@@ -53,6 +55,7 @@ final class MountedCalls {
       Check[] checks = {
         calls::mappedBytesLastWhenTheyAreForced,
         calls::synchronousWritesLast,
+        calls::synchronousWritesLastAtAnyOffset,
         calls::directWritesLastWhenAnythingIsForced,
         calls::preallocatedAndPunchedFiles,
         calls::locksHold,
@@ -145,6 +148,28 @@ final class MountedCalls {
       }
       cut();
       assertThat(file.toFile().length()).as(sync).isEqualTo(sync.equals("true") ? 0 : 1);
+    }
+  }
+
+  /** The kernel splits a write that begins within a page, and then asks for one sync. */
+  private void synchronousWritesLastAtAnyOffset() throws IOException {
+    Random random = new Random(SEED);
+    Path file = write("unaligned", 0, 100);
+    force(file);
+    byte[] expected = new byte[100];
+    for (int fill = 1; fill <= SYNCHRONOUS_WRITES; fill++) {
+      int offset = random.nextBoolean() ? expected.length : random.nextInt(expected.length);
+      int length = 1 + random.nextInt(random.nextBoolean() ? BLOCK / 8 : 3 * BLOCK);
+      OpenOption sync = random.nextBoolean() ? StandardOpenOption.DSYNC : StandardOpenOption.SYNC;
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, sync)) {
+        channel.write(filled(fill, length), offset);
+      }
+      expected = Arrays.copyOf(expected, Math.max(expected.length, offset + length));
+      Arrays.fill(expected, offset, offset + length, (byte) fill);
+      cut();
+      assertThat(Arrays.mismatch(Files.readAllBytes(file), expected))
+          .as("-Ddisk.seed=%d: %d bytes at %d with %s", SEED, length, offset, sync)
+          .isEqualTo(-1);
     }
   }
 

@@ -1,6 +1,7 @@
 """run SEED DIRECTORY makes random calls, and prints them and the files. show DIRECTORY... prints
 one line with the files of each directory."""
 import ctypes
+import itertools
 import os
 import random
 import stat
@@ -19,7 +20,8 @@ def show(top):
         entry = [name, oct(it.st_mode), it.st_uid, it.st_gid, it.st_nlink, min(it.st_mtime, 99)]
         if stat.S_ISREG(it.st_mode):
             with open(path, "rb") as file:
-                entry.append(file.read()[::BLOCK])
+                runs = itertools.groupby(file.read())
+            entry.append([(byte, len(list(run))) for byte, run in runs])
             entry += [os.getxattr(path, key) for key in os.listxattr(path) if key == "user.a"]
         elif stat.S_ISLNK(it.st_mode):
             entry.append(os.readlink(path))
@@ -27,14 +29,14 @@ def show(top):
     print(files)
 
 
-def call(kind, step, name, offset, folder):
-    data, new = bytes([65 + step]) * BLOCK, b"new\xff%d" % step
+def call(kind: str, step: int, name: bytes, offset: int, length: int, folder: int) -> None:
+    data, new = bytes([65 + step]) * length, b"new\xff%d" % step
     fd = os.open(name, os.O_RDWR | (os.O_DSYNC if kind == "dsync" else 0))
     if kind in ("write", "dsync"):
         os.pwrite(fd, data, offset)
         os.utime(fd)  # A write updates the inode only if the kernel's coarse clock has advanced.
     elif kind == "range":
-        assert libc.sync_file_range(fd, ctypes.c_int64(offset), ctypes.c_int64(BLOCK), 7) == 0
+        assert libc.sync_file_range(fd, ctypes.c_int64(offset), ctypes.c_int64(length), 7) == 0
         os.fsync(folder)  # A loop device has no cache that could lose the blocks.
     elif kind == "tmpfile":
         unnamed = os.open(".", os.O_TMPFILE | os.O_WRONLY, 0o644)
@@ -71,9 +73,13 @@ def run(seed, top):
     kinds += "tmpfile chmod chown utime xattr pipe socket symlink link fsync commit syncfs"
     for step, kind in enumerate(random.choices(kinds.split(), k=14) + ["replace"] * (seed % 3 == 0)):
         name = random.choice(names)
-        block = random.randint(0, os.path.getsize(name) // BLOCK)
-        print(kind, name, block, end="; ")
-        call(kind, step, name, block * BLOCK, folder)
+        size = os.path.getsize(name)
+        offset, length = random.randint(0, size // BLOCK) * BLOCK, BLOCK
+        if kind in ("write", "dsync") and random.random() < 0.5:
+            offset = random.choice([size, random.randint(0, size)])
+            length = random.randint(1, 2 * BLOCK)
+        print(kind, name, offset, length, end="; ")
+        call(kind, step, name, offset, length, folder)
     print()
     show(".")
 
