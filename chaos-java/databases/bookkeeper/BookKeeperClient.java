@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Matcher;
@@ -35,6 +36,8 @@ final class BookKeeperClient implements AutoCloseable {
   private final BookKeeper bookKeeper;
 
   private BookKeeperClient(String ip) throws IOException, InterruptedException, BKException {
+    // ZooKeeper's client would retry a refused connection for longer than the lab waits.
+    new Socket(ip, 2181).close();
     zooKeeper = new ZooKeeper(ip + ":2181", 10_000, event -> {});
     ClientConfiguration settings = new ClientConfiguration();
     settings.setMetadataServiceUri("zk+hierarchical://" + ip + ":2181/ledgers");
@@ -65,7 +68,7 @@ final class BookKeeperClient implements AutoCloseable {
         answer = client.execute(line);
       } catch (IOException | BKException | KeeperException e) {
         String text = e.toString().replaceAll("[\"\\\\\\p{Cntrl}]", " ");
-        answer = "{\"" + (isRead ? "fail" : "unknown") + "\":\"" + text + "\"}";
+        answer = "{\"" + (isRead || client == null ? "fail" : "unknown") + "\":\"" + text + "\"}";
         if (client != null) {
           client.close();
         }

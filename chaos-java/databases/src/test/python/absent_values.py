@@ -128,7 +128,7 @@ def etcd(value: "bytes | None", deleted: bool) -> bytes:
 
 def galera(value: "bytes | None", deleted: bool) -> bytes:
     rows = [] if value is None else [framed(1, "little", value)]
-    return framed(4, "little", b"\n", b"\0\0", b"\1", b"\3def", b"\xfe", *rows, b"\xfe")
+    return framed(4, "little", b"\n", b"\0\0", b"\0\0", b"\1", b"\3def", b"\xfe", *rows, b"\xfe")
 
 
 def mongodb(value: "bytes | None", deleted: bool) -> bytes:
@@ -208,7 +208,7 @@ class EveryClientTest(unittest.TestCase):
 
     def test_a_lost_response_fails_a_read_and_leaves_a_write_open(self) -> None:
         for database, wire in self.WIRES.items():
-            greeting = {"galera": 11, "zookeeper": 11}.get(database, 0)
+            greeting = {"galera": 17, "zookeeper": 11}.get(database, 0)
             if database != "mongodb":  # Its client first asks for the primary.
                 data = wire(b"1", False)[:greeting]
                 for f, outcome in ("read", "fail"), ("write", "unknown"):
@@ -221,6 +221,16 @@ class EveryClientTest(unittest.TestCase):
             wire = self.WIRES[database](b"1", False)
             self.assertEqual(node, self.answer(database, {"f": "read", "key": "k"}, wire)["node"])
 
+    def test_a_conflict_of_galera_fails_only_if_the_members_are_unchanged(self) -> None:
+        def view(number: bytes) -> list[bytes]:
+            return [b"\1", b"\3def", b"\xfe", b"\1" + number, b"\xfe"]
+
+        conflict = b"\xff" + (1213).to_bytes(2, "little") + b"#40001Deadlock"
+        for later, outcome in (view(b"3"), "fail"), (view(b"4"), "unknown"), ([], "unknown"):
+            wire = framed(4, "little", b"\n", b"\0\0", *view(b"3"), conflict, *later)
+            self.assertIn(
+                outcome, self.answer("galera", {"f": "write", "key": "k", "value": "1"}, wire))
+
     def test_kafka(self) -> None:
         for value, deleted, expected in self.VALUES:
             library = mock.MagicMock(KafkaError=LookupError)
@@ -229,9 +239,10 @@ class EveryClientTest(unittest.TestCase):
             consumer.position.side_effect = [1, 0, 1]  # The first poll is the client's warm-up.
             records = [mock.Mock(key=b"k", value=value, offset=0)] * (deleted or value is not None)
             consumer.poll().get.return_value = records
+            consumer._client.cluster.leader_for_partition.return_value = 2
             modules = dict.fromkeys(["checksums", "kafka", "kafka.admin", "kafka.errors"], library)
             self.assertEqual(
-                {"ok": [[0, expected or ""]] if records else []},
+                {"ok": [[0, expected or ""]] if records else [], "node": "n2"},
                 self.answer("kafka", {"f": "poll", "key": "k", "value": "0"}, **modules))
 
     def test_rabbitmq(self) -> None:
@@ -241,6 +252,37 @@ class EveryClientTest(unittest.TestCase):
             pika.BlockingConnection().channel().basic_get.return_value = method, None, value
             self.assertEqual(
                 {"ok": expected}, self.answer("rabbitmq", {"f": "dequeue", "key": "k"}, pika=pika))
+
+
+class NatsPrimariesTest(unittest.TestCase):
+    def primaries(self, indent: "int | None", *streams: tuple[str, str, str]) -> str:
+        """Runs the program against n1. A stream is its name, its leader and its last write."""
+        details = [{"name": name, "cluster": {"leader": leader} if leader else {},
+                    "state": {"last_ts": f"2026-01-01T00:00:{seconds}Z"}}
+                   for name, leader, seconds in streams]
+        report = {"meta_cluster": {"leader": "n1"},
+                  "account_details": [{"stream_detail": details}] if details else []}
+
+        class Monitor(BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                self.wfile.write(http(200, json.dumps(report, indent=indent).encode()))
+
+        # The port is fixed, so each process takes a loopback address of its own.
+        ip = "127.%d.%d.%d" % tuple(os.getpid().to_bytes(3, "big"))
+        with ThreadingHTTPServer((ip, 8222), Monitor) as server:
+            threading.Thread(target=server.handle_request, daemon=True).start()
+            return subprocess.check_output(
+                [DATABASES / "nats/primaries"], text=True,
+                env={**os.environ, "LAB_NODES": "n1", "LAB_IPS": ip}).strip()
+
+    def test_only_the_leader_of_the_stream_in_use_is_named(self) -> None:
+        for indent in 2, None:
+            self.assertEqual("", self.primaries(indent))
+            for leader, expected in ("n1", "n1"), ("n2", ""), ("", ""):
+                for used, idle in ("KV_lab", "queue"), ("log", "KV_lab"):
+                    streams = [(used, leader, "05.51"), (idle, "n2" if expected else "n1", "05.5")]
+                    self.assertEqual(expected, self.primaries(indent, *streams))
+                    self.assertEqual(expected, self.primaries(indent, *reversed(streams)))
 
 
 class AbsentAccountTest(unittest.TestCase):
