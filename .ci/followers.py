@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A correct store in which only the last node serves. The others reject requests with status 200."""
+"""A correct store in which only the last node serves. The others reject with status 200."""
 import json
 import os
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer

@@ -23,7 +23,7 @@ final class ProxyBypassTest {
 
   @Test
   void aNodeGetsTheVariablesOfTheUserUnchanged() {
-    Map<String, String> given = Map.of("no_proxy", "mirror", "http_proxy", "http://proxy:3128");
+    Map<String, String> given = Map.of("no_proxy", "mirror", "http_proxy", "127.0.0.1:3128");
     ShellProgram program = new ShellProgram("true", OptionalInt.empty(), given, false);
     Map<String, String> environment =
         program.environment(LabSettingsTest.context(program, "10.0.0.1:8080"));

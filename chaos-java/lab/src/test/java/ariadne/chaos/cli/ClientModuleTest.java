@@ -16,7 +16,8 @@ final class ClientModuleTest {
   private static final String CLIENT =
       """
       echo '{"ready":true}'; read request
-      test -f "${PYTHONPATH##*:}/lab_client.py" && echo "{\\"ok\\":\\"${PYTHONPATH%:*}\\"}"; read end\
+      test -f "${PYTHONPATH##*:}/lab_client.py" &&
+        echo "{\\"ok\\":\\"${PYTHONPATH%:*}\\"}"; read end\
       """;
 
   @Test
