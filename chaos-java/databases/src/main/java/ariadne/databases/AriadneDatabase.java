@@ -5,6 +5,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.history.ChainPosition;
 import ariadne.checker.history.OpId;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
 import ariadne.kv.Bytes;
@@ -106,7 +107,8 @@ public final class AriadneDatabase implements Database {
 
   private Reply indeterminate(Outcome.Indeterminate<?> lost) {
     node = firstNode;
-    return new Reply(ReplyStatus.INDETERMINATE, null, null, id(lost), lost.why());
+    return new Reply(
+        ReplyStatus.INDETERMINATE, null, null, id(lost), lost.why(), ReplyOutcome.NO_ANSWER);
   }
 
   private static OpId id(Outcome<?> outcome) {

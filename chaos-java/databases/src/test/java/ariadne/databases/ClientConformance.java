@@ -11,7 +11,7 @@ import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
-import ariadne.chaos.workload.ProgramDatabase;
+import ariadne.checker.history.ReplyOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -187,7 +187,7 @@ final class ClientConformance {
     try (Database client = cluster.open(0)) {
       Reply reply = holder.write(client, "", "4");
       require(
-          reply.status() == ReplyStatus.FAILED && !reply.reason().equals(ProgramDatabase.NOT_READY),
+          reply.status() == ReplyStatus.FAILED && reply.outcome() != ReplyOutcome.NOT_SENT,
           "a write without any node got " + reply);
       System.out.println("a write without any node fails: " + reply.reason());
     }

@@ -15,20 +15,6 @@ public final class Majority {
 
   /** Whether a majority of each role runs, and all these nodes can reach each other. */
   public static boolean isConnected(NodeRoles roles, Collection<Fault> faults) {
-    return hasQuorum(NodeRole::majority, roles, faults, false);
-  }
-
-  /**
-   * Whether so many nodes of each role run, and all of them can reach each other in both
-   * directions.
-   *
-   * @param withoutLoss whether a link that loses packets counts as cut
-   */
-  public static boolean hasQuorum(
-      ToIntFunction<NodeRole> size,
-      NodeRoles roles,
-      Collection<Fault> faults,
-      boolean withoutLoss) {
     List<String> running = new ArrayList<>(roles.nodes());
     Grudge grudge = new Grudge(new TreeSet<>());
     for (Fault fault : faults) {
@@ -36,13 +22,22 @@ public final class Majority {
         running.removeAll(fault.nodes());
       } else if (fault instanceof PartitionFault partition) {
         grudge = grudge.plus(partition.grudge());
-      } else if (withoutLoss && fault instanceof LossFault loss) {
-        grudge = grudge.plus(loss.links());
       }
     }
+    return hasQuorum(NodeRole::majority, roles, running, grudge);
+  }
+
+  /**
+   * Whether so many nodes of each role run, and all of them can reach each other in both
+   * directions.
+   *
+   * @param running in the order of {@link NodeRoles#nodes}
+   */
+  public static boolean hasQuorum(
+      ToIntFunction<NodeRole> size, NodeRoles roles, List<String> running, Grudge cuts) {
     List<NodeRole> seats = new ArrayList<>();
     roles.all().forEach(role -> seats.addAll(Collections.nCopies(size.applyAsInt(role), role)));
-    return canFill(seats, running, grudge);
+    return canFill(seats, running, cuts);
   }
 
   /**

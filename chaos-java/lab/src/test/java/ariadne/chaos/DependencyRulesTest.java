@@ -34,6 +34,7 @@ final class DependencyRulesTest {
   private static final String CHECKER = "ariadne.checker..";
 
   private static final String EDN = "ariadne.checker.edn";
+  private static final String HISTORY = "ariadne.checker.history";
   private static final String DISK = "ariadne.disk";
   private static final String JSON = "com.fasterxml.jackson.core..";
   private static final String IO = "org.apache.commons.io..";
@@ -60,7 +61,7 @@ final class DependencyRulesTest {
           entry("clock", uses("lab", IO)),
           entry("json", List.of(JSON)),
           entry("tested", List.of()),
-          entry("evidence", List.of(EDN, FAULTS, DISK, "ariadne.command")),
+          entry("evidence", List.of(EDN, HISTORY, FAULTS, DISK, "ariadne.command")),
           entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
           entry("logs", List.of(IO)),
           entry("incident", uses("evidence logs page report verdict", CHECKER, FAULTS)),
@@ -78,7 +79,12 @@ final class DependencyRulesTest {
           entry("clients", uses("tested workload")),
           entry(
               "http",
-              uses("clients json workload", "picocli..", "javax.net..", "org.apache.hc.core5..")),
+              uses(
+                  "clients json workload",
+                  HISTORY,
+                  "picocli..",
+                  "javax.net..",
+                  "org.apache.hc.core5..")),
           entry("jdbc", uses("clients workload", CHECKER, "picocli..")),
           entry("plan", uses("clients evidence lab verdict workload", CHECKER, FAULTS)),
           entry(

@@ -48,6 +48,7 @@ public record Op(
   private static final Keyword RAW = Keyword.of("raw");
   private static final Keyword ANSWERED_BY = Keyword.of("answered-by");
   private static final Keyword DOUBT = Keyword.of("doubt");
+  private static final Keyword OUTCOME = Keyword.of("outcome");
   private static final Keyword ORDERED = Keyword.of("ordered?");
   private static final Keyword FINAL = Keyword.of("final?");
   private static final Keyword LAST_READ = Keyword.of("last-read?");
@@ -263,6 +264,25 @@ public record Op(
     return extra.get(DOUBT) instanceof String assumption
         ? Optional.of(assumption)
         : Optional.empty();
+  }
+
+  /** A copy of a completion that says why it has no answer. */
+  public Op withOutcome(ReplyOutcome outcome) {
+    return withExtra(OUTCOME, outcome.keyword());
+  }
+
+  /** What came of this completion's request. An error counts as a rejection unless it is marked. */
+  public ReplyOutcome outcome() {
+    if (type == OpType.OK || (type == OpType.FAIL && (error == null || error.equals("")))) {
+      return ReplyOutcome.DONE;
+    }
+    Object mark = extra.get(OUTCOME);
+    for (ReplyOutcome outcome : ReplyOutcome.values()) {
+      if (mark != null && outcome.keyword().equals(mark)) {
+        return outcome;
+      }
+    }
+    return ReplyOutcome.REJECTED;
   }
 
   /** Whether a read is one of those that have to be right, if others need not. */

@@ -1,6 +1,7 @@
 package ariadne.chaos.clients;
 
 import ariadne.chaos.workload.ProgramDatabase;
+import ariadne.chaos.workload.SentRequest;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
  * @param environments the environment of a client of each node, by the node's name
  * @param breaks how many connections of any client the lab has broken so far
  * @param remarks gets what the user must know: what was calibrated or assumed, or looks wrong
+ * @param calibrationRequests gets the requests that a client sends in order to learn the answers
  */
 public record ClientSite(
     String node,
@@ -39,7 +41,8 @@ public record ClientSite(
     Map<String, String> nodeNames,
     Function<String, Map<String, String>> environments,
     LongSupplier breaks,
-    Consumer<String> remarks) {
+    Consumer<String> remarks,
+    Consumer<SentRequest> calibrationRequests) {
   /** A site that knows only its own node by name. */
   public ClientSite(
       String node,
@@ -62,7 +65,8 @@ public record ClientSite(
         Map.of(address, node),
         any -> environment,
         breaks,
-        remarks);
+        remarks,
+        request -> {});
   }
 
   /** How long a client program may take to start. A short limit for nodes does not reduce it. */

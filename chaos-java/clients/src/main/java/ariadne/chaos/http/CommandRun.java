@@ -2,6 +2,8 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.ClientProcesses;
+import ariadne.chaos.workload.DroppedAnswers;
+import ariadne.checker.history.ReplyOutcome;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,9 +67,10 @@ final class CommandRun {
       }
       return answer(command, values, process.exitValue(), output, errors);
     } catch (TimeoutException e) {
-      throw new NoHttpAnswer("no answer within " + millis + " ms", true);
+      throw new NoHttpAnswer("no answer within " + millis + " ms", true, ReplyOutcome.NO_ANSWER);
     } catch (ExecutionException e) {
-      throw new NoHttpAnswer(e.getCause().getMessage(), true);
+      throw new NoHttpAnswer(
+          e.getCause().getMessage(), true, DroppedAnswers.outcomeOf(e.getCause()));
     } finally {
       if (!hasEnded) {
         killGroup(process);
@@ -102,7 +105,7 @@ final class CommandRun {
               try (stream) {
                 byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
                 if (bytes.length > MAX_BYTES) {
-                  throw new IOException(HttpTransport.TOO_LONG);
+                  throw new DroppedAnswers.UnreadableAnswer(HttpTransport.TOO_LONG);
                 }
                 return new String(bytes, StandardCharsets.UTF_8);
               }

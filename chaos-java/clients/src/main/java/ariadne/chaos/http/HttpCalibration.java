@@ -2,6 +2,7 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.workload.AppendedElements;
 import ariadne.chaos.workload.BadAnswer;
+import ariadne.chaos.workload.NodeTurns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,7 +99,7 @@ final class HttpCalibration {
   private final LearnedPart<AnswerShape> appends = new LearnedPart<>();
   private final LearnedPart<KeyAnswers> localReads = new LearnedPart<>();
 
-  private interface CalibrationStep<T> {
+  interface CalibrationStep<T> {
     T run() throws NoHttpAnswer, InterruptedException;
   }
 
@@ -111,11 +112,11 @@ final class HttpCalibration {
   private final class LearnedPart<T> {
     volatile T value;
 
-    T get(CalibrationStep<T> step) throws NoHttpAnswer, InterruptedException {
+    T get(HttpTransport node, CalibrationStep<T> step) throws NoHttpAnswer, InterruptedException {
       if (value == null) {
         lock.lockInterruptibly();
         try {
-          value = value == null ? step.run() : value;
+          value = value == null ? node.calibrating(step) : value;
         } finally {
           lock.unlock();
         }
@@ -134,7 +135,7 @@ final class HttpCalibration {
    */
   KeyAnswers keys(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    return keys.get(() -> learnKeys(node, remarks));
+    return keys.get(node, () -> learnKeys(node, remarks));
   }
 
   /** Like {@link #keys}. */
@@ -148,7 +149,10 @@ final class HttpCalibration {
       try {
         cas =
             cas == null
-                ? onAnyNode(node, newKey("cas"), (owner, key) -> learnCas(owner, key, remarks))
+                ? node.calibrating(
+                    () ->
+                        onAnyNode(
+                            node, newKey("cas"), (owner, key) -> learnCas(owner, key, remarks)))
                 : cas;
       } finally {
         lock.unlock();
@@ -162,6 +166,7 @@ final class HttpCalibration {
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
     return deletes.get(
+        node,
         () ->
             onAnyNode(
                 node, keyPrefix + "-deleted", (owner, key) -> learnDeletes(owner, key, remarks)));
@@ -172,6 +177,7 @@ final class HttpCalibration {
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
     return appends.get(
+        node,
         () -> onAnyNode(node, newKey("append"), (owner, key) -> learnAppends(owner, key, remarks)));
   }
 
@@ -179,7 +185,7 @@ final class HttpCalibration {
   KeyAnswers localReads(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
-    return localReads.get(() -> learnLocalReads(node));
+    return localReads.get(node, () -> learnLocalReads(node));
   }
 
   /** Notes the error of a request without a condition, which cannot be a mismatch. */
@@ -200,26 +206,33 @@ final class HttpCalibration {
   /** Tries each node in turn, because a shard may refuse the keys of other shards. */
   private static <T> T onAnyNode(HttpTransport first, String key, KeyExperiment<T> experiment)
       throws NoHttpAnswer, InterruptedException {
-    return onAnyNode(new ArrayList<>(first.withOtherNodes()), key, experiment);
+    return onAnyNode(new NodeTurns<>(first.withOtherNodes()), key, experiment);
   }
 
-  /** Moves the node that succeeds to the front, so that the next experiment skips the followers. */
-  private static <T> T onAnyNode(List<HttpTransport> nodes, String key, KeyExperiment<T> experiment)
+  /** Begins with the node that succeeded last, so that the next experiment skips the followers. */
+  private static <T> T onAnyNode(
+      NodeTurns<HttpTransport> nodes, String key, KeyExperiment<T> experiment)
       throws NoHttpAnswer, InterruptedException {
-    Map<String, String> errors = new LinkedHashMap<>();
-    for (int i = 0; i < nodes.size(); i++) {
-      try {
-        T result = experiment.run(nodes.get(i), key);
-        nodes.addFirst(nodes.remove(i));
-        return result;
-      } catch (NoHttpAnswer e) {
-        errors.putIfAbsent(e.getMessage().replaceAll("[\\d.:]{4,}", ""), e.getMessage());
-        if (e.mayHaveArrived()) {
-          break; // The request may hang or crash every node.
-        }
-      }
+    List<T> results = new ArrayList<>();
+    List<NoHttpAnswer> failures = new ArrayList<>();
+    nodes.untilAnswered(
+        node -> {
+          try {
+            return results.add(experiment.run(node, key));
+          } catch (NoHttpAnswer e) {
+            return !failures.add(e);
+          }
+        },
+        // A request that may have arrived could hang or crash every node.
+        count -> count < nodes.size() && !failures.getLast().mayHaveArrived());
+    if (!results.isEmpty()) {
+      return results.getFirst();
     }
-    throw new NoHttpAnswer(String.join("; on another node: ", errors.values()), false);
+    Map<String, String> errors = new LinkedHashMap<>();
+    failures.forEach(
+        e -> errors.putIfAbsent(e.getMessage().replaceAll("[\\d.:]{4,}", ""), e.getMessage()));
+    throw new NoHttpAnswer(
+        String.join("; on another node: ", errors.values()), false, failures.getLast().outcome());
   }
 
   private AnswerShape learnAppends(HttpTransport node, String key, Consumer<String> remarks)
@@ -288,7 +301,7 @@ final class HttpCalibration {
           .ifPresent(remarks);
     }
     api.dollarAdvice().forEach(remarks);
-    List<HttpTransport> nodes = new ArrayList<>(node.withOtherNodes());
+    NodeTurns<HttpTransport> nodes = new NodeTurns<>(node.withOtherNodes());
     while (writes.size() < SAMPLES) {
       // Creates a key, then overwrites it.
       writes.add(onAnyNode(nodes, keyPrefix + "-w" + writes.size() / 2, this::confirmWrite));

@@ -8,7 +8,6 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
-import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.chaos.workload.ErrorReplies;
 import ariadne.chaos.workload.StoredValues;
 import java.util.Optional;
@@ -81,12 +80,7 @@ final class HttpDatabase implements Database {
               .place()
               .in(answer)
               .map(value -> new Reply(ReplyStatus.OK, StoredValues.large(value), ""))
-              .orElseGet(
-                  () ->
-                      answer.hasBrokenJson()
-                          ? new Reply(
-                              ReplyStatus.FAILED, null, DroppedAnswers.MALFORMED + rawAnswer)
-                          : error(answer, true));
+              .orElseGet(() -> answer.hasBrokenJson() ? drop(rawAnswer) : error(answer, true));
         });
   }
 
@@ -228,7 +222,8 @@ final class HttpDatabase implements Database {
     try {
       return operation.run();
     } catch (NoHttpAnswer e) {
-      return new Reply(e.mayHaveArrived() ? unanswered : ReplyStatus.FAILED, null, e.getMessage());
+      return Reply.unanswered(
+          e.mayHaveArrived() ? unanswered : ReplyStatus.FAILED, e.getMessage(), e.outcome());
     }
   }
 

@@ -98,7 +98,7 @@ final class HttpLink extends DefaultBHttpClientConnection {
           .forEachRemaining(it -> headers.putIfAbsent(it.getName(), it.getValue()));
       return new WireResponse(response.getCode(), headers, body);
     } catch (HttpException | IllegalArgumentException e) {
-      throw new IOException(DroppedAnswers.MALFORMED + e.getMessage(), e);
+      throw new DroppedAnswers.UnreadableAnswer(DroppedAnswers.MALFORMED + e.getMessage());
     } finally {
       if (!isReusable) {
         discard();

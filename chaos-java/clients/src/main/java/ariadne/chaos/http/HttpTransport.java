@@ -5,6 +5,8 @@ import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpLink.WireResponse;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.DroppedAnswers;
+import ariadne.chaos.workload.SentRequest;
+import ariadne.checker.history.ReplyOutcome;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -45,11 +47,16 @@ final class HttpTransport {
   private long client = LAST_CLIENT.incrementAndGet();
   private long sequence;
 
+  /** Whether its requests belong to the calibration. No caller of the client sees those. */
+  private boolean isCalibrating;
+
   HttpTransport(HttpApi api, HttpPool pool, ClientSite site) {
-    this(api, pool, site, site.address());
+    this(api, pool, site, site.address(), false);
   }
 
-  private HttpTransport(HttpApi api, HttpPool pool, ClientSite site, String nodeAddress) {
+  private HttpTransport(
+      HttpApi api, HttpPool pool, ClientSite site, String nodeAddress, boolean isCalibrating) {
+    this.isCalibrating = isCalibrating;
     this.nodeAddress = nodeAddress;
     this.pool = pool;
     this.api = api;
@@ -63,8 +70,19 @@ final class HttpTransport {
             .filter(address -> !address.equals(nodeAddress))
             .distinct()
             .sorted()
-            .map(address -> new HttpTransport(api, pool, site, address));
+            .map(address -> new HttpTransport(api, pool, site, address, isCalibrating));
     return Stream.concat(Stream.of(this), others).toList();
+  }
+
+  /** Runs a step of the calibration, and reports its requests to the site. */
+  <T> T calibrating(HttpCalibration.CalibrationStep<T> step)
+      throws NoHttpAnswer, InterruptedException {
+    isCalibrating = true;
+    try {
+      return step.run();
+    } finally {
+      isCalibrating = false;
+    }
   }
 
   Exchange lastExchange() {
@@ -77,23 +95,24 @@ final class HttpTransport {
   }
 
   HttpAnswer read(String key) throws NoHttpAnswer, InterruptedException {
-    return send(api.read(), new RequestValues(key, "", ""), Map.of(), true);
+    return send("read", api.read(), new RequestValues(key, "", ""), Map.of(), true);
   }
 
   HttpAnswer write(String key, String value) throws NoHttpAnswer, InterruptedException {
-    return send(api.write(), new RequestValues(key, "", value), Map.of(), false);
+    return send("write", api.write(), new RequestValues(key, "", value), Map.of(), false);
   }
 
   HttpAnswer delete(String key) throws NoHttpAnswer, InterruptedException {
-    return send(api.delete(), new RequestValues(key, "", ""), Map.of(), false);
+    return send("delete", api.delete(), new RequestValues(key, "", ""), Map.of(), false);
   }
 
   HttpAnswer append(String key, String value) throws NoHttpAnswer, InterruptedException {
-    return send(api.append(), new RequestValues(key, "", value), Map.of(), false);
+    return send("append", api.append(), new RequestValues(key, "", value), Map.of(), false);
   }
 
   HttpAnswer readLocally(String key) throws NoHttpAnswer, InterruptedException {
-    HttpAnswer answer = send(api.localRead(), new RequestValues(key, "", ""), Map.of(), true);
+    HttpAnswer answer =
+        send("read", api.localRead(), new RequestValues(key, "", ""), Map.of(), true);
     if (responder != null && !responder.equals(site.node())) {
       throw new NoHttpAnswer("a local read was redirected to " + responder, false);
     }
@@ -107,16 +126,21 @@ final class HttpTransport {
         api.versionAt() == null || api.cas().hasVersion()
             ? Map.of()
             : version.isEmpty() ? Map.of("If-None-Match", "*") : Map.of("If-Match", version);
-    return send(api.cas(), new RequestValues(key, old, value, version), condition, false);
+    return send("cas", api.cas(), new RequestValues(key, old, value, version), condition, false);
   }
 
   private HttpAnswer send(
-      RequestKind request, RequestValues given, Map<String, String> condition, boolean isRead)
+      String function,
+      RequestKind request,
+      RequestValues given,
+      Map<String, String> condition,
+      boolean isRead)
       throws NoHttpAnswer, InterruptedException {
     boolean isNumbered = api.isNumbered(request);
     RequestValues values = given.numbered(client, isNumbered ? ++sequence : 0);
     responder = null;
     HttpAnswer answer = null;
+    long sentNanos = System.nanoTime();
     try {
       answer =
           switch (request) {
@@ -126,9 +150,14 @@ final class HttpTransport {
           };
       HttpAnswer received = answer;
       lastExchange = () -> new Exchange(request.text(values), received.shown());
+      boolean isAnswer =
+          (answer.isSuccess() || (isRead && HttpStatus.answersRead(answer.status())))
+              && !api.isError(answer);
+      report(function, values, sentNanos, isAnswer ? ReplyOutcome.DONE : ReplyOutcome.REJECTED);
       return answer;
     } catch (NoHttpAnswer e) {
       lastExchange = () -> new Exchange(request.text(values), e.getMessage());
+      report(function, values, sentNanos, e.outcome());
       throw e;
     } finally {
       // Otherwise a store could see a gap in the numbers, or two open requests of one client.
@@ -136,6 +165,21 @@ final class HttpTransport {
         client = LAST_CLIENT.incrementAndGet();
         sequence = 0;
       }
+    }
+  }
+
+  private void report(String function, RequestValues values, long sentNanos, ReplyOutcome outcome) {
+    if (isCalibrating) {
+      site.calibrationRequests()
+          .accept(
+              new SentRequest(
+                  function,
+                  values.key(),
+                  site.nodeNames().getOrDefault(nodeAddress, site.node()),
+                  responder,
+                  System.nanoTime() - sentNanos,
+                  outcome,
+                  outcome == ReplyOutcome.DONE ? "" : lastExchange().answer()));
     }
   }
 
@@ -242,7 +286,7 @@ final class HttpTransport {
         WireResponse response = link.exchange(request, (MAX_ANSWER_MB << 20) + 1, deadlineNanos);
         if (response.body().length > MAX_ANSWER_MB << 20) {
           site.remarks().accept(TOO_LONG + "; its outcome is unknown");
-          throw new NoHttpAnswer(TOO_LONG, true);
+          throw new NoHttpAnswer(TOO_LONG, true, ReplyOutcome.DROPPED);
         }
         pool.release(uri, link);
         return response;
@@ -250,10 +294,13 @@ final class HttpTransport {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         } else if (System.nanoTime() - deadlineNanos >= 0) {
-          throw new NoHttpAnswer("no answer within " + site.answerMillis() + " ms", true);
+          throw new NoHttpAnswer(
+              "no answer within " + site.answerMillis() + " ms", true, ReplyOutcome.NO_ANSWER);
         } else if (!isRead || idle == null) {
           throw new NoHttpAnswer(
-              Secrets.mask(e.getMessage() == null ? "" + e : e.getMessage()), true);
+              Secrets.mask(e.getMessage() == null ? "" + e : e.getMessage()),
+              true,
+              DroppedAnswers.outcomeOf(e));
         }
       }
     }

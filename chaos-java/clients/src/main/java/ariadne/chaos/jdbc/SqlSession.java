@@ -4,6 +4,7 @@ import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.DroppedAnswers;
+import ariadne.checker.history.ReplyOutcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
@@ -95,7 +96,10 @@ final class SqlSession {
     } catch (TimeoutException e) {
       return abandon("no answer within " + timeoutMillis + " ms");
     } catch (ExecutionException e) {
-      return abandon(reason(e.getCause()));
+      Throwable cause = e.getCause();
+      return abandon(
+          reason(cause),
+          cause instanceof SQLException ? ReplyOutcome.REJECTED : DroppedAnswers.outcomeOf(cause));
     } catch (InterruptedException e) {
       abandon("interrupted");
       throw e;
@@ -168,13 +172,18 @@ final class SqlSession {
 
   /** Gives the connection up. A server that is stuck must not keep its locks. */
   Reply abandon(String reason) {
+    return abandon(reason, ReplyOutcome.NO_ANSWER);
+  }
+
+  private Reply abandon(String reason, ReplyOutcome outcome) {
     boolean wasSent = commit.getAndSet(CommitState.FORBIDDEN) == CommitState.SENT;
     Connection stuck = connection;
     end();
     if (stuck != null) {
       Thread.ofPlatform().daemon().start(() -> abort(stuck));
     }
-    return new Reply(wasSent ? ReplyStatus.INDETERMINATE : ReplyStatus.FAILED, null, reason);
+    return Reply.unanswered(
+        wasSent ? ReplyStatus.INDETERMINATE : ReplyStatus.FAILED, reason, outcome);
   }
 
   private static void abort(Connection stuck) {

@@ -48,14 +48,13 @@ final class AppendedKeys {
     return done.withNode(database.node());
   }
 
-  /** A store may limit the length of a value, so a write that replaces it is enough. */
+  /** A store may limit the length of a value, so a write shortens it first. */
   TrialOperation updateProbe(String key) {
     return TrialOperation.of(
-        "write",
+        "add",
         client -> {
-          String element = Long.toString(elements.incrementAndGet());
-          Database.Reply reply = client.append(key, element);
-          return reply.status() == Database.ReplyStatus.OK ? reply : client.put(key, element);
+          var unused = client.put(key, Long.toString(elements.incrementAndGet()));
+          return client.append(key, Long.toString(elements.incrementAndGet()));
         });
   }
 

@@ -4,7 +4,6 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
@@ -54,8 +53,8 @@ final class CounterWorkload implements Workload {
   }
 
   @Override
-  public Optional<TrialOperation> updateProbe(Object key) {
-    return Optional.of(TrialOperation.call("increment", "c" + key, "1"));
+  public List<TrialOperation> updateProbes(Object key) {
+    return List.of(TrialOperation.call("increment", "c" + key, "1"));
   }
 
   @Override

@@ -3,6 +3,7 @@ package ariadne.chaos.workload;
 import ariadne.checker.history.ChainPosition;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpId;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,8 +36,39 @@ public interface Database extends AutoCloseable {
    * @param position null when unknown
    * @param id of a write in the chain; null for a get, and for a write that was never sent
    * @param reason why it failed or is indeterminate, else empty
+   * @param outcome whether an answer came
    */
-  record Reply(ReplyStatus status, String value, ChainPosition position, OpId id, String reason) {
+  record Reply(
+      ReplyStatus status,
+      String value,
+      ChainPosition position,
+      OpId id,
+      String reason,
+      ReplyOutcome outcome) {
+    /** The reply to an answer that the client has understood, or to a broken connection. */
+    public Reply(ReplyStatus status, String value, ChainPosition position, OpId id, String reason) {
+      this(
+          status,
+          value,
+          position,
+          id,
+          reason,
+          switch (status) {
+            case OK, MISMATCH, MISMATCH_VALUE_LOST -> ReplyOutcome.DONE;
+            case FAILED, INDETERMINATE, UNSUPPORTED -> ReplyOutcome.REJECTED;
+          });
+    }
+
+    /** A failed or indeterminate reply that carries no answer of the database. */
+    public static Reply unanswered(ReplyStatus status, String reason, ReplyOutcome outcome) {
+      return new Reply(status, null, null, null, reason, outcome);
+    }
+
+    /** Whether the request ended in an error, or without an answer. */
+    public boolean isFailure() {
+      return status == ReplyStatus.FAILED || status == ReplyStatus.INDETERMINATE;
+    }
+
     /** The response of a database that has no chain. */
     public Reply(ReplyStatus status, String value, String reason) {
       this(status, value, null, null, reason);
@@ -126,6 +158,12 @@ public interface Database extends AutoCloseable {
   /** Moves an amount between two keys, in a transaction. Fails if the first has less than that. */
   default Reply transfer(long from, long to, long amount) throws InterruptedException {
     return new Reply(ReplyStatus.UNSUPPORTED, null, "no transfers");
+  }
+
+  /** Turns the last reply into a dropped answer, because the caller can't read its value. */
+  default Reply drop(String flaw) {
+    return Reply.unanswered(
+        ReplyStatus.FAILED, DroppedAnswers.MALFORMED + flaw, ReplyOutcome.DROPPED);
   }
 
   /** The last request that was sent, and its answer; null if the client does not keep it. */

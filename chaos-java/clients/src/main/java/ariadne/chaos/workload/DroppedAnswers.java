@@ -1,8 +1,11 @@
 package ariadne.chaos.workload;
 
+import ariadne.checker.history.ReplyOutcome;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.BufferUnderflowException;
 import java.nio.charset.CharacterCodingException;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The errors of operations whose answer a client could not pass on. The answer may have been
@@ -22,10 +25,25 @@ public final class DroppedAnswers {
 
   private DroppedAnswers() {}
 
-  /** Whether this error of an operation, which may be null, reports a dropped answer. */
-  public static boolean isReportedBy(Object error) {
-    return error instanceof String text
-        && Stream.of(EXITED, FAILED, MALFORMED, TOO_LONG).anyMatch(text::contains);
+  /** A client could not parse an answer, or refused it for its size. */
+  public static final class UnreadableAnswer extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public UnreadableAnswer(String message) {
+      super(message);
+    }
+  }
+
+  /** What an exception of a client says about its request. */
+  public static ReplyOutcome outcomeOf(Throwable failure) {
+    if (failure instanceof TimeoutException || failure instanceof SocketTimeoutException) {
+      return ReplyOutcome.NO_ANSWER;
+    }
+    return failure instanceof UnreadableAnswer
+            || isParseFailure(failure)
+            || isParseFailure(failure.getCause())
+        ? ReplyOutcome.DROPPED
+        : ReplyOutcome.REJECTED;
   }
 
   /** Describes an exception of a client library, and marks those that parsers throw on bad data. */

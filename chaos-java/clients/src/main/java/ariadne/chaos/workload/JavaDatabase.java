@@ -85,7 +85,8 @@ public final class JavaDatabase implements Database {
       throw e;
     } catch (Exception e) {
       close();
-      return new Reply(ReplyStatus.FAILED, null, DroppedAnswers.describe(e));
+      return Reply.unanswered(
+          ReplyStatus.FAILED, DroppedAnswers.describe(e), DroppedAnswers.outcomeOf(e));
     }
   }
 
@@ -149,10 +150,10 @@ public final class JavaDatabase implements Database {
     } catch (Exception e) {
       close();
       boolean reached = connected && !(e instanceof ConnectException);
-      return new Reply(
+      return Reply.unanswered(
           reached ? ReplyStatus.INDETERMINATE : ReplyStatus.FAILED,
-          null,
-          DroppedAnswers.describe(e));
+          DroppedAnswers.describe(e),
+          DroppedAnswers.outcomeOf(e));
     }
   }
 

@@ -134,7 +134,7 @@ final class LogWorkload implements Workload {
   private static Database.Reply poll(Op op, Database database, List<Object> elements)
       throws InterruptedException {
     Database.Reply reply = database.call("poll", name(op), Long.toString(nextOffset(op, elements)));
-    return StoredValues.addElements(reply, elements);
+    return StoredValues.addElements(database, reply, elements);
   }
 
   /** The offset after the last element, or the one at which the operation began. */
@@ -181,6 +181,11 @@ final class LogWorkload implements Workload {
   }
 
   /** Reads each log from the beginning to the end. */
+  @Override
+  public List<TrialOperation> updateProbes(Object key) {
+    return List.of(TrialOperation.call("send", "g" + key, Edn.print(values.incrementAndGet())));
+  }
+
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
     return LongStream.range(0, KEYS)

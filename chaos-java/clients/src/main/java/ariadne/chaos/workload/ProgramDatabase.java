@@ -5,6 +5,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.command.BadInput;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -38,8 +39,7 @@ public final class ProgramDatabase implements Database {
   public static final long MIN_READY_MILLIS = 20_000;
 
   /** The reason of a reply if the program starts too slowly. It says nothing about the node. */
-  public static final String NOT_READY =
-      "the client was not ready in time; --start-seconds gives it more";
+  static final String NOT_READY = "the client was not ready in time; --start-seconds gives it more";
 
   /** How long the lab waits for an answer unless it is told otherwise. */
   public static final long ANSWER_MILLIS = 2_500;
@@ -219,7 +219,7 @@ public final class ProgramDatabase implements Database {
     } catch (IOException e) {
       close();
       lastExchange = new Exchange(line.strip(), e.getMessage());
-      return new Reply(ReplyStatus.FAILED, null, e.getMessage());
+      return Reply.unanswered(ReplyStatus.FAILED, e.getMessage(), ReplyOutcome.NOT_SENT);
     }
     String answer;
     try {
@@ -237,7 +237,10 @@ public final class ProgramDatabase implements Database {
       String reason =
           answer == null ? "no answer within " + answerMillis + " ms" : DroppedAnswers.EXITED;
       lastExchange = new Exchange(line.strip(), reason);
-      return new Reply(isRead ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE, null, reason);
+      return Reply.unanswered(
+          isRead ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE,
+          reason,
+          answer == null ? ReplyOutcome.NO_ANSWER : ReplyOutcome.DROPPED);
     }
     lastExchange =
         new Exchange(

@@ -152,6 +152,13 @@ final class QueueWorkload implements Workload {
 
   /** Begins to empty the queues by one node. */
   @Override
+  public List<TrialOperation> updateProbes(Object key) {
+    return List.of(
+        TrialOperation.call("enqueue", "q" + key, Edn.print(values.incrementAndGet())),
+        TrialOperation.call("dequeue", "q" + key, null));
+  }
+
+  @Override
   public List<Op> finalReads(long process, long timeNanos) {
     if (deadlineNanos == Long.MAX_VALUE) {
       deadlineNanos = timeNanos + HIDDEN_NANOS;

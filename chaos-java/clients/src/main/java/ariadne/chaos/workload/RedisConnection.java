@@ -81,13 +81,13 @@ final class RedisConnection {
         }
         yield list;
       }
-      default -> throw new IOException(DroppedAnswers.MALFORMED + line);
+      default -> throw new DroppedAnswers.UnreadableAnswer(DroppedAnswers.MALFORMED + line);
     };
   }
 
   private static int length(String line) throws IOException {
     if (!line.matches(".\\d{1,9}")) {
-      throw new IOException(DroppedAnswers.MALFORMED + line);
+      throw new DroppedAnswers.UnreadableAnswer(DroppedAnswers.MALFORMED + line);
     }
     return Integer.parseInt(line.substring(1));
   }
@@ -111,7 +111,7 @@ final class RedisConnection {
       }
     }
     if (line.size() == 0) {
-      throw new IOException(DroppedAnswers.MALFORMED + "an empty line");
+      throw new DroppedAnswers.UnreadableAnswer(DroppedAnswers.MALFORMED + "an empty line");
     }
     return line.toString(StandardCharsets.UTF_8);
   }

@@ -4,6 +4,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.RedisConnection.ErrorAnswer;
 import ariadne.checker.edn.Keyword;
+import ariadne.checker.history.ReplyOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -160,12 +161,11 @@ public final class RedisDatabase implements Database {
         connection
             .close(); // The answer may still come, and would be taken for that of the next call.
         String reason = e.getMessage() == null ? e.toString() : e.getMessage();
-        return new Reply(
+        boolean isLate = System.nanoTime() - deadlineNanos >= 0;
+        return Reply.unanswered(
             isRead ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE,
-            null,
-            System.nanoTime() - deadlineNanos >= 0
-                ? "no answer within " + answerMillis + " ms"
-                : reason);
+            isLate ? "no answer within " + answerMillis + " ms" : reason,
+            isLate ? ReplyOutcome.NO_ANSWER : DroppedAnswers.outcomeOf(e));
       }
       Matcher redirect =
           REDIRECT.matcher(answer instanceof ErrorAnswer error ? error.message() : "");

@@ -6,7 +6,6 @@ import ariadne.checker.model.SequentialModel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -268,13 +267,31 @@ final class RegisterWorkload implements Workload {
   }
 
   @Override
-  public Optional<TrialOperation> updateProbe(Object key) {
-    return AppendedKeys.owns(key)
-        ? Optional.of(appended.updateProbe((String) key))
-        : Optional.of(
-            TrialOperation.of(
-                "write",
-                client -> client.put("r" + key, StoredValues.text(values.incrementAndGet()))));
+  public List<TrialOperation> updateProbes(Object key) {
+    if (AppendedKeys.owns(key)) {
+      return List.of(appended.updateProbe((String) key));
+    }
+    String name = "r" + key;
+    String value = StoredValues.text(values.incrementAndGet());
+    String next = StoredValues.text(values.incrementAndGet());
+    return List.of(
+        TrialOperation.of("write", client -> client.put(name, value)),
+        TrialOperation.of("cas", client -> writeAndSwap(client, name, value, next)),
+        TrialOperation.of("delete", client -> writeAndDelete(client, name, value)));
+  }
+
+  /** Some stores can compare only a value that exists, so this writes one first. */
+  private static Database.Reply writeAndSwap(Database client, String key, String old, String value)
+      throws InterruptedException {
+    var unused = client.put(key, old);
+    return client.cas(key, old, value);
+  }
+
+  /** The delete of an absent key may fail. */
+  private static Database.Reply writeAndDelete(Database client, String key, String value)
+      throws InterruptedException {
+    var unused = client.put(key, value);
+    return client.delete(key);
   }
 
   @Override

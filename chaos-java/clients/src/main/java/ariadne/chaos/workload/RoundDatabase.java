@@ -92,6 +92,11 @@ public final class RoundDatabase implements Database {
   }
 
   @Override
+  public Reply drop(String flaw) {
+    return client.drop(flaw);
+  }
+
+  @Override
   public Exchange lastExchange() {
     return client.lastExchange();
   }

@@ -7,7 +7,6 @@ import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -156,13 +155,19 @@ final class SetWorkload implements Workload {
   }
 
   @Override
-  public Optional<TrialOperation> updateProbe(Object key) {
+  public List<TrialOperation> updateProbes(Object key) {
     long element = elements.incrementAndGet();
-    return Optional.of(
+    String name = "s" + key;
+    String value = Edn.print(List.of(element));
+    return List.of(
         hasSets
-            ? TrialOperation.call("add", "s" + key, Edn.print(element))
+            ? TrialOperation.call("add", name, Edn.print(element))
             : TrialOperation.of(
-                "write", client -> client.put("s" + key, Edn.print(List.of(element)))));
+                "add",
+                client -> {
+                  var unused = client.put(name, value);
+                  return client.cas(name, value, Edn.print(List.of(elements.incrementAndGet())));
+                }));
   }
 
   @Override

@@ -57,17 +57,14 @@ public final class StoredValues {
   /**
    * Adds the list in a successful reply. Returns the reply, or a failure if it has another value.
    */
-  static Reply addElements(Reply reply, List<Object> elements) {
+  static Reply addElements(Database client, Reply reply, List<Object> elements) {
     if (reply.status() != ReplyStatus.OK || reply.value() == null || reply.value().isBlank()) {
       return reply;
     } else if (answered(reply.value()) instanceof List<?> list) {
       elements.addAll(list);
       return reply;
     }
-    return new Reply(
-        ReplyStatus.FAILED,
-        null,
-        DroppedAnswers.MALFORMED + value(reply.value()) + " is not a list");
+    return client.drop(value(reply.value()) + " is not a list");
   }
 
   /** Turns a corrupt list into one with a single unknown element, which the checker reports. */

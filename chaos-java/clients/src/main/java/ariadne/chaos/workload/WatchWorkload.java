@@ -138,7 +138,7 @@ final class WatchWorkload implements Workload {
   private static Database.Reply watch(Op op, Database database, List<Object> events)
       throws InterruptedException {
     Database.Reply reply = database.call("watch", PREFIX, Long.toString(nextRevision(op, events)));
-    return StoredValues.addElements(reply, events);
+    return StoredValues.addElements(database, reply, events);
   }
 
   /** The revision after the last event, or the one at which the operation began. */

@@ -4,7 +4,6 @@ import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -76,11 +75,12 @@ public interface Workload {
   Op execute(Op invocation, Database database, LongSupplier clockNanos) throws InterruptedException;
 
   /**
-   * A request that updates a key of the history after the final reads, to see whether it still
-   * accepts updates. Empty if this workload has no update that must succeed on that key.
+   * One request for each kind of update, to see after the final reads whether a key of the history
+   * still accepts it. Each has the name of its kind in the history, and may be repeated. Empty if
+   * this workload has no update that must succeed on that key.
    */
-  default Optional<TrialOperation> updateProbe(Object key) {
-    return Optional.empty();
+  default List<TrialOperation> updateProbes(Object key) {
+    return List.of();
   }
 
   /** The reads after the last fault: of all keys, or of an even sample if there are too many. */

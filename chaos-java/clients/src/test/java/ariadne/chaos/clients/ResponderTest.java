@@ -29,7 +29,8 @@ final class ResponderTest {
         Map.of(own, "n1", other, "n2", "n2", "n2"),
         node -> Map.of(),
         () -> 0,
-        remark -> {});
+        remark -> {},
+        request -> {});
   }
 
   @Test

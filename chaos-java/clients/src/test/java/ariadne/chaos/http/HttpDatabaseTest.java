@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.command.BadInput;
 import ariadne.testing.Scale;
 import java.io.IOException;
@@ -200,8 +201,10 @@ final class HttpDatabaseTest {
     store.always = "200 " + "7".repeat((HttpTransport.MAX_ANSWER_MB << 20) + 1);
     assertThat(client.get("r1"))
         .isEqualTo(
-            new Database.Reply(
-                ReplyStatus.FAILED, null, "an answer is longer than the limit of 4 MB"));
+            Database.Reply.unanswered(
+                ReplyStatus.FAILED,
+                "an answer is longer than the limit of 4 MB",
+                ReplyOutcome.DROPPED));
     assertThat(client.put("r1", "5").status()).isEqualTo(ReplyStatus.INDETERMINATE);
   }
 

@@ -3,7 +3,9 @@ package ariadne.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.tested.TestedStore;
+import ariadne.chaos.tested.TestedStore.StoreClient;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.checker.history.ReplyOutcome;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.HashMap;
@@ -88,8 +90,8 @@ final class JavaDatabaseTest {
   void onlyAParseFailureIsADroppedAnswer() throws Exception {
     JavaDatabase client = client(new NewClient());
     failure = new IOException("timed out");
-    assertThat(DroppedAnswers.isReportedBy(client.cas("r1", null, "5").reason())).isFalse();
+    assertThat(client.cas("r1", null, "5").outcome()).isNotEqualTo(ReplyOutcome.DROPPED);
     failure = new IOException(new NumberFormatException("q7"));
-    assertThat(DroppedAnswers.isReportedBy(client.cas("r1", null, "5").reason())).isTrue();
+    assertThat(client.cas("r1", null, "5").outcome()).isEqualTo(ReplyOutcome.DROPPED);
   }
 }

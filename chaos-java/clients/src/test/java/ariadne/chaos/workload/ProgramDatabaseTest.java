@@ -7,6 +7,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +39,9 @@ final class ProgramDatabaseTest {
   void aWriteFailsIfTheProgramIsNotReadyWithinItsLimit() throws Exception {
     try (ProgramDatabase client = client("read line").withReadyMillis(1)) {
       assertThat(client.put("r1", "1"))
-          .isEqualTo(new Reply(ReplyStatus.FAILED, null, ProgramDatabase.NOT_READY));
+          .isEqualTo(
+              Reply.unanswered(
+                  ReplyStatus.FAILED, ProgramDatabase.NOT_READY, ReplyOutcome.NOT_SENT));
     }
   }
 
@@ -185,8 +188,13 @@ final class ProgramDatabaseTest {
   @Test
   void aScalarInPlaceOfAListIsADroppedAnswer() throws Exception {
     List<Object> elements = new ArrayList<>();
-    assertThat(StoredValues.addElements(answered("{\"ok\":null}"), elements).reason()).isEmpty();
-    assertThat(StoredValues.addElements(answered("{\"ok\":\"q\"}"), elements).reason())
+    assertThat(
+            StoredValues.addElements(new ScriptedDatabase(), answered("{\"ok\":null}"), elements)
+                .reason())
+        .isEmpty();
+    assertThat(
+            StoredValues.addElements(new ScriptedDatabase(), answered("{\"ok\":\"q\"}"), elements)
+                .reason())
         .isEqualTo("a malformed answer: q is not a list");
   }
 }

@@ -6,6 +6,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,9 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
       if (op.type() == OpType.OK) {
         lastOkOfProcess.put(op.process(), op.timeNanos());
         lastOkOfNode.put(op.node(), op.timeNanos());
-      } else if (DroppedAnswers.isReportedBy(op.error())) {
+      } else if (op.byClient()
+          && op.type() != OpType.INVOKE
+          && op.outcome() == ReplyOutcome.DROPPED) {
         long lastOkNanos =
             lastOkOfProcess.getOrDefault(op.process(), lastOkOfNode.getOrDefault(op.node(), 0L));
         long sinceNanos = op.isLastRead() ? op.timeNanos() : lastOkNanos - GRACE_NANOS;
@@ -69,8 +72,6 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
                 first.f(),
                 ReportFormatter.time(first.timeNanos(), 3),
                 error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)),
-                error.contains(DroppedAnswers.EXITED)
-                    ? "; see client.log of " + first.node()
-                    : ""));
+                error.equals(DroppedAnswers.EXITED) ? "; see client.log of " + first.node() : ""));
   }
 }

@@ -1,24 +1,32 @@
 package ariadne.chaos.analysis;
 
-import ariadne.chaos.nemesis.NemesisEvent;
+import ariadne.chaos.analysis.Outages.Outage;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TimeSpan;
-import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Measures what a test exercised, until its clients stopped. */
-public final class ExerciseMeter {
-  /** Short enough to see an election, long enough for a slow client to come back with an answer. */
-  private static final long WINDOW_NANOS = 500_000_000;
-
+/**
+ * Measures what a test exercised until its clients stopped, in windows of half a second or more.
+ */
+final class ExerciseMeter {
   /**
    * The least part of what was possible that a valid verdict needs. A sound database on a machine
    * with ten times too much work served 0.3 of it. A store that can't replace its leader serves
@@ -26,20 +34,16 @@ public final class ExerciseMeter {
    */
   private static final double LEAST_PART = 0.2;
 
-  private static final Set<String> READS =
-      Set.of(
-          "read",
-          "count",
-          "watch",
-          "final-watch",
-          "poll",
-          "final-poll",
-          "echo",
-          "revision",
-          "receive",
-          "final-receive",
-          "final-get");
+  /** An outage is long if it has a quorum for this time. Most elections take less. */
+  private static final long LONG_NANOS = 5_000_000_000L;
 
+  /** A key is unavailable once every node has failed so many of its requests in a row. */
+  private static final int MIN_FAILURES_OF_EACH = 2;
+
+  private final List<String> clientNodes;
+  private final QuorumTimes quorum;
+  private final LabDelays delays;
+  private final Outages outages;
   private final long windowNanos;
   private final long workedNanos;
 
@@ -49,73 +53,178 @@ public final class ExerciseMeter {
   /** Windows in which an operation was under way: seldom ones can't succeed in every window. */
   private final BitSet asked = new BitSet();
 
-  /** When the faults began that no write has met. */
-  private final TreeSet<Long> unmet = new TreeSet<>();
-
   /** Windows for most of which the lab stalled. They count neither for nor against the database. */
   private final BitSet stalled = new BitSet();
 
-  private final SilenceMeter silences;
+  /** Windows that lie in an outage. */
+  private final BitSet silent = new BitSet();
 
-  private ExerciseMeter(
-      List<Op> ops, List<NemesisEvent> faults, QuorumTimes quorum, LabDelays delays) {
+  ExerciseMeter(List<Op> ops, List<String> clientNodes, QuorumTimes quorum, LabDelays delays) {
+    this.clientNodes = clientNodes;
+    this.quorum = quorum;
+    this.delays = delays;
+    this.outages = new Outages(clientNodes, quorum.scale());
+    this.windowNanos = outages.windowNanos();
     this.workedNanos = quorum.workedNanos();
-    // A node that forwards needs twice the measured latency, and half a window counts as prompt.
-    this.windowNanos = quorum.scale().window(WINDOW_NANOS, 5);
+    ops.stream().filter(op -> op.timeNanos() < workedNanos).forEach(outages::add);
     IntStream.range(0, windows())
         .filter(i -> delays.dominate(i * windowNanos, (i + 1) * windowNanos))
         .forEach(stalled::set);
-    faults.forEach(fault -> unmet.add(fault.startNanos()));
-    add(ops);
-    silences =
-        new SilenceMeter(
-            windowNanos,
-            workedNanos,
-            asked,
-            windowsOutside(quorum.withoutQuorum()),
-            windowsOutside(quorum.excused()),
-            delays);
-    silences.measure(ops);
   }
 
   /**
-   * Measures a test.
+   * Measures the test. Call it once.
    *
-   * @param faults that may explain an outage, with times of the test; only effective ones are
-   *     counted
+   * @param history the same operations as requests
+   * @param faults only effective ones are counted
    * @param elections as {@link Exercise} has them
    * @param restarts that were observed
    */
-  public static Exercise measure(
-      List<Op> ops,
-      List<NemesisEvent> faults,
-      QuorumTimes quorum,
-      int elections,
-      int restarts,
-      LabDelays delays) {
-    ExerciseMeter meter = new ExerciseMeter(ops, faults, quorum, delays);
-    int windows = meter.windows();
+  Exercise measure(
+      List<RecordedRequest> history, List<FaultRecord> faults, int elections, int restarts) {
+    List<Long> starts =
+        faults.stream().filter(it -> it.notReal().isEmpty()).map(FaultRecord::startNanos).toList();
+    TreeSet<Long> withoutWrite = new TreeSet<>(starts);
+    List<RecordedRequest> requests =
+        history.stream().filter(it -> it.startNanos() < workedNanos).toList();
+    for (RecordedRequest request : requests) {
+      asked.set(
+          window(request.startNanos()), window(Math.min(request.endNanos(), workedNanos - 1)) + 1);
+      if (request.isAnswered() && request.endNanos() < workedNanos) {
+        served.set(window(request.endNanos()));
+      }
+      if (RequestLog.isWrite(request)) {
+        withoutWrite.subSet(request.startNanos(), request.endNanos()).clear();
+      }
+    }
     double possible =
-        Math.min(
-            meter.shareOutside(quorum.withoutQuorum()),
-            (double) meter.asked.cardinality() / windows);
-    boolean tooLittle = (double) meter.served.cardinality() / windows < LEAST_PART * possible;
-    meter.served.andNot(meter.silences.silent());
-    meter.stalled.andNot(meter.served);
-    List<NemesisEvent> counted = faults.stream().filter(it -> it.notReal().isEmpty()).toList();
+        Math.min(shareOutside(quorum.withoutQuorum()), (double) asked.cardinality() / windows());
+    boolean tooLittle = (double) served.cardinality() / windows() < LEAST_PART * possible;
+    BitSet judged = windowsOutside(quorum.excused());
+    BitSet withQuorum = windowsOutside(quorum.withoutQuorum());
+    int measured = windowsOutside(List.of()).cardinality();
+    List<Outage> all = outages.until(workedNanos);
+    all.forEach(outage -> silent.or(windowsOf(outage)));
+    served.andNot(silent);
+    BitSet available = without(judged, silent);
     return new Exercise(
-        (double) meter.served.cardinality() / Math.max(1, windows - meter.stalled.cardinality()),
-        meter.shareOutside(quorum.withoutMajority()),
+        (double) served.cardinality()
+            / Math.max(1, windows() - without(stalled, served).cardinality()),
+        shareOutside(quorum.withoutMajority()),
         tooLittle,
-        counted.size(),
-        (int) counted.stream().filter(fault -> !meter.unmet.contains(fault.startNanos())).count(),
+        starts.size(),
+        (int) starts.stream().filter(start -> !withoutWrite.contains(start)).count(),
         elections,
         restarts,
-        meter.silences.servedShare(),
-        meter.silences.longestOfEachKind(),
-        (double) meter.served.cardinality()
-            / Math.max(1, meter.windowsOutside(List.of()).cardinality()),
-        meter.silences.longest());
+        judged.isEmpty()
+            ? OptionalDouble.empty()
+            : OptionalDouble.of((double) available.cardinality() / judged.cardinality()),
+        longestOfEachKind(all, judged, withQuorum),
+        (double) served.cardinality() / Math.max(1, measured),
+        all.stream()
+            .map(it -> silence(it, withQuorum))
+            .max(
+                Comparator.comparingLong(Silence::lengthNanos)
+                    .thenComparing(it -> !it.kind().equals(Outages.ANY_UPDATE)))
+            .orElseThrow(),
+        outages.resolutionNanos(Math.max(0, workedNanos - silent.cardinality() * windowNanos)),
+        keyOutage(requests, available));
+  }
+
+  /** One outage for each kind that had a long one, the worst first. */
+  private List<Silence> longestOfEachKind(List<Outage> all, BitSet judged, BitSet withQuorum) {
+    Map<String, Silence> worst = new TreeMap<>();
+    for (Outage outage : all) {
+      if (isLong(common(windowsOf(outage), judged))
+          && !List.of(Outages.ANY_OPERATION, Outages.ANY_UPDATE).contains(outage.kind())) {
+        worst.merge(
+            outage.kind(),
+            silence(outage, withQuorum),
+            BinaryOperator.maxBy(Comparator.comparingLong(Silence::majorityNanos)));
+      }
+    }
+    return worst.values().stream()
+        .sorted(Comparator.comparingLong(Silence::majorityNanos).reversed())
+        .toList();
+  }
+
+  /** The keys that were unavailable while others were not, if that went on for long. */
+  private Optional<Exercise.KeyOutage> keyOutage(List<RecordedRequest> requests, BitSet available) {
+    Map<List<String>, List<RecordedRequest>> failures = new HashMap<>();
+    Map<String, BitSet> byKey = new LinkedHashMap<>();
+    Consumer<List<RecordedRequest>> ended =
+        run -> {
+          if (run != null && isOfAllNodes(run)) {
+            BitSet windows = new BitSet();
+            windows.set(
+                nearestWindow(run.getFirst().startNanos()),
+                Math.max(
+                    nearestWindow(run.getFirst().startNanos()),
+                    nearestWindow(run.getLast().endNanos())));
+            windows.and(available);
+            if (!windows.isEmpty()) {
+              byKey.computeIfAbsent(run.getFirst().key(), key -> new BitSet()).or(windows);
+            }
+          }
+        };
+    for (RecordedRequest request : requests) {
+      List<String> subject = List.of(request.kind(), request.key());
+      if (request.isAnswered()) {
+        ended.accept(failures.remove(subject));
+      } else if (!request.key().isEmpty()) {
+        failures.computeIfAbsent(subject, it -> new ArrayList<>()).add(request);
+      }
+    }
+    failures.values().forEach(ended);
+    BitSet all = new BitSet();
+    byKey.values().forEach(all::or);
+    List<String> keys =
+        byKey.keySet().stream()
+            .sorted(
+                Comparator.comparingInt((String key) -> byKey.get(key).nextSetBit(0))
+                    .thenComparing(key -> key))
+            .toList();
+    return Optional.of(new Exercise.KeyOutage(keys, all.cardinality() * windowNanos))
+        .filter(it -> isLong(all));
+  }
+
+  private boolean isOfAllNodes(List<RecordedRequest> failures) {
+    Map<String, Long> byNode =
+        failures.stream()
+            .collect(Collectors.groupingBy(RecordedRequest::asked, Collectors.counting()));
+    return clientNodes.stream()
+        .allMatch(node -> byNode.getOrDefault(node, 0L) >= MIN_FAILURES_OF_EACH);
+  }
+
+  private boolean isLong(BitSet windows) {
+    return windows.cardinality() * windowNanos >= Math.max(LONG_NANOS, 2 * windowNanos);
+  }
+
+  /** The windows without an answer of its kind. */
+  private BitSet windowsOf(Outage outage) {
+    int until =
+        outage.isAnswered()
+            ? window(outage.endNanos())
+            : outage.endNanos() == workedNanos ? windows() : nearestWindow(outage.endNanos());
+    int afterAnswer = outage.answeredNanos() < 0 ? 0 : window(outage.answeredNanos()) + 1;
+    BitSet windows = new BitSet();
+    windows.set(Math.min(until, Math.max(afterAnswer, nearestWindow(outage.startNanos()))), until);
+    return windows;
+  }
+
+  /** Its length excludes the time in which the lab stalled or had no request in flight. */
+  private Silence silence(Outage outage, BitSet withQuorum) {
+    long lengthNanos = 0;
+    for (int i = window(outage.startNanos()); i <= window(outage.endNanos()); i++) {
+      long from = Math.max(outage.startNanos(), i * windowNanos);
+      long to = Math.min(outage.endNanos(), (i + 1) * windowNanos);
+      lengthNanos += asked.get(i) ? to - from - delays.within(from, to) : 0;
+    }
+    return new Silence(
+        outage.kind(),
+        outage.startNanos(),
+        lengthNanos,
+        common(windowsOf(outage), withQuorum).cardinality() * windowNanos);
   }
 
   private double shareOutside(List<TimeSpan> spans) {
@@ -127,63 +236,34 @@ public final class ExerciseMeter {
     return window(workedNanos - 1) + 1;
   }
 
-  private int window(long timeNanos) {
-    return (int) (timeNanos / windowNanos);
+  private int window(long nanos) {
+    return (int) (nanos / windowNanos);
   }
 
-  private void add(List<Op> ops) {
-    Map<Object, Op> open = new HashMap<>();
-    for (Op op : ops) {
-      if (!op.byClient()) {
-        continue;
-      }
-      if (op.type() == OpType.INVOKE) {
-        open.put(op.process(), op);
-        continue;
-      }
-      Op invocation = open.remove(op.process());
-      if (invocation.timeNanos() >= workedNanos) {
-        continue; // A read after the test.
-      }
-      asked.set(
-          window(invocation.timeNanos()), window(Math.min(op.timeNanos(), workedNanos - 1)) + 1);
-      if (isAnswer(op) && op.timeNanos() < workedNanos) {
-        served.set(window(op.timeNanos()));
-      }
-      if (isWrite(invocation)) {
-        unmet.subSet(invocation.timeNanos(), op.timeNanos()).clear();
-      }
-    }
-  }
-
-  /** Whether the database did what it was asked, or found that it must not. */
-  public static boolean isAnswer(Op op) {
-    return op.type() == OpType.OK
-        || op.type() == OpType.FAIL && (op.error() == null || op.error().equals(""));
-  }
-
-  /** What is asked, as a noun. */
-  static String kind(Op op) {
-    return op.f().equals("txn")
-        ? isWrite(op) ? "transaction that writes" : "transaction that only reads"
-        : op.f();
-  }
-
-  public static boolean isWrite(Op op) {
-    return op.f().equals("txn")
-        ? ((List<?>) op.value())
-            .stream().anyMatch(step -> !((List<?>) step).getFirst().equals(Keyword.of("r")))
-        : !READS.contains(op.f());
+  /** The window whose start is nearest. */
+  private int nearestWindow(long nanos) {
+    return window(nanos + windowNanos / 2);
   }
 
   /**
    * The windows outside these spans in which the lab had a request in flight, and did not stall.
    */
   private BitSet windowsOutside(List<TimeSpan> spans) {
-    BitSet windows = (BitSet) asked.clone();
-    windows.andNot(stalled);
+    BitSet windows = without(asked, stalled);
     spans.forEach(
         span -> windows.clear(window(span.startNanos()), window(span.endNanos() - 1) + 1));
     return windows;
+  }
+
+  private static BitSet without(BitSet windows, BitSet others) {
+    BitSet rest = (BitSet) windows.clone();
+    rest.andNot(others);
+    return rest;
+  }
+
+  private static BitSet common(BitSet windows, BitSet others) {
+    BitSet both = (BitSet) windows.clone();
+    both.and(others);
+    return both;
   }
 }

@@ -20,15 +20,12 @@ import ariadne.checker.KeyFailure;
 import ariadne.checker.checks.FeedCheck;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -74,39 +71,13 @@ record HistoryChecks(
               ? new FeedCheck().anomalies(whole.history().ops()).stream().skip(1).toList()
               : List.of());
     }
-    List<Op> relaxed = asIndeterminate(whole.history().ops(), windows);
+    List<Op> relaxed = LosableOperations.asIndeterminate(whole.history().ops(), windows, model);
     return new HistoryChecks(
         all,
         Optional.of(
             new CheckedHistory(
                 TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level), model)),
         List.of());
-  }
-
-  /** Reads, too: they may have seen a write that was lost afterwards. */
-  static List<Op> asIndeterminate(List<Op> ops, List<LossWindow> windows) {
-    Map<Object, Op> invocations = new HashMap<>();
-    List<Op> relaxed = new ArrayList<>(ops.size());
-    for (Op op : ops) {
-      Op invocation =
-          op.type() == OpType.INVOKE
-              ? invocations.put(op.process(), op)
-              : invocations.remove(op.process());
-      boolean wasExecuted =
-          op.type() == OpType.OK || op.type() == OpType.FAIL && op.error() == null;
-      boolean isLosable =
-          wasExecuted
-              && invocation != null
-              && windows.stream().anyMatch(window -> window.contains(op.timeNanos()));
-      relaxed.add(
-          isLosable
-              ? invocation
-                  .info("may be lost", op.timeNanos())
-                  .withIndex(op.index())
-                  .withNode(op.responder())
-              : op);
-    }
-    return relaxed;
   }
 
   HistoryEvidence evidence(FinalReadPhase finalReads) {

@@ -3,6 +3,8 @@ package ariadne.chaos.analysis;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.Availability;
 import ariadne.chaos.evidence.Evidence.LoggedCrash;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.incident.NodeIncidents;
@@ -51,7 +53,6 @@ import java.util.stream.Collectors;
  * @param analysis the check of the whole history
  * @param counterexample that the first finding rests on, if the checker made one
  * @param directory of all files
- * @param abort why the test cannot pass although its evidence is complete
  */
 public record JudgedTest(
     TestSpec plan,
@@ -62,8 +63,7 @@ public record JudgedTest(
     List<TestFinding> findings,
     Optional<Counterexample> counterexample,
     TestIncidents incidents,
-    Path directory,
-    Optional<String> abort) {
+    Path directory) {
 
   /** Checks the history, completes the evidence, and has it judged. */
   public static JudgedTest of(
@@ -90,7 +90,8 @@ public record JudgedTest(
             checks.evidence(recorded.finalReads()),
             recorded.unsynced(),
             plan.rate() == 0 ? Availability.UNMEASURED : availability(recorded),
-            recorded.host());
+            recorded.host(),
+            Optional.of(obstacles(plan, recorded, checks.whole().report())));
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
     long finalReadsNanos = recorded.finalReads().startNanos();
@@ -115,22 +116,34 @@ public record JudgedTest(
             findings,
             new FindingText(evidence, plan.contract()),
             recorded),
-        directory,
-        plan.rate() == 0
-            ? Optional.of("--rate 0 sends no requests; read the node.log in each node's folder")
-            : obstacle(recorded, checks.whole().report(), findings));
+        directory);
   }
 
   /** A wrong answer that may be missing from the history prevents a pass. */
-  private static Optional<String> obstacle(
-      RecordedTest recorded, CheckerReport report, List<TestFinding> findings) {
-    if (recorded.stoppedEarly() && findings.stream().noneMatch(TestFinding::failsTest)) {
-      return Optional.of(
-          "the test stopped early, at a failure that the final check did not confirm");
+  private static List<Obstacle> obstacles(
+      TestSpec plan, RecordedTest recorded, CheckerReport report) {
+    List<Obstacle> all = new ArrayList<>();
+    if (plan.rate() == 0) {
+      all.add(
+          new Obstacle(
+              ObstacleKind.NO_REQUESTS,
+              "--rate 0 sends no requests; read the node.log in each node's folder"));
     }
-    return ClientFailures.of(recorded.ops(), recorded.faults())
+    if (recorded.stoppedEarly()) {
+      all.add(
+          new Obstacle(
+              ObstacleKind.STOPPED_EARLY,
+              "the test stopped early, at a failure that the final check did not confirm"));
+    }
+    ClientFailures.of(recorded.ops(), recorded.faults())
         .obstacle()
-        .or(() -> recorded.replicas().obstacle().filter(it -> report.counterexample().isEmpty()));
+        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DROPPED_ANSWERS, it)));
+    recorded
+        .replicas()
+        .obstacle()
+        .filter(it -> report.counterexample().isEmpty())
+        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DIVERGED_COPY, it)));
+    return all;
   }
 
   private static Availability availability(RecordedTest recorded) {
@@ -153,7 +166,7 @@ public record JudgedTest(
     Exercise exercise = recorded.test().exercise();
     List<Op> writes =
         recorded.ops().stream()
-            .filter(op -> op.byClient() && op.type() == OpType.OK && ExerciseMeter.isWrite(op))
+            .filter(op -> op.byClient() && op.type() == OpType.OK && RequestLog.isWrite(op))
             .toList();
     List<Incident> others = new ArrayList<>(NodeIncidents.outages(exercise));
     if (others.isEmpty()
@@ -192,22 +205,7 @@ public record JudgedTest(
   }
 
   public Validity validity() {
-    Validity validity = Judge.validity(evidence, findings);
-    return validity == Validity.VALID && abort.isPresent() ? Validity.UNKNOWN : validity;
-  }
-
-  public JudgedTest abortedBy(String reason) {
-    return new JudgedTest(
-        plan,
-        recorded,
-        workload,
-        analysis,
-        evidence,
-        findings,
-        counterexample,
-        incidents,
-        directory,
-        Optional.of(reason));
+    return Judge.validity(evidence, findings);
   }
 
   /** The history in which the responses that prove nothing have failed. */
@@ -221,6 +219,20 @@ public record JudgedTest(
 
   private boolean checksAllResponses() {
     return plan.contract().mayLagSeconds() == 0 && recorded.finalReads().hasBegun();
+  }
+
+  /** The same test with an obstacle that arose after its record was complete. */
+  public JudgedTest abortedBy(Obstacle obstacle) {
+    return new JudgedTest(
+        plan,
+        recorded,
+        workload,
+        analysis,
+        evidence.with(obstacle),
+        findings,
+        counterexample,
+        incidents,
+        directory);
   }
 
   /** The history with the responses that {@link #checkedOps} hides from the checker. */

@@ -1,14 +1,13 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.lab.PeerTraffic;
-import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.faults.FaultKind;
-import ariadne.faults.Grudge;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides from the observed traffic which partitions, delays and losses affected the nodes.
+ * The observed traffic, which shows whether partitions, delays and losses affected the nodes.
  *
  * @param hasProxies whether the lab sees only the connections to the addresses in {@code LAB_PEERS}
  */
@@ -18,33 +17,17 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
   private static final String REMEDY =
       "use --lab namespaces, or let the nodes connect only to the TCP addresses in LAB_PEERS";
 
-  /** The fault, marked as ineffective if the nodes' traffic did not use its links. */
-  public NemesisEvent judged(NemesisEvent event) {
-    Grudge links = event.fault().links();
-    if (!event.notReal().isEmpty()
-        || links.cuts().isEmpty()
-        || traffic.usesLinks() && !isBypassed()) {
-      return event;
-    }
+  /** Why no fault of links counts; empty if all of the nodes' traffic used the links. */
+  Optional<String> doubt(FaultKind kind) {
     String reason =
         traffic.isSilent()
             ? "the lab saw no traffic between the nodes"
             : "the nodes' traffic bypassed the proxies";
-    return new NemesisEvent(
-        event.fault(),
-        event.mechanism(),
-        event.startNanos(),
-        event.endNanos(),
-        event.fault().kind().label()
-            + (traffic.usesLinks() ? " may have leaked: " : " had no effect: ")
-            + reason,
-        event.cause());
-  }
-
-  /** Whether the fault may explain an outage. A leaking cut still stops what uses the proxies. */
-  public boolean mayHaveHindered(NemesisEvent judged) {
-    return judged.notReal().isEmpty()
-        || traffic.usesLinks() && !judged.fault().links().cuts().isEmpty();
+    return Optional.of(
+            kind.label()
+                + (traffic.usesLinks() ? " may have leaked: " : " had no effect: ")
+                + reason)
+        .filter(it -> !traffic.usesLinks() || isBypassed());
   }
 
   /**
@@ -56,8 +39,8 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
   }
 
   /** Why the test cannot pass: traffic bypassed its partitions. */
-  public Optional<String> leakingCuts(List<NemesisEvent> judged) {
-    return isBypassed() && judged.stream().anyMatch(it -> it.fault().kind() == FaultKind.PARTITION)
+  public Optional<String> leakingCuts(List<InjectedFault> faults) {
+    return isBypassed() && faults.stream().anyMatch(it -> it.kind() == FaultKind.PARTITION)
         ? Optional.of(
             (traffic.usesLinks()
                     ? "every partition may have leaked"

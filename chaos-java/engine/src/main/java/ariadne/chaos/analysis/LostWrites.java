@@ -23,10 +23,12 @@ import java.util.stream.Stream;
  *
  * @param what they are, as {@code elements}
  * @param lostNanos when each lost one was acknowledged
+ * @param sentNanos when each of those was sent
  * @param acknowledged number of all that were acknowledged, on the keys that were read in the end
  * @param keys those with a loss that a plain read can look at again
  */
-public record LostWrites(String what, List<Long> lostNanos, long acknowledged, List<Object> keys) {
+public record LostWrites(
+    String what, List<Long> lostNanos, List<Long> sentNanos, long acknowledged, List<Object> keys) {
 
   private static final Set<String> ELEMENT_WRITES = Set.of("add", "send", "enqueue");
   private static final Set<String> VALUE_WRITES = Set.of("write", "cas");
@@ -219,6 +221,7 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
     return new LostWrites(
         !areWrites && keys.stream().anyMatch(key -> key.hasElements) ? "elements" : "writes",
         keys.stream().flatMap(key -> key.lost().stream()).map(RecordedWrite::okNanos).toList(),
+        keys.stream().flatMap(key -> key.lost().stream()).map(RecordedWrite::invokeNanos).toList(),
         keys.stream().mapToLong(key -> key.acknowledged().size()).sum(),
         keys.stream()
             .filter(key -> key.readableKey != null && !key.lost().isEmpty())
@@ -227,6 +230,6 @@ public record LostWrites(String what, List<Long> lostNanos, long acknowledged, L
   }
 
   MissingWrites evidence() {
-    return new MissingWrites(what, lostNanos, acknowledged);
+    return new MissingWrites(what, lostNanos, acknowledged, Optional.of(sentNanos));
   }
 }

@@ -102,7 +102,9 @@ public final class PrefixJudge {
     History history =
         History.of(
             HistoryPrefix.settled(
-                windows.isEmpty() ? judged : HistoryChecks.asIndeterminate(judged, windows),
+                windows.isEmpty()
+                    ? judged
+                    : LosableOperations.asIndeterminate(judged, windows, model),
                 model));
     return new TestAnalyzer.Analysis(
         history,

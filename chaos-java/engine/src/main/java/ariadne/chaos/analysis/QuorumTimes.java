@@ -1,12 +1,14 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.evidence.FaultSpan;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
-import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.Contract;
-import ariadne.faults.Fault;
-import ariadne.faults.KillFault;
+import ariadne.faults.DirectedLink;
+import ariadne.faults.FaultKind;
+import ariadne.faults.Grudge;
 import ariadne.faults.Majority;
 import ariadne.faults.NodeRoles;
 import ariadne.faults.NodeRoles.NodeRole;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
@@ -28,7 +31,8 @@ public final class QuorumTimes {
   /** The time that {@code --served} gives the nodes to recover from a fault or an exit. */
   private static final long GRACE_NANOS = 5_000_000_000L;
 
-  private record Disruption(Fault fault, long startNanos, long endNanos) {}
+  /** A node that is down, or a link that is cut or loses packets. */
+  private record Disruption(FaultSpan span, boolean isLossy) {}
 
   private final NodeRoles roles;
   private final Map<NodeRole, Integer> quorums = new HashMap<>();
@@ -42,7 +46,7 @@ public final class QuorumTimes {
   public QuorumTimes(
       List<String> nodes,
       Contract contract,
-      List<NemesisEvent> faults,
+      List<InjectedFault> faults,
       List<NodeRun> runs,
       long workedNanos,
       TimeScale scale) {
@@ -53,9 +57,8 @@ public final class QuorumTimes {
     }
     this.scale = scale;
     this.workedNanos = Math.max(1, workedNanos);
-    for (NemesisEvent event : faults) {
-      disruptions.add(
-          new Disruption(event.fault(), event.startNanos(), event.endNanos().orElseThrow()));
+    for (InjectedFault fault : faults) {
+      fault.spans().orElse(List.of()).forEach(span -> add(fault, span));
     }
     Map<String, Long> nextStarts = new HashMap<>();
     for (NodeRun run : runs.reversed()) {
@@ -63,13 +66,24 @@ public final class QuorumTimes {
         long downNanos = run.listeningNanos().isPresent() ? run.endNanos() : run.startNanos();
         disruptions.add(
             new Disruption(
-                new KillFault("", List.of(run.node())),
-                downNanos,
-                nextStarts.getOrDefault(run.node(), workedNanos)));
+                FaultSpan.ofNode(
+                    run.node(), downNanos, nextStarts.getOrDefault(run.node(), workedNanos)),
+                false));
       }
       nextStarts.put(run.node(), run.startNanos());
     }
-    disruptions.sort(Comparator.comparingLong(Disruption::startNanos));
+    disruptions.sort(Comparator.comparingLong(it -> it.span.fromNanos()));
+  }
+
+  /** A fault may disturb a node from the moment at which the lab begins to inject it. */
+  private void add(InjectedFault fault, FaultSpan span) {
+    FaultKind kind = fault.kind();
+    if (kind.traits().stopsNodes() || kind == FaultKind.PARTITION || kind == FaultKind.LOSS) {
+      disruptions.add(
+          new Disruption(
+              new FaultSpan(span.node(), span.peer(), fault.startNanos(), span.toNanos(), false),
+              kind == FaultKind.LOSS));
+    }
   }
 
   /** The length of the workload, which is never 0. */
@@ -98,17 +112,26 @@ public final class QuorumTimes {
   private List<TimeSpan> without(ToIntFunction<NodeRole> size, boolean isLenient) {
     long graceNanos = isLenient ? scale.window(GRACE_NANOS, 4) : 0;
     TreeSet<Long> changes = new TreeSet<>(List.of(0L, workedNanos));
-    disruptions.forEach(it -> changes.addAll(List.of(it.startNanos(), it.endNanos() + graceNanos)));
+    disruptions.forEach(
+        it -> changes.addAll(List.of(it.span.fromNanos(), it.span.toNanos() + graceNanos)));
     Queue<Disruption> later = new ArrayDeque<>(disruptions);
     List<Disruption> active = new ArrayList<>();
     List<TimeSpan> spans = new ArrayList<>();
     for (long from : changes.subSet(0L, workedNanos)) {
-      while (!later.isEmpty() && later.peek().startNanos() <= from) {
+      while (!later.isEmpty() && later.peek().span.fromNanos() <= from) {
         active.add(later.remove());
       }
-      active.removeIf(it -> it.endNanos() + graceNanos <= from);
-      if (!Majority.hasQuorum(
-          size, roles, active.stream().map(Disruption::fault).toList(), isLenient)) {
+      active.removeIf(it -> it.span.toNanos() + graceNanos <= from);
+      List<String> running = new ArrayList<>(roles.nodes());
+      SortedSet<DirectedLink> cuts = new TreeSet<>();
+      for (Disruption each : active) {
+        if (each.span.peer().isEmpty()) {
+          running.remove(each.span.node());
+        } else if (isLenient || !each.isLossy) {
+          cuts.add(each.span.link().orElseThrow());
+        }
+      }
+      if (!Majority.hasQuorum(size, roles, running, new Grudge(cuts))) {
         spans.add(new TimeSpan(from, changes.higher(from)));
       }
     }

@@ -4,26 +4,36 @@ import ariadne.chaos.cluster.CarriedMessages;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.RecoveryDuties;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.Grudge;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All that is left of a test when its lab is closed.
  *
  * @param ops what clients called and were told
+ * @param probes the lab's other requests
  * @param schedule the faults that occurred, as a file that causes them again
  * @param missedEvents a sentence for each fault whose event never came
  * @param freezes of all links, while the failover pace changed its cuts
@@ -31,12 +41,12 @@ import java.util.Optional;
  * @param events how often the nodes logged each event that the target declares
  * @param chains of the nodes that answered at the end
  * @param messages what the lab has carried
- * @param cutLinks the links that each partition cut, unless it leaked
  * @param failure the first one of the lab after clients began; null if there was none
  */
 public record RecordedTest(
     TestRecord test,
     List<Op> ops,
+    List<RecordedRequest> probes,
     String schedule,
     List<String> missedEvents,
     List<SkippedFault> skippedFaults,
@@ -50,7 +60,6 @@ public record RecordedTest(
     List<NodeChain> chains,
     CarriedMessages messages,
     List<InjectedFault> faults,
-    Map<InjectedFault, Grudge> cutLinks,
     List<NodeRun> runs,
     RecoveryEvidence recovery,
     FinalReadPhase finalReads,
@@ -60,6 +69,66 @@ public record RecordedTest(
     List<String> logWarnings,
     HostState host,
     LabException failure) {
+  /**
+   * The same record with its availability and the nodes' answers after the faults. Both are derived
+   * from the requests, the faults and the processes alone.
+   */
+  public RecordedTest measured(Contract contract) {
+    List<String> clientNodes = contract.roles(test.nodes()).clientNodes();
+    List<RecordedRequest> history = RequestLog.of(ops, clientNodes);
+    QuorumTimes quorum =
+        new QuorumTimes(test.nodes(), contract, faults, runs, test.workedNanos(), timeScale);
+    Exercise exercise =
+        new ExerciseMeter(ops, clientNodes, quorum, delays)
+            .measure(
+                history,
+                test.faults(),
+                test.leaders().isEmpty() ? Exercise.UNKNOWN : test.leaders().size() - 1,
+                (int) runs.stream().filter(run -> run.startNanos() > 0).count());
+    List<RecordedRequest> late =
+        Stream.concat(
+                history.stream().filter(it -> it.purpose() != RequestPurpose.WORKLOAD),
+                probes.stream())
+            .sorted(Comparator.comparingLong(RecordedRequest::endNanos))
+            .toList();
+    RecoveryEvidence answered =
+        recovery.afterFaults().isEmpty()
+            ? recovery
+            : new RecoveryDuties(
+                    test.nodes(),
+                    new Baseline(recovery.baseline(), contract),
+                    history,
+                    faults,
+                    recovery.healedNanos())
+                .evidence(recovery, late);
+    return new RecordedTest(
+        test.withExercise(exercise),
+        ops,
+        probes,
+        schedule,
+        missedEvents,
+        skippedFaults,
+        failovers,
+        freezes,
+        clockSteps,
+        links,
+        delays,
+        timeScale,
+        events,
+        chains,
+        messages,
+        faults,
+        runs,
+        answered,
+        finalReads,
+        replicas,
+        coverage,
+        unsynced,
+        logWarnings,
+        host,
+        failure);
+  }
+
   /** The evidence of a fault; empty if it had no effect. */
   public Optional<InjectedFault> evidenceOf(FaultRecord fault) {
     return faults.stream()
@@ -82,5 +151,12 @@ public record RecordedTest(
   /** Whether the test also left out its recovery checks and final reads. */
   public boolean skippedFinalReads() {
     return finalReads.extent() == FinalReadPhase.ReadExtent.SKIPPED;
+  }
+
+  /** The links that each partition cut, unless it leaked. */
+  public Map<InjectedFault, Grudge> cutLinks() {
+    Map<InjectedFault, Grudge> all = new HashMap<>();
+    faults.forEach(fault -> fault.cutLinks().ifPresent(links -> all.put(fault, links)));
+    return all;
   }
 }

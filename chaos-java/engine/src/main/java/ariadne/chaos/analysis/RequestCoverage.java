@@ -1,9 +1,9 @@
 package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,15 +37,8 @@ public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
   public static List<NodeCoverage> ofNodes(
       List<String> nodes, List<Op> ops, List<InjectedFault> faults, long workedNanos) {
     Map<String, TreeSet<Long>> requests = new HashMap<>();
-    Map<Object, Long> invoked = new HashMap<>();
-    for (Op op : ops) {
-      if (op.byClient() && op.type() == OpType.INVOKE) {
-        invoked.put(op.process(), op.timeNanos());
-      } else if (op.byClient()) {
-        String asked =
-            op.node() != null ? op.node() : nodes.get((int) ((Long) op.process() % nodes.size()));
-        requests.computeIfAbsent(asked, node -> new TreeSet<>()).add(invoked.remove(op.process()));
-      }
+    for (RecordedRequest request : RequestLog.of(ops, nodes)) {
+      requests.computeIfAbsent(request.asked(), node -> new TreeSet<>()).add(request.startNanos());
     }
     List<TimeSpan> cuts =
         faults.stream()

@@ -2,6 +2,8 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
@@ -123,7 +125,8 @@ public final class AnyCluster implements ClusterUnderTest {
         names,
         this::environment,
         breaks(node) < 0 ? () -> 0 : () -> lab.nodes().stream().mapToLong(this::breaks).sum(),
-        this::remark);
+        this::remark,
+        request -> eventListener.requests().add(RequestPurpose.CALIBRATION, request));
   }
 
   /** A node names another by its own address, or by that of the link to it in {@code LAB_PEERS}. */
@@ -175,7 +178,7 @@ public final class AnyCluster implements ClusterUnderTest {
     check =
         new ServingCheck(
             lab,
-            this::connect,
+            node -> eventListener.requests().recording(RequestPurpose.TRIAL, connect(node)),
             timeout,
             eventListener,
             System::nanoTime,
@@ -262,7 +265,7 @@ public final class AnyCluster implements ClusterUnderTest {
 
   @Override
   public Optional<NodeProbe> readiness(String node) {
-    return Optional.of(new NodeProbe("readiness check", (name, client) -> askReady(name)))
+    return Optional.of(new NodeProbe(ProbeAnswer.READINESS, "", (name, client) -> askReady(name)))
         .filter(it -> !readyCommand(node).isEmpty());
   }
 
@@ -275,6 +278,11 @@ public final class AnyCluster implements ClusterUnderTest {
     try (ServingCheck finished = check) {
       return Optional.of(finished.measure(probes));
     }
+  }
+
+  @Override
+  public int maxUpdatedKeys() {
+    return Integer.MAX_VALUE;
   }
 
   @Override

@@ -3,14 +3,11 @@ package ariadne.chaos.cluster;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
-import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -48,7 +45,7 @@ final class Calibration {
       throws InterruptedException {
     long sinceNanos = clock.getAsLong();
     for (int tries = 1; ; tries++) {
-      List<NodeObservation> nodes = prober.observe();
+      List<NodeObservation> nodes = prober.observe(RequestPurpose.BASELINE);
       for (NodeObservation node : nodes) {
         if (!node.running()) {
           throw new LabException(
@@ -93,45 +90,27 @@ final class Calibration {
         nodes.stream()
             .flatMap(node -> node.answers().reversed().stream().limit(1))
             .filter(
-                it -> it.outcome() == ProbeOutcome.REJECTED && FOLLOWER.matcher(it.text()).find())
+                it -> it.outcome() == ReplyOutcome.REJECTED && FOLLOWER.matcher(it.text()).find())
             .count();
     return followers == nodes.size() - 1 && nodes.stream().anyMatch(Calibration::doesLastProbe)
         ? FOLLOWER_NANOS
         : STANDBY_NANOS;
   }
 
+  /** Nobody waits for the other probes of a node that says that it is ready. */
   private static boolean doesLastProbe(NodeObservation node) {
     return node.listening()
-        && (node.answers().isEmpty() || node.answers().getLast().outcome() == ProbeOutcome.DONE);
+        && (node.answers().isEmpty()
+            || node.answers().getLast().isDone()
+            || node.did(ProbeAnswer.READINESS));
   }
 
   /** The baseline of a database whose nodes are all known to do every probe. */
   static List<NodeObservation> allDone(List<String> nodes, List<NodeProbe> probes) {
-    return nodes.stream().map(node -> observation(node, probes, ProbeOutcome.DONE)).toList();
-  }
-
-  /**
-   * The baseline by what clients saw before the first fault. A node that completed nothing then is
-   * left out.
-   */
-  static List<NodeObservation> byHistory(
-      List<Op> ops, long firstFaultNanos, List<NodeProbe> probes) {
-    Map<String, ProbeOutcome> best = new TreeMap<>();
-    for (Op op : ops) {
-      if (op.byClient() && op.node() != null && op.timeNanos() < firstFaultNanos) {
-        ProbeOutcome outcome = op.type() == OpType.OK ? ProbeOutcome.DONE : ProbeOutcome.NO_ANSWER;
-        best.merge(op.node(), outcome, (one, other) -> one.compareTo(other) > 0 ? one : other);
-      }
-    }
-    return best.entrySet().stream()
-        .map(it -> observation(it.getKey(), probes, it.getValue()))
-        .toList();
-  }
-
-  private static NodeObservation observation(
-      String node, List<NodeProbe> probes, ProbeOutcome outcome) {
     List<ProbeAnswer> answers =
-        probes.stream().map(probe -> new ProbeAnswer(probe.name(), outcome, "")).toList();
-    return new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE);
+        probes.stream().map(probe -> new ProbeAnswer(probe.kind(), ReplyOutcome.DONE, "")).toList();
+    return nodes.stream()
+        .map(node -> new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE))
+        .toList();
   }
 }

@@ -53,7 +53,12 @@ public interface ClusterUnderTest extends AutoCloseable {
     return NodeProbe.writeAndRead(served.stream().filter(TrialOperation::isForEachNode).toList());
   }
 
-  /** A check that replaces all other probes of this node, and that it must pass before faults. */
+  /** How many keys of the workload get updates in the end. One is enough without shards. */
+  default int maxUpdatedKeys() {
+    return 1;
+  }
+
+  /** A check that says when to begin probing this node. The node must pass it before the faults. */
   default Optional<NodeProbe> readiness(String node) {
     return Optional.empty();
   }
@@ -69,7 +74,7 @@ public interface ClusterUnderTest extends AutoCloseable {
     KNOWN,
     /** The lab probes them. A node may turn out to be a standby. */
     PROBES,
-    /** From the operations of the clients before the first fault. */
+    /** Only from the operations of the clients before the first fault. */
     HISTORY
   }
 

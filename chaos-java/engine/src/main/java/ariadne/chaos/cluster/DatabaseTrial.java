@@ -8,13 +8,16 @@ import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -117,47 +120,58 @@ public final class DatabaseTrial {
       start(lab, patience);
       cluster.startingWithin(startSeconds(patience));
       cluster.setUp(patience.setUpSeconds());
-      long deadline = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
-      List<String> asked = lab.roles().clientNodes();
-      ReplicationCheck replication =
-          new ReplicationCheck(asked, cluster::connect, new RoundClock(), mayLagSeconds);
-      int node = 0;
-      Database client = cluster.connect(asked.getFirst());
-      try {
-        for (TrialOperation operation : Workloads.trials()) {
-          if (unsupported.contains(operation.function())) {
-            continue;
-          }
-          // The nodes may need some time at first, and another shard may own the key.
-          for (int tries = 1;
-              !ask(operation, client, cluster.timeout())
-                  && (usable.isEmpty() || tries < asked.size());
-              tries++) {
-            Optional<String> exit = exit(lab);
-            if (usable.isEmpty() && exit.isPresent()) {
-              return exit.get();
-            } else if (usable.isEmpty() && System.nanoTime() - deadline > 0) {
-              return "no operation succeeds; see " + directory;
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            client.close();
-            node = (node + 1) % asked.size();
-            client = cluster.connect(asked.get(node));
-          }
-          if (usable.contains(operation)) {
-            replication
-                .after(operation, cluster.timeout().millis())
-                .ifPresent(text -> output.warn(text));
-          }
-        }
-      } finally {
-        client.close();
-      }
-      exit(lab).ifPresent(text -> output.warn(text));
-      return "";
+      return askOperations(
+          lab, cluster, System.nanoTime() + patience.answerSeconds() * 1_000_000_000L);
     } catch (LabException e) {
       return e.getMessage();
     }
+  }
+
+  private String askOperations(Lab lab, AnyCluster cluster, long deadline)
+      throws InterruptedException {
+    List<String> asked = lab.roles().clientNodes();
+    ReplicationCheck replication =
+        new ReplicationCheck(asked, cluster::connect, new RoundClock(), mayLagSeconds);
+    NodeTurns<String> turns = new NodeTurns<>(asked);
+    Map<String, Database> clients = new HashMap<>();
+    try {
+      for (TrialOperation operation : Workloads.trials()) {
+        if (unsupported.contains(operation.function())) {
+          continue;
+        }
+        boolean isAnswered =
+            turns.untilAnswered(
+                node ->
+                    ask(
+                        operation,
+                        clients.computeIfAbsent(node, cluster::connect),
+                        cluster.timeout()),
+                failures -> {
+                  // The nodes may need some time at first, and another shard may own the key.
+                  boolean mayRetry =
+                      usable.isEmpty()
+                          ? exit(lab).isEmpty() && System.nanoTime() - deadline <= 0
+                          : failures < asked.size();
+                  if (mayRetry) {
+                    clients.values().forEach(Database::close);
+                    clients.clear();
+                    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                  }
+                  return mayRetry;
+                });
+        if (!isAnswered && usable.isEmpty()) {
+          return exit(lab).orElse("no operation succeeds; see " + directory);
+        } else if (usable.contains(operation)) {
+          replication
+              .after(operation, cluster.timeout().millis())
+              .ifPresent(text -> output.warn(text));
+        }
+      }
+    } finally {
+      clients.values().forEach(Database::close);
+    }
+    exit(lab).ifPresent(text -> output.warn(text));
+    return "";
   }
 
   private void start(Lab lab, Patience patience) {
@@ -201,7 +215,7 @@ public final class DatabaseTrial {
     try {
       long sentNanos = System.nanoTime();
       reply = operation.ask(client);
-      timeout.afterTrial(ServingCheck.isFailure(reply), System.nanoTime() - sentNanos);
+      timeout.afterTrial(reply.isFailure(), System.nanoTime() - sentNanos);
     } catch (BadInput e) {
       client.close(); // Its other answers would be taken for those of the next operations.
       problems++;
@@ -213,7 +227,7 @@ public final class DatabaseTrial {
     }
     Database.Exchange exchange = operation.exchange(client, reply);
     if (usable.isEmpty()
-        && ServingCheck.isFailure(reply)
+        && reply.isFailure()
         && !startErrors.add(String.valueOf(exchange.answer()).replaceAll("\\d+", "#"))) {
       return false; // A retry may use another key, so its line differs although its error does not.
     }
@@ -224,7 +238,7 @@ public final class DatabaseTrial {
             + exchange.answer()
             + (missing.isEmpty() ? "" : "  WRONG, expected: " + missing));
     problems += missing.isEmpty() ? 0 : 1;
-    if (ServingCheck.isFailure(reply)) {
+    if (reply.isFailure()) {
       return false;
     }
     if (reply.status() == Database.ReplyStatus.UNSUPPORTED) {

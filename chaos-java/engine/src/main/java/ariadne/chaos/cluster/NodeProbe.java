@@ -1,12 +1,20 @@
 package ariadne.chaos.cluster;
 
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** One thing that the lab asks of every node, before the faults and after them. */
-public record NodeProbe(String name, ProbeRequest request) {
+/**
+ * A request that shows whether a node is available.
+ *
+ * @param key of the workload; empty for the probe of the whole node
+ */
+public record NodeProbe(String kind, String key, ProbeRequest request) {
+  public String name() {
+    return ProbeAnswer.name(kind, key);
+  }
 
   /** Asks a node. */
   @FunctionalInterface
@@ -21,11 +29,12 @@ public record NodeProbe(String name, ProbeRequest request) {
   public static NodeProbe of(List<TrialOperation> operations) {
     return new NodeProbe(
         operations.getFirst().function(),
+        "",
         (node, client) -> {
           Database.Reply best = null;
           for (TrialOperation operation : operations) {
             Database.Reply reply = operation.ask(client.get());
-            best = best == null || !ServingCheck.isFailure(reply) ? reply : best;
+            best = best == null || !reply.isFailure() ? reply : best;
           }
           return best;
         });

@@ -3,14 +3,16 @@ package ariadne.chaos.cluster;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.workload.Database;
-import ariadne.chaos.workload.ProgramDatabase;
+import ariadne.chaos.workload.SentRequest;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,27 +20,30 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/** Probes all nodes at the same time, and measures what those do that fail a probe. */
+/** Probes all nodes at the same time, records each probe, and measures the nodes that fail one. */
 public final class NodeProber implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(NodeProber.class);
 
   /** The time over which the activity of a node is measured. */
   private static final long ACTIVITY_NANOS = 3_000_000_000L;
 
+  /** An observation starts no further probe of a key after this time. */
+  private static final long KEYS_NANOS = 1_000_000_000L;
+
   private final Lab lab;
   private final Function<String, List<NodeProbe>> probes;
   private final Function<String, Database> connector;
   private final LongSupplier clock;
-  private final long answerNanos;
+  private final RequestRecorder requests;
 
-  /** Of nodes that have done every probe. Some clients take seconds to start. */
+  /** Some clients take seconds to start. */
   private final Map<String, Database> clients = new ConcurrentHashMap<>();
 
   /** Those nodes are not asked again: probes of different nodes can conflict with each other. */
@@ -47,33 +52,41 @@ public final class NodeProber implements AutoCloseable {
   private final Map<String, EffortSample> samples = new ConcurrentHashMap<>();
   private final Map<String, NodeActivity> activities = new ConcurrentHashMap<>();
 
-  /** A further probe of each observation, until the prober is closed. */
-  private volatile List<NodeProbe> added = List.of();
+  /** Whether a node gets its other probes only once it has passed its readiness check. */
+  private volatile boolean awaitsReadiness = true;
 
   private record EffortSample(long nanos, NodeEffort effort) {}
 
   /**
-   * @param probes those of each node
+   * @param probes those of each node, beginning with its readiness check if it has one
    * @param connector creates a client of a node
-   * @param answerMillis after which clients give up
    */
   NodeProber(
       Lab lab,
       Function<String, List<NodeProbe>> probes,
       Function<String, Database> connector,
       LongSupplier clock,
-      long answerMillis) {
+      RequestRecorder requests) {
     this.lab = lab;
     this.probes = probes;
     this.connector = connector;
     this.clock = clock;
-    this.answerNanos = answerMillis * 1_000_000;
+    this.requests = requests;
   }
 
   /** One observation of each node, in the order of the nodes. */
-  List<NodeObservation> observe() throws InterruptedException {
+  List<NodeObservation> observe(RequestPurpose purpose) throws InterruptedException {
+    return observe(purpose, Map.of());
+  }
+
+  /** The same, after each node has also been sent the first of its probes of keys. */
+  List<NodeObservation> observe(RequestPurpose purpose, Map<String, List<NodeProbe>> ofKeys)
+      throws InterruptedException {
     List<Callable<NodeObservation>> tasks =
-        lab.nodes().stream().<Callable<NodeObservation>>map(node -> () -> observe(node)).toList();
+        lab.nodes().stream()
+            .<Callable<NodeObservation>>map(
+                node -> () -> observe(node, purpose, ofKeys.getOrDefault(node, List.of())))
+            .toList();
     try (var threads = Executors.newCachedThreadPool()) {
       List<NodeObservation> observations = new ArrayList<>();
       for (Future<NodeObservation> task : threads.invokeAll(tasks)) {
@@ -92,22 +105,23 @@ public final class NodeProber implements AutoCloseable {
     allDone.remove(node);
     samples.remove(node);
     activities.remove(node);
-    Optional.ofNullable(clients.remove(node)).ifPresent(Database::close);
-  }
-
-  /** Forgets all nodes, and includes this probe in their next observations. */
-  public void include(NodeProbe probe) {
-    forgetAll();
-    added = List.of(probe);
+    disconnect(node);
   }
 
   void forgetAll() {
     lab.nodes().forEach(this::forget);
   }
 
-  /** Sends one probe to one node. Blocks until the answer or the client's timeout. */
+  /** Probes unready nodes too, until the prober is closed. Returns whether that is a change. */
+  boolean ignoreReadiness() {
+    boolean isChange = awaitsReadiness;
+    awaitsReadiness = false;
+    return isChange;
+  }
+
+  /** Sends one probe of recovery to one node. Blocks until the answer or the client's timeout. */
   public boolean passes(String node, NodeProbe probe) throws InterruptedException {
-    return ask(node, probe).outcome() == ProbeOutcome.DONE;
+    return ask(node, probe, RequestPurpose.RECOVERY).isDone();
   }
 
   /** Whether observations of the node have its activity by now. */
@@ -121,64 +135,83 @@ public final class NodeProber implements AutoCloseable {
     return client == null ? connector.apply(node) : client;
   }
 
-  private NodeObservation observe(String node) throws InterruptedException {
-    long nanos = clock.getAsLong();
+  private NodeObservation observe(String node, RequestPurpose purpose, List<NodeProbe> ofKeys)
+      throws InterruptedException {
     boolean listening = lab.isRunning(node) && lab.listens(node);
     List<ProbeAnswer> answers =
-        !listening ? List.of() : allDone.containsKey(node) ? allDone.get(node) : ask(node);
-    if (!listening || !allDone.containsKey(node)) {
+        !listening ? List.of() : allDone.containsKey(node) ? allDone.get(node) : ask(node, purpose);
+    long untilNanos = clock.getAsLong() + KEYS_NANOS;
+    for (int i = 0; listening && i < ofKeys.size() && clock.getAsLong() < untilNanos; i++) {
+      ask(node, ofKeys.get(i), purpose);
+    }
+    if (!listening || !allDone.containsKey(node) || !ofKeys.isEmpty()) {
       measure(node);
+      disconnect(node); // The next probe must not fail because of a broken connection.
     }
     return new NodeObservation(
         node,
-        nanos,
+        clock.getAsLong(),
         lab.isRunning(node),
         listening,
         answers,
         activities.getOrDefault(node, NodeActivity.IDLE));
   }
 
-  private List<ProbeAnswer> ask(String node) throws InterruptedException {
+  private List<ProbeAnswer> ask(String node, RequestPurpose purpose) throws InterruptedException {
     List<ProbeAnswer> answers = new ArrayList<>();
-    List<NodeProbe> ofKeys = lab.roles().of(node).hasClients() ? added : List.of();
-    for (NodeProbe probe : Stream.concat(probes.apply(node).stream(), ofKeys.stream()).toList()) {
-      answers.add(ask(node, probe));
+    for (NodeProbe probe : probes.apply(node)) {
+      ProbeAnswer answer = ask(node, probe, purpose);
+      answers.add(answer);
+      if (answer.isReadiness() && !answer.isDone() && awaitsReadiness) {
+        break;
+      }
     }
-    if (answers.stream().allMatch(answer -> answer.outcome() == ProbeOutcome.DONE)) {
+    if (answers.stream().allMatch(ProbeAnswer::isDone)) {
       allDone.put(node, answers);
-    } else { // The next probe must not fail because of a broken connection.
-      Optional.ofNullable(clients.remove(node)).ifPresent(Database::close);
     }
     return answers;
   }
 
-  private ProbeAnswer ask(String node, NodeProbe probe) throws InterruptedException {
+  private ProbeAnswer ask(String node, NodeProbe probe, RequestPurpose purpose)
+      throws InterruptedException {
     AtomicLong sentNanos = new AtomicLong(clock.getAsLong());
+    AtomicReference<Database> used = new AtomicReference<>();
     Supplier<Database> client =
         () -> {
           if (!clients.containsKey(node)) {
             clients.put(node, connector.apply(node));
+            sentNanos.set(clock.getAsLong());
           }
-          sentNanos.set(clock.getAsLong());
-          return clients.get(node);
+          used.set(clients.get(node));
+          return used.get();
         };
     Database.Reply reply;
     try {
       reply = probe.request().send(node, client);
     } catch (RuntimeException e) {
       LOG.debug("{} can't be probed", node, e);
-      return new ProbeAnswer(probe.name(), ProbeOutcome.NO_ANSWER, String.valueOf(e.getMessage()));
+      reply =
+          Database.Reply.unanswered(
+              Database.ReplyStatus.FAILED, String.valueOf(e.getMessage()), ReplyOutcome.NO_ANSWER);
     }
-    if (!ServingCheck.isFailure(reply)) {
-      return new ProbeAnswer(probe.name(), ProbeOutcome.DONE, "");
-    }
-    ProbeOutcome outcome =
-        reply.reason().equals(ProgramDatabase.NOT_READY)
-            ? ProbeOutcome.NOT_SENT
-            : clock.getAsLong() - sentNanos.get() >= answerNanos
-                ? ProbeOutcome.NO_ANSWER
-                : ProbeOutcome.REJECTED;
-    return new ProbeAnswer(probe.name(), outcome, reply.reason());
+    ReplyOutcome outcome = reply.isFailure() ? reply.outcome() : ReplyOutcome.DONE;
+    String error = reply.isFailure() ? Objects.toString(reply.reason(), "") : "";
+    String responder = used.get() == null ? null : used.get().responder();
+    requests.add(
+        purpose,
+        new SentRequest(
+            probe.kind(),
+            probe.key(),
+            node,
+            responder,
+            clock.getAsLong() - sentNanos.get(),
+            outcome,
+            error));
+    return new ProbeAnswer(probe.kind(), outcome, error);
+  }
+
+  private void disconnect(String node) {
+    Optional.ofNullable(clients.remove(node)).ifPresent(Database::close);
   }
 
   private void measure(String node) {
@@ -196,6 +229,6 @@ public final class NodeProber implements AutoCloseable {
   @Override
   public void close() {
     forgetAll();
-    added = List.of();
+    awaitsReadiness = true;
   }
 }

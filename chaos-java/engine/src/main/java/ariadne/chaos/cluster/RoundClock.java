@@ -6,9 +6,11 @@ import java.util.concurrent.TimeUnit;
 public final class RoundClock implements TestClock {
   private volatile long originNanos = System.nanoTime();
 
-  /** Makes this moment its time 0. */
-  public void restart() {
+  /** Makes this moment its time 0. Returns the time that it showed. */
+  public long restart() {
+    long previous = originNanos;
     originNanos = System.nanoTime();
+    return originNanos - previous;
   }
 
   /** The value of {@link System#nanoTime} at its time 0. */

@@ -8,12 +8,14 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.DeleteTrial;
+import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.TrialOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -48,9 +50,7 @@ final class ServingCheck implements AutoCloseable {
   private final Map<String, Database> clients = new HashMap<>();
 
   private final List<TrialOperation> served = new ArrayList<>();
-
-  /** The node that served the last operation. */
-  private int node;
+  private final NodeTurns<String> turns;
 
   /** Whether the user knows what the lab waits for. */
   private boolean isTold;
@@ -69,6 +69,7 @@ final class ServingCheck implements AutoCloseable {
       long timeoutNanos) {
     this.lab = lab;
     this.nodes = lab.roles().clientNodes();
+    this.turns = new NodeTurns<>(nodes);
     this.timeout = timeout;
     this.connector = connector;
     this.eventListener = eventListener;
@@ -86,47 +87,58 @@ final class ServingCheck implements AutoCloseable {
    */
   boolean has(TrialOperation operation) throws InterruptedException {
     long since = clockNanos.getAsLong();
-    while (true) {
-      String name = nodes.get(node);
-      Database client = client(name);
-      long sentNanos = clockNanos.getAsLong();
-      Database.Reply reply = operation.ask(client);
-      boolean hasGrown = timeout.afterTrial(isFailure(reply), clockNanos.getAsLong() - sentNanos);
-      long deadline =
-          served.isEmpty()
-              ? deadlineNanos
-              : since + Math.max(LATER_NANOS, 2_000_000 * timeout.millis());
-      String missing = operation.missing(reply);
-      boolean isGivenUp =
-          reply.status() == ReplyStatus.UNSUPPORTED
-              || isFailure(reply) && clockNanos.getAsLong() > deadline;
-      if (operation.isOptional() && isGivenUp && !operation.isNotOffered(reply)) {
-        eventListener.report(
-            NoteKind.WARNING.note(
-                "testing without "
-                    + operation.function()
-                    + ": "
-                    + FindingText.plain("" + reply.reason())));
-        return false;
-      } else if (reply.status() == ReplyStatus.UNSUPPORTED) {
-        return false;
-      } else if (!isFailure(reply) && missing.isEmpty()) {
-        served.add(operation);
-        return true;
-      }
-      String problem = sentence(name, operation, client, reply, missing);
-      if (!served.isEmpty() && isFailure(reply) && clockNanos.getAsLong() > deadline) {
-        eventListener.report(
-            NoteKind.WARNING.note(
-                "no node is available for " + operation.function() + ": " + problem));
-        return true;
-      }
-      await(name, since, deadline, problem + remedy(name, operation));
-      node = (node + 1) % nodes.size();
-      if (hasGrown) {
-        close();
-      }
+    AtomicBoolean isSupported = new AtomicBoolean();
+    turns.untilAnswered(
+        node -> {
+          Optional<Boolean> result = tryOn(node, operation, since);
+          result.ifPresent(isSupported::set);
+          return result.isPresent();
+        },
+        failures -> true);
+    return isSupported.get();
+  }
+
+  /** Returns whether the database has the operation; empty if the next node should be asked. */
+  private Optional<Boolean> tryOn(String name, TrialOperation operation, long since)
+      throws InterruptedException {
+    Database client = client(name);
+    long sentNanos = clockNanos.getAsLong();
+    Database.Reply reply = operation.ask(client);
+    boolean hasGrown = timeout.afterTrial(reply.isFailure(), clockNanos.getAsLong() - sentNanos);
+    long deadline =
+        served.isEmpty()
+            ? deadlineNanos
+            : since + Math.max(LATER_NANOS, 2_000_000 * timeout.millis());
+    String missing = operation.missing(reply);
+    boolean isGivenUp =
+        reply.status() == ReplyStatus.UNSUPPORTED
+            || reply.isFailure() && clockNanos.getAsLong() > deadline;
+    if (operation.isOptional() && isGivenUp && !operation.isNotOffered(reply)) {
+      eventListener.report(
+          NoteKind.WARNING.note(
+              "testing without "
+                  + operation.function()
+                  + ": "
+                  + FindingText.plain("" + reply.reason())));
+      return Optional.of(false);
+    } else if (reply.status() == ReplyStatus.UNSUPPORTED) {
+      return Optional.of(false);
+    } else if (!reply.isFailure() && missing.isEmpty()) {
+      served.add(operation);
+      return Optional.of(true);
     }
+    String problem = sentence(name, operation, client, reply, missing);
+    if (!served.isEmpty() && reply.isFailure() && clockNanos.getAsLong() > deadline) {
+      eventListener.report(
+          NoteKind.WARNING.note(
+              "no node is available for " + operation.function() + ": " + problem));
+      return Optional.of(true);
+    }
+    await(name, since, deadline, problem + remedy(name, operation));
+    if (hasGrown) {
+      close();
+    }
+    return Optional.empty();
   }
 
   /** Measures the slowest probe on the node that served last, and sets the timeout by it. */
@@ -140,21 +152,20 @@ final class ServingCheck implements AutoCloseable {
 
   /** The best of a few tries, because a busy machine can delay any one; 0 if none succeeds. */
   private long latencyNanos(NodeProbe probe) throws InterruptedException {
-    long best = Long.MAX_VALUE;
-    int successes = 0;
-    for (int failures = 0;
-        failures < nodes.size() && successes < MEASUREMENTS && best >= TimeScale.SLOW_NANOS; ) {
-      Database client = client(nodes.get(node));
-      long sentNanos = clockNanos.getAsLong();
-      if (isFailure(probe.request().send(nodes.get(node), () -> client))) {
-        failures++;
-        node = (node + 1) % nodes.size();
-      } else {
-        successes++;
-        best = Math.min(best, clockNanos.getAsLong() - sentNanos);
+    List<Long> latencies = new ArrayList<>();
+    NodeTurns.NodeAttempt<String> measurement =
+        node -> {
+          Database client = client(node);
+          long sentNanos = clockNanos.getAsLong();
+          return !probe.request().send(node, () -> client).isFailure()
+              && latencies.add(clockNanos.getAsLong() - sentNanos);
+        };
+    for (int i = 0; i < MEASUREMENTS; i++) {
+      if (!turns.onAnyNode(measurement) || latencies.getLast() < TimeScale.SLOW_NANOS) {
+        break;
       }
     }
-    return successes == 0 ? 0 : best;
+    return latencies.stream().min(Long::compare).orElse(0L);
   }
 
   /** The user may not know that the lab sends deletes by default. */
@@ -172,10 +183,6 @@ final class ServingCheck implements AutoCloseable {
 
   private Database client(String name) {
     return clients.computeIfAbsent(name, connector);
-  }
-
-  static boolean isFailure(Database.Reply reply) {
-    return reply.status() == ReplyStatus.FAILED || reply.status() == ReplyStatus.INDETERMINATE;
   }
 
   private static String sentence(

@@ -1,8 +1,8 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
-import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
@@ -13,11 +13,11 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.Shortfall;
+import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.OptionalTrials;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
-import ariadne.checker.history.Op;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.util.HashSet;
@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Starts the nodes of a test, waits until they serve, and remembers what they can be asked. */
 public final class ServingCluster {
@@ -36,6 +37,7 @@ public final class ServingCluster {
   private final TestSpec plan;
   private final Lab lab;
   private final ClusterUnderTest cluster;
+  private final RequestRecorder requests;
   private final TestOutput output;
   private final Set<TrialOperation> served = new LinkedHashSet<>();
   private final Set<TrialOperation> refused = new HashSet<>();
@@ -47,7 +49,13 @@ public final class ServingCluster {
   private NodeProber prober;
   private ReplicationCheck replication;
 
-  public ServingCluster(TestSpec plan, Lab lab, ClusterUnderTest cluster, TestOutput output) {
+  public ServingCluster(
+      TestSpec plan,
+      Lab lab,
+      ClusterUnderTest cluster,
+      RequestRecorder requests,
+      TestOutput output) {
+    this.requests = requests;
     this.plan = plan;
     this.lab = lab;
     this.cluster = cluster;
@@ -72,7 +80,7 @@ public final class ServingCluster {
       replication =
           new ReplicationCheck(
               lab.roles().clientNodes(),
-              node -> cluster.open(spareProcess(node)),
+              node -> client(RequestPurpose.TRIAL, node),
               clock,
               plan.contract().mayLagSeconds());
       workloads = chooseFrom(plan.workloads());
@@ -184,8 +192,9 @@ public final class ServingCluster {
   /** Probes all nodes now. Returns those that do not do what they did before the faults. */
   public List<String> unavailableNodes() throws InterruptedException {
     try {
-      return new Baseline(baseline(List.of(), List.of()), plan.contract())
-          .shortfalls(prober.observe()).stream().map(Shortfall::node).toList();
+      return baseline().shortfalls(prober.observe(RequestPurpose.HEALTH_CHECK)).stream()
+          .map(Shortfall::node)
+          .toList();
     } finally {
       prober.close();
     }
@@ -204,15 +213,28 @@ public final class ServingCluster {
     return prober;
   }
 
-  /** What the nodes did before the faults of a round that has these operations. */
-  public List<NodeObservation> baseline(List<Op> ops, List<InjectedFault> faults) {
-    long firstNanos =
-        faults.stream().mapToLong(InjectedFault::startNanos).min().orElse(Long.MAX_VALUE);
-    return switch (cluster.baselineSource()) {
-      case KNOWN -> Calibration.allDone(lab.nodes(), probes);
-      case PROBES -> probed;
-      case HISTORY -> Calibration.byHistory(ops, firstNanos, probes);
-    };
+  public List<String> clientNodes() {
+    return lab.roles().clientNodes();
+  }
+
+  public RequestRecorder requests() {
+    return requests;
+  }
+
+  /** A client of a node, whose requests are recorded outside the history. */
+  public Database client(RequestPurpose purpose, String node) {
+    return requests.recording(purpose, cluster.open(spareProcess(node)));
+  }
+
+  /** What the nodes did before the first round. */
+  public Baseline baseline() {
+    return new Baseline(
+        switch (cluster.baselineSource()) {
+          case KNOWN -> Calibration.allDone(lab.nodes(), probes);
+          case PROBES -> probed;
+          case HISTORY -> List.of();
+        },
+        plan.contract());
   }
 
   /** The number of a process that is a client of this node, and no worker's. Others may follow. */
@@ -229,11 +251,7 @@ public final class ServingCluster {
     }
     prober =
         new NodeProber(
-            lab,
-            this::probesOf,
-            node -> cluster.open(spareProcess(node)),
-            clock,
-            scale.answerMillis());
+            lab, this::probesOf, node -> cluster.open(spareProcess(node)), clock, requests);
     if (cluster.baselineSource() == BaselineSource.PROBES) {
       try {
         probed =
@@ -252,10 +270,10 @@ public final class ServingCluster {
 
   /** A node without clients and without a readiness check only has to run and listen. */
   private List<NodeProbe> probesOf(String node) {
-    return cluster
-        .readiness(node)
-        .map(List::of)
-        .orElse(lab.roles().of(node).hasClients() ? probes : List.of());
+    return Stream.concat(
+            cluster.readiness(node).stream(),
+            probes.stream().filter(it -> lab.roles().of(node).hasClients()))
+        .toList();
   }
 
   private String slowRemark() {

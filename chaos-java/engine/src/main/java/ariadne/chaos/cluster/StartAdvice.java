@@ -1,7 +1,6 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.SetupAdvisor;
@@ -9,6 +8,7 @@ import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ record StartAdvice(Lab lab, TestedProgram program) {
   List<String> silentAfterTrace(List<NodeObservation> baseline) {
     return baseline.stream()
         .filter(
-            node -> node.answers().stream().allMatch(it -> it.outcome() == ProbeOutcome.NO_ANSWER))
+            node -> node.answers().stream().allMatch(it -> it.outcome() == ReplyOutcome.NO_ANSWER))
         .filter(node -> !node.listening() || !node.answers().isEmpty())
         .map(NodeObservation::node)
         .flatMap(

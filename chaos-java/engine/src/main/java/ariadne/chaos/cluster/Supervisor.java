@@ -1,13 +1,11 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.Shortfall;
@@ -15,9 +13,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +42,7 @@ public final class Supervisor {
   /** For each node, how many faults had ended when it was last restarted between faults. */
   private final Map<String, Integer> restartedAfter = new HashMap<>();
 
-  private Function<List<NodeObservation>, ClusterHealth> health;
+  private RecoveryWatch watch;
   private boolean hasFinishedFaults;
 
   public Supervisor(
@@ -102,17 +100,21 @@ public final class Supervisor {
     lab.finishFaults();
   }
 
-  /** Waits until every node does what it did before the faults, or its time is up. */
-  public RecoveryEvidence awaitRecovery(
-      List<NodeObservation> baseline, List<InjectedFault> faults, long healedNanos)
+  /**
+   * Waits until every node does what it did before the faults, or its time is up.
+   *
+   * @param excused the nodes that have had their time already
+   */
+  public RecoveryEvidence awaitRecovery(RecoveryWatch watched, Set<String> excused)
       throws InterruptedException {
-    health = nodes -> new ClusterHealth(new Baseline(baseline, plan.contract()), nodes, faults);
+    watch = watched;
     long patience =
         Math.max(HUNT_PATIENCE_NANOS, 2_000_000 * plan.program().timing().activeMaxMillis());
 
     List<NodeObservation> nodes =
-        await(plan.restartsEarly() ? clock.getAsLong() + patience : Long.MAX_VALUE);
-    return new RecoveryEvidence(baseline, healedNanos, nodes, List.of(), List.of());
+        await(plan.restartsEarly() ? clock.getAsLong() + patience : Long.MAX_VALUE, excused);
+    return new RecoveryEvidence(
+        watch.duties().baseline(), watch.duties().healedNanos(), nodes, List.of(), List.of());
   }
 
   /**
@@ -133,7 +135,7 @@ public final class Supervisor {
       stuck.forEach(lab::kill);
       stuck.forEach(lab::start);
       restarted.addAll(stuck);
-      afterRestart = await(Long.MAX_VALUE);
+      afterRestart = await(Long.MAX_VALUE, Set.of());
       stuck = untried(afterRestart, restarted);
     }
     return new RecoveryEvidence(
@@ -146,7 +148,7 @@ public final class Supervisor {
 
   /** The next nodes to restart: first the stuck ones, then those that they may depend on. */
   private List<String> untried(List<NodeObservation> nodes, List<String> restarted) {
-    ClusterHealth now = health.apply(nodes);
+    ClusterHealth now = watch.duties().health(nodes);
     return Stream.of(now.worthRestarting(), now.hiddenSuspects())
         .map(all -> all.stream().filter(node -> !restarted.contains(node)).toList())
         .filter(untried -> !untried.isEmpty())
@@ -157,24 +159,28 @@ public final class Supervisor {
   /**
    * @param earlyNanos from when on the wait ends as soon as a restart is worth trying
    */
-  private List<NodeObservation> await(long earlyNanos) throws InterruptedException {
+  private List<NodeObservation> await(long earlyNanos, Set<String> excused)
+      throws InterruptedException {
     Map<String, RestartBackoff> backoffs = new HashMap<>();
     long deadline = clock.getAsLong() + startNanos();
     for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(MAX_PAUSE_NANOS, 2 * pause)) {
-      List<NodeObservation> nodes = prober.observe();
+      List<NodeObservation> nodes = watch.observe();
       if (retryExited(nodes, backoffs)) {
         deadline = clock.getAsLong() + startNanos();
       } else if (!finishFaults(nodes)) {
-        ClusterHealth now = health.apply(nodes);
+        ClusterHealth now = watch.duties().health(nodes);
         if (!now.down().isEmpty()) {
           deadline = Math.min(deadline, clock.getAsLong() + AFTER_FAILURE_NANOS);
         }
         boolean isEarlyRestart =
             clock.getAsLong() >= earlyNanos && now.isStalled() && !now.worthRestarting().isEmpty();
         boolean isOver = isEarlyRestart || clock.getAsLong() >= deadline;
+        if (isOver && prober.ignoreReadiness()) {
+          continue; // A node that answers has recovered, whatever its readiness check says.
+        }
         if (now.shortfalls().stream()
             .map(Shortfall::observation)
-            .filter(NodeObservation::running)
+            .filter(node -> node.running() && !excused.contains(node.node()))
             .allMatch(node -> isOver && prober.hasMeasured(node.node()))) {
           return nodes;
         }

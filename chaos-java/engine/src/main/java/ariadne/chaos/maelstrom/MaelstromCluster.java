@@ -1,9 +1,11 @@
 package ariadne.chaos.maelstrom;
 
 import ariadne.chaos.cluster.CarriedMessages;
+import ariadne.chaos.cluster.ClusterListener;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
 import ariadne.chaos.cluster.NodeProbe;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** A program for Maelstrom, as the lab tests it. Client i asks node i mod n, as there. */
@@ -30,7 +31,7 @@ final class MaelstromCluster implements ClusterUnderTest {
 
   private final MaelstromLab lab;
   private final long answerMillis;
-  private final Consumer<String> eventListener;
+  private final ClusterListener eventListener;
   private final Acknowledged acknowledged = new Acknowledged();
   private final CommittedOffsets committed;
   private final AtomicLong clients = new AtomicLong();
@@ -40,7 +41,7 @@ final class MaelstromCluster implements ClusterUnderTest {
   /**
    * @param eventListener gets each mistake of the programs
    */
-  MaelstromCluster(MaelstromLab lab, long answerMillis, Consumer<String> eventListener) {
+  MaelstromCluster(MaelstromLab lab, long answerMillis, ClusterListener eventListener) {
     this.lab = lab;
     this.committed = new CommittedOffsets(lab::problem);
     this.answerMillis = answerMillis;
@@ -80,6 +81,12 @@ final class MaelstromCluster implements ClusterUnderTest {
     return !operation.isOptional();
   }
 
+  /** {@inheritDoc} A program gets only the requests of its workload. */
+  @Override
+  public int maxUpdatedKeys() {
+    return 0;
+  }
+
   /** {@inheritDoc} That they answered {@code init} says little. */
   @Override
   public BaselineSource baselineSource() {
@@ -117,7 +124,10 @@ final class MaelstromCluster implements ClusterUnderTest {
     long last = System.nanoTime() + MOST_RECOVERY_NANOS;
     long deadline = System.nanoTime() + RECOVERY_NANOS;
     for (String node : lab.nodes()) {
-      try (Database client = connect(newClient(), node)) {
+      try (Database client =
+          eventListener
+              .requests()
+              .recording(RequestPurpose.COMPARISON, connect(newClient(), node))) {
         Long known = acknowledged.incomplete(client);
         while (known != null && lab.isRunning(node) && System.nanoTime() - deadline < 0) {
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

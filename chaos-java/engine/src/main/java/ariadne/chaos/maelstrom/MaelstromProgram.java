@@ -1,5 +1,6 @@
 package ariadne.chaos.maelstrom;
 
+import ariadne.chaos.cluster.ClusterListener;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabFactory;
@@ -8,7 +9,6 @@ import ariadne.chaos.plan.TestSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Runs a program written for Maelstrom. */
@@ -53,7 +53,7 @@ public record MaelstromProgram(MaelstromTarget target) {
   }
 
   /** As {@link ClusterUnderTest.Connector}. */
-  public ClusterUnderTest connect(Lab lab, TestSpec plan, Consumer<String> eventListener) {
+  public ClusterUnderTest connect(Lab lab, TestSpec plan, ClusterListener eventListener) {
     return new MaelstromCluster((MaelstromLab) lab, plan.program().answerMillis(), eventListener);
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.maelstrom;
 
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.Map;
 import java.util.Set;
 
@@ -35,6 +36,9 @@ record NodeAnswer(String request, Map<String, Object> body) {
   /** The reply to a request that did not succeed. */
   Reply failed() {
     boolean isDefinite = READS.contains(request) || DEFINITE.stream().anyMatch(this::hasCode);
-    return new Reply(isDefinite ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE, null, reason());
+    return Reply.unanswered(
+        isDefinite ? ReplyStatus.FAILED : ReplyStatus.INDETERMINATE,
+        reason(),
+        body == null ? ReplyOutcome.NO_ANSWER : ReplyOutcome.REJECTED);
   }
 }

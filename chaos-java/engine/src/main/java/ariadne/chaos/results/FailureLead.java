@@ -3,7 +3,6 @@ package ariadne.chaos.results;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LostWrites;
 import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.HistoryIncidents;
 import ariadne.chaos.incident.StaleOutcome;
@@ -19,6 +18,7 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.SequentialModel;
@@ -162,13 +162,13 @@ public record FailureLead(
   private static FailureLead ofRecovery(JudgedTest test, TestFinding finding, ProbeBasis probe) {
     boolean isPartial =
         probe.shortfall().observation().answers().stream()
-            .anyMatch(it -> it.outcome() == ProbeOutcome.DONE);
+            .anyMatch(it -> it.outcome() == ReplyOutcome.DONE);
     String failure =
         probe
             .shortfall()
             .answer()
             .filter(it -> isPartial)
-            .map(it -> " failed every " + it.operation() + ".")
+            .map(it -> " failed every " + it.name() + ".")
             .orElse(" stayed unavailable.");
     String node = finding.nodes().getFirst();
     return new FailureLead(

@@ -4,6 +4,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
@@ -21,6 +22,9 @@ import java.util.Optional;
 record FaultSummary(JudgedTest result) {
   private static final int MAX_SKIPPED = 10;
   private static final long SLOW_FAILOVER_MILLIS = 1_000;
+
+  /** The usual faults leave a database this much time to recover. */
+  private static final long SLOW_RESTART_NANOS = 5_000_000_000L;
 
   /** The number of effective faults, by the name of their kind. */
   Map<String, Integer> counts() {
@@ -97,6 +101,33 @@ record FaultSummary(JudgedTest result) {
 
   boolean hasHung() {
     return result.recorded().failovers().hungMillis() > 0;
+  }
+
+  /** Advice, with a space before it, if the longest outage went on for long after a restart. */
+  String slowRestart() {
+    TimeSpan outage = result.test().unavailable();
+    boolean hasFaultSeconds = !result.plan().isOwnDatabase() && result.plan().schedule().isEmpty();
+    return result.test().faults().stream()
+        .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
+        .map(FaultRecord::endNanos)
+        .filter(
+            start ->
+                outage.startNanos() <= start && start + SLOW_RESTART_NANOS <= outage.endNanos())
+        .max(Long::compare)
+        .map(
+            start -> {
+              long seconds = Math.ceilDiv(outage.endNanos() - start, 1_000_000_000L);
+              return (" After nodes restarted at %s, the database was unavailable for %d s. If"
+                      + " recovery takes that long, allow more time between faults: %sa longer"
+                      + " --time-limit.")
+                  .formatted(
+                      seconds(start),
+                      seconds,
+                      hasFaultSeconds
+                          ? "--fault-seconds " + seconds + "-" + 2 * seconds + " and "
+                          : "");
+            })
+        .orElse("");
   }
 
   /** Advice if the timeouts of the database allowed only few failovers. */

@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.report.FaultLook;
@@ -34,17 +35,12 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
     judged.findings().forEach(finding -> downtimes.addAll(unrecovered(finding)));
     for (FaultRecord fault : judged.recorded().activeFaults()) {
       if (fault.kind().equals(FaultKind.PAUSE.label()) && fault.notReal().isEmpty()) {
-        fault
-            .nodes()
-            .forEach(
-                node ->
-                    downtimes.add(
-                        new Downtime(
-                            node,
-                            fault.startNanos(),
-                            fault.endNanos(),
-                            fault.kind(),
-                            fault.look())));
+        Optional<InjectedFault> held = judged.recorded().evidenceOf(fault);
+        for (String node : fault.nodes()) {
+          long endNanos = held.map(it -> it.on(node).endNanos()).orElse(fault.endNanos());
+          downtimes.add(
+              new Downtime(node, fault.startNanos(), endNanos, fault.kind(), fault.look()));
+        }
       }
     }
     return new NodeFacts(

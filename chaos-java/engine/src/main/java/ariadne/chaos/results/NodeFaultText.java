@@ -58,7 +58,8 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         faults.stream()
             .filter(
                 fault ->
-                    hits(fault, node) && fault.endNanos() >= workedNanos.orElse(Long.MAX_VALUE))
+                    hits(fault, node)
+                        && fault.on(node).endNanos() >= workedNanos.orElse(Long.MAX_VALUE))
             .sorted(Comparator.comparingLong(InjectedFault::startNanos))
             .limit(MAX_SENTENCES)
             .map(Optional::of);
@@ -92,6 +93,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
   private Stream<FaultMention> sentences(String node, TimeSpan at, TimeSpan window) {
     Map<FaultKind, List<InjectedFault>> byKind = new LinkedHashMap<>();
     faults.stream()
+        .map(fault -> fault.on(node))
         .filter(fault -> hits(fault, node) && distance(fault, window) == 0)
         .filter(fault -> fault.activeNanos() <= at.endNanos() || canUndoAWrite(fault.kind()))
         .sorted(Comparator.comparingLong(fault -> distance(fault, at)))

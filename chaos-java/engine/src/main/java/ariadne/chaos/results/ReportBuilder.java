@@ -193,6 +193,7 @@ public final class ReportBuilder {
             List.of(
                 new FileLink(IncidentTimeline.TEXT_FILE, "the incidents, with logs and faults"),
                 new FileLink("history.edn", "all operations, in Jepsen's format"),
+                new FileLink(ProbeFile.NAME, "all other requests of the lab"),
                 new FileLink("results.edn", "the verdict and the result of each check"),
                 new FileLink(EvidenceFile.NAME, "the evidence for the verdict"),
                 new FileLink("test.edn", "all options of the test"),

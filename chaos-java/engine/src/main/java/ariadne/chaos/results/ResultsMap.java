@@ -186,6 +186,8 @@ final class ResultsMap {
         Keyword.of("possible-served-share"),
         exercise.possibleServedShare().stream().boxed().findFirst().orElse(null));
     map.put(Keyword.of("silences"), exercise.silences().stream().map(ResultsMap::silence).toList());
+    map.put(Keyword.of("resolution-nanos"), exercise.resolutionNanos());
+    map.put(Keyword.of("key-outage"), EdnRecords.toEdn(exercise.keyOutage()));
     map.put(
         Keyword.of("elections"),
         exercise.elections() == Exercise.UNKNOWN ? null : (long) exercise.elections());

@@ -77,6 +77,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
   /** Writes what was recorded. */
   public void write(RecordedTest recorded) throws IOException {
     HistoryWriter.write(History.of(recorded.ops()), store.file("history.edn"));
+    ProbeFile.write(store.path(), recorded.probes());
     Files.writeString(store.file("schedule.txt"), recorded.schedule());
     if (!recorded.unsynced().isEmpty()) {
       Files.writeString(

@@ -6,7 +6,6 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.NoteKind;
@@ -18,6 +17,7 @@ import ariadne.chaos.verdict.FindingType.FindingKind;
 import ariadne.checker.CheckerRemark;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /** The statistics of a test, and the notes that qualify its verdict. */
 record TestNotes(JudgedTest result, TestSummary summary) {
   private static final int MAX_UNSYNCED = 6;
+  private static final int MAX_KEYS = 6;
 
   /**
    * @param earlier the notes that arose during the test
@@ -79,13 +80,18 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     notes.add(statistic("freezes", faults.freezes().orElse(""), NotePriority.VERBOSE));
     notes.add(statistic("exercised", exercise.events(), NotePriority.VERBOSE));
     String longest = ReportFormatter.time(result.test().unavailable().lengthNanos(), 1);
+    String resolution =
+        exercise.resolutionNanos() == 0
+            ? ""
+            : " (resolution " + ReportFormatter.time(exercise.resolutionNanos(), 1) + ")";
     NoteKind ofAvailability =
         result.decisive().filter(it -> it.type().kind() == FindingKind.AVAILABILITY).isPresent()
             ? NoteKind.EVIDENCE
             : NoteKind.STATISTIC;
     if (result.plan().rate() > 0) {
       notes.add(
-          ofAvailability.note("available", exercise.served() + "; longest outage " + longest));
+          ofAvailability.note(
+              "available", exercise.served() + "; longest outage " + longest + resolution));
     }
     notes.add(
         ofAvailability
@@ -178,12 +184,24 @@ record TestNotes(JudgedTest result, TestSummary summary) {
       return warnings;
     }
     if (result.plan().rate() > 0) {
+      result.test().exercise().keyOutage().map(TestNotes::keyOutage).ifPresent(warnings::add);
       warnings.addAll(new CoverageSummary(result).warnings());
     }
     if (result.plan().isOwnDatabase() && result.analysis().report().claimedOrderIsWrong()) {
       warnings.add("the order in the chain does not explain every response");
     }
     return warnings;
+  }
+
+  private static String keyOutage(Exercise.KeyOutage outage) {
+    List<String> keys = outage.keys();
+    List<String> named = new ArrayList<>(keys.subList(0, Math.min(keys.size(), MAX_KEYS)));
+    if (keys.size() > MAX_KEYS) {
+      named.add(keys.size() - MAX_KEYS + " more");
+    }
+    return ("for %d s with a quorum, some keys were unavailable on every node: %s. The"
+            + " availability figures count only outages of all keys")
+        .formatted(Math.round(outage.lengthNanos() / 1e9), ReportFormatter.listed(named));
   }
 
   /** Nodes usually leave the same files unsynced, so the first one matters most. */
@@ -256,7 +274,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     Map<String, String> examples = new HashMap<>();
     for (NodeObservation node : result.evidence().recovery().baseline()) {
       for (ProbeAnswer answer : node.answers()) {
-        if (answer.outcome() != ProbeOutcome.DONE && !answer.text().isEmpty()) {
+        if (answer.outcome() != ReplyOutcome.DONE && !answer.text().isEmpty()) {
           nodesByOperation
               .computeIfAbsent(answer.operation(), name -> new ArrayList<>())
               .add(node.node());

@@ -2,8 +2,8 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.SeparateNodes;
-import ariadne.chaos.analysis.SlowRestart;
-import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.plan.FixCheck;
@@ -20,6 +20,7 @@ import ariadne.chaos.verdict.Contract.Declaration;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType;
+import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.CheckResult;
@@ -39,8 +40,6 @@ import java.util.stream.Collectors;
 
 /** Words the verdict of a test, and builds its {@link RunResult}. */
 public final class TestSummary {
-  /** Why a verdict is unknown though all answers were right. */
-  private static final String TOO_LITTLE = "availability was too low";
 
   /** The failover pace keeps a correct cluster unavailable for up to two thirds of the time. */
   private static final double USUAL_FAILOVER_SHARE = 0.3;
@@ -171,12 +170,14 @@ public final class TestSummary {
     return lead.map(FailureLead::lines).orElse(List.of());
   }
 
-  /** Why the lab did not finish its work. */
+  /** Why the lab did not finish its work, or may have missed a wrong answer. */
   Optional<String> unfinished() {
-    return Optional.of(result.evidence().host().labFailure())
-        .filter(it -> !it.isEmpty())
-        .map(it -> "the lab failed: " + it)
-        .or(result::abort);
+    return Judge.obstacles(result.evidence()).stream()
+        .filter(it -> it.kind().compareTo(ObstacleKind.DIVERGED_COPY) <= 0)
+        .filter(
+            it -> it.kind() != ObstacleKind.STOPPED_EARLY || result.validity() != Validity.INVALID)
+        .map(Obstacle::clause)
+        .findFirst();
   }
 
   /** The verdict after its headline, as one paragraph. */
@@ -237,35 +238,30 @@ public final class TestSummary {
 
   /** Why the verdict is unknown, as a clause. */
   String why() {
-    HistoryCheck check = result.evidence().history().whole();
-    if (result.evidence().host().labBroken()) {
-      return result.evidence().host().labFailure();
-    }
-    return result
-        .decisive()
-        .map(this::sentence)
-        .or(this::unfinished)
-        .or(result.evidence().host()::leakingCuts)
-        .orElse(check.validity() == Validity.UNKNOWN ? check.explanation() : TOO_LITTLE);
+    return result.evidence().host().labBroken()
+        ? result.evidence().host().labFailure()
+        : result.decisive().map(this::sentence).orElseGet(() -> obstacle().clause());
+  }
+
+  private Obstacle obstacle() {
+    return Judge.obstacles(result.evidence()).getFirst();
   }
 
   private String undecided() {
-    if (unfinished().or(result.evidence().host()::leakingCuts).isPresent()
-        && !result.evidence().host().labBroken()) {
+    ObstacleKind kind = obstacle().kind();
+    if (result.evidence().host().labBroken() || kind == ObstacleKind.UNDECIDED_HISTORY) {
+      return "The checker could not decide: " + why() + ".";
+    } else if (kind != ObstacleKind.LOW_AVAILABILITY) {
       return "No anomaly was found, but " + why() + ".";
     }
-    return result.evidence().host().labBroken()
-            || result.evidence().history().whole().validity() == Validity.UNKNOWN
-        ? "The checker could not decide: " + why() + "."
-        : "All responses were correct, but "
-            + TOO_LITTLE
-            + " for a verdict."
-            + (errors().areMajority()
-                ? " Most operations ended in an error, " + errors().lines().getFirst() + "."
-                : "")
-            + (new FaultSummary(result).hasHung()
-                ? " The cluster hung."
-                : slowestRestart().advice(!plan.isOwnDatabase() && plan.schedule().isEmpty()));
+    FaultSummary faults = new FaultSummary(result);
+    return "All responses were correct, but "
+        + why()
+        + " for a verdict."
+        + (errors().areMajority()
+            ? " Most operations ended in an error, " + errors().lines().getFirst() + "."
+            : "")
+        + (faults.hasHung() ? " The cluster hung." : faults.slowRestart());
   }
 
   private String servedRemark() {
@@ -286,11 +282,6 @@ public final class TestSummary {
 
   ClientErrors errors() {
     return ClientErrors.of(result.recorded().ops(), stats());
-  }
-
-  private SlowRestart slowestRestart() {
-    return SlowRestart.slowest(
-        result.analysis().history().ops(), result.test().faults(), result.test().workedNanos());
   }
 
   private static String number(int nodes) {

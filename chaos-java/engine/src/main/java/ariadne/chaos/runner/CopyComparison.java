@@ -3,6 +3,7 @@ package ariadne.chaos.runner;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Compares a node's own copy with the answers of the cluster, after the last update.
@@ -49,8 +51,8 @@ final class CopyComparison implements AutoCloseable {
   /** The nodes whose copy has the right elements in an order that the test does not check. */
   private final Set<String> reordered = new TreeSet<>();
 
-  /** The index of the client that asks the cluster. */
-  private int asked;
+  /** The indexes of the clients that ask the cluster. */
+  private final NodeTurns<Integer> turns;
 
   /**
    * @param connectors open a client with a local view, one for each node. Most are never called
@@ -63,6 +65,7 @@ final class CopyComparison implements AutoCloseable {
       BooleanSupplier isCancelled) {
     this.workload = workload;
     this.connectors = connectors;
+    this.turns = new NodeTurns<>(IntStream.range(0, connectors.size()).boxed().toList());
     this.clock = clock;
     this.timeoutNanos = timeoutNanos;
     this.isCancelled = isCancelled;
@@ -84,13 +87,7 @@ final class CopyComparison implements AutoCloseable {
   }
 
   private boolean writeMarker() throws InterruptedException {
-    return keepsClient(client(asked).put(MARKER_KEY, MARKER).status() == Database.ReplyStatus.OK);
-  }
-
-  /** Moves on to the next node after a failure, because a follower may refuse requests. */
-  private boolean keepsClient(boolean hasSucceeded) {
-    asked = hasSucceeded ? asked : (asked + 1) % connectors.size();
-    return hasSucceeded;
+    return askCluster(client -> client.put(MARKER_KEY, MARKER).status() == Database.ReplyStatus.OK);
   }
 
   private CopyDifference compare(Database local) throws InterruptedException {
@@ -106,7 +103,7 @@ final class CopyComparison implements AutoCloseable {
     if (state == CopyState.EQUAL && reordered.contains(local.node())) {
       state = CopyState.REORDERED;
     }
-    return new CopyDifference(local.node(), state, open, client(asked).node());
+    return new CopyDifference(local.node(), state, open, client(turns.current()).node());
   }
 
   private static boolean showsMarker(Database local) throws InterruptedException {
@@ -127,7 +124,7 @@ final class CopyComparison implements AutoCloseable {
         return false;
       }
       // An indeterminate update may have taken effect since the cluster's last answer.
-      if (!isExpected(own) && !askCluster(read)) {
+      if (!isExpected(own) && !readFromCluster(read)) {
         return false;
       }
       if (isExpected(own)) {
@@ -143,16 +140,21 @@ final class CopyComparison implements AutoCloseable {
     return true;
   }
 
-  /** Tries each node once, because the shard that answered one key may refuse the next. */
-  private boolean askCluster(Op read) throws InterruptedException {
-    for (int i = 0; i < connectors.size() && !isCancelled.getAsBoolean(); i++) {
-      Op answer = workload.execute(read, client(asked), clock);
-      if (keepsClient(answer.type() == OpType.OK)) {
-        expected.put(read.key(), answer);
-        return true;
-      }
-    }
-    return false;
+  private boolean readFromCluster(Op read) throws InterruptedException {
+    return askCluster(
+        client -> {
+          Op answer = workload.execute(read, client, clock);
+          if (answer.type() == OpType.OK) {
+            expected.put(read.key(), answer);
+          }
+          return answer.type() == OpType.OK;
+        });
+  }
+
+  private boolean askCluster(NodeTurns.NodeAttempt<Database> request) throws InterruptedException {
+    return turns.untilAnswered(
+        index -> request.isAnsweredBy(client(index)),
+        failures -> failures < turns.size() && !isCancelled.getAsBoolean());
   }
 
   private boolean isExpected(Op read) {

@@ -94,7 +94,8 @@ final class FaultMeter {
         fault.description(),
         fault.kind().traits().aftermath(fault),
         errors,
-        effectNanos);
+        effectNanos,
+        Optional.empty());
   }
 
   private List<String> nodesHit() {

@@ -1,9 +1,10 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.ExerciseMeter;
 import ariadne.chaos.analysis.RequestCoverage;
+import ariadne.chaos.analysis.RequestLog;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ final class FinalKeys {
         Op invocation = open.remove(op.process());
         if (invocation.timeNanos() >= finalReadsNanos) {
           keysOf(invocation).forEach(key -> addRead(key, op));
-        } else if (invocation.timeNanos() < workedNanos && ExerciseMeter.isWrite(invocation)) {
+        } else if (invocation.timeNanos() < workedNanos && RequestLog.isWrite(invocation)) {
           keysOf(invocation).forEach(key -> addUpdate(key, op));
         }
       }
@@ -47,14 +48,15 @@ final class FinalKeys {
 
   private void addRead(Object key, Op completion) {
     Set<Object> values = answers.computeIfAbsent(key, it -> new HashSet<>());
-    if (ExerciseMeter.isAnswer(completion)) {
+    if (completion.outcome() == ReplyOutcome.DONE) {
       values.add(completion.value());
     }
   }
 
   private void addUpdate(Object key, Op completion) {
     trailingErrors.put(
-        key, ExerciseMeter.isAnswer(completion) ? 0 : trailingErrors.getOrDefault(key, 0) + 1);
+        key,
+        completion.outcome() == ReplyOutcome.DONE ? 0 : trailingErrors.getOrDefault(key, 0) + 1);
     if (completion.type() != OpType.FAIL) {
       changed.add(key);
     }
@@ -82,10 +84,14 @@ final class FinalKeys {
     return (int) trailingErrors.keySet().stream().filter(Objects::nonNull).count();
   }
 
-  /** The keys that got an update, and on which no nodes disagree. The most errors come first. */
-  Stream<Object> undisputed() {
+  /**
+   * The keys that got an update, and on which no nodes disagree. The most errors come first.
+   *
+   * @param areComparable false if the final reads consume what they return
+   */
+  Stream<Object> undisputed(boolean areComparable) {
     return trailingErrors.keySet().stream()
-        .filter(key -> answers.getOrDefault(key, Set.of()).size() <= 1)
+        .filter(key -> !areComparable || answers.getOrDefault(key, Set.of()).size() <= 1)
         .sorted(Comparator.comparing(key -> -trailingErrors.get(key)));
   }
 

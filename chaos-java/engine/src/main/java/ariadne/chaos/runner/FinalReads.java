@@ -7,6 +7,7 @@ import ariadne.chaos.analysis.StaleReads;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.BadAnswer;
@@ -114,6 +115,10 @@ record FinalReads(
         && StaleReads.areExcusedIn(workload.model());
   }
 
+  List<String> clientNodes() {
+    return serving.clientNodes();
+  }
+
   /** The final reads of other workloads consume elements, or share a position. */
   boolean areRepeatable() {
     return workload.model().isOrdered();
@@ -217,7 +222,7 @@ record FinalReads(
                 4);
     Map<String, CopyComparison.CopyDifference> copies = new ConcurrentHashMap<>();
     List<Supplier<Database>> connectors =
-        nodes.stream().<Supplier<Database>>map(node -> () -> client(node)).toList();
+        nodes.stream().<Supplier<Database>>map(node -> () -> comparing(node)).toList();
     inParallel(
         nodes,
         node -> {
@@ -247,7 +252,7 @@ record FinalReads(
 
   private void awaitAgreement(List<String> nodes) throws InterruptedException {
     output.status("waiting until all nodes agree");
-    List<Database> clients = nodes.stream().map(this::client).toList();
+    List<Database> clients = nodes.stream().map(this::comparing).toList();
     try {
       FinalAgreement.await(workload, clients, clock, () -> LockSupport.parkNanos(PAUSE_NANOS));
     } catch (BadAnswer e) {
@@ -255,6 +260,10 @@ record FinalReads(
     } finally {
       clients.forEach(Database::close);
     }
+  }
+
+  private Database comparing(String node) {
+    return serving.requests().recording(RequestPurpose.COMPARISON, client(node));
   }
 
   Database client(String node) {

@@ -1,6 +1,6 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.ExerciseMeter;
+import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -32,21 +32,13 @@ final class HistoryRecorder {
   private final LongSupplier clockNanos;
   private final AtomicReference<HistoryTail> tail = new AtomicReference<>();
   private final AtomicLong bytes = new AtomicLong();
-  private final AtomicReference<SuccessTally> successes =
-      new AtomicReference<>(new SuccessTally(0, 0, 0));
+  private final AtomicLong successes = new AtomicLong();
   private volatile boolean stopped;
   private volatile BadAnswer badAnswer;
   private volatile BiConsumer<Op, Op> writeListener = (invocation, completion) -> {};
 
   /** An entry, and all before it; {@code earlier} is null for the first. */
   private record HistoryTail(Op entry, HistoryTail earlier) {}
-
-  private record SuccessTally(long count, long lastNanos, long longestGapNanos) {
-    SuccessTally plus(long nanos) {
-      return new SuccessTally(
-          count + 1, Math.max(lastNanos, nanos), Math.max(longestGapNanos, nanos - lastNanos));
-    }
-  }
 
   /** A recorder for as many entries as this heap can check and draw. */
   HistoryRecorder(LongSupplier clockNanos) {
@@ -98,7 +90,7 @@ final class HistoryRecorder {
   /** Adds the completion of a client's operation. */
   void complete(Op invocation, Op completion) {
     Op entry = add(completion);
-    if (completion.type() == OpType.OK && ExerciseMeter.isWrite(invocation)) {
+    if (completion.type() == OpType.OK && RequestLog.isWrite(invocation)) {
       writeListener.accept(invocation, entry);
     }
   }
@@ -108,7 +100,7 @@ final class HistoryRecorder {
     Op entry = tail.updateAndGet(last -> new HistoryTail(following(last, op), last)).entry();
     bytes.addAndGet(ENTRY_BYTES + valueBytes(op));
     if (op.byClient() && op.type() == OpType.OK) {
-      successes.updateAndGet(tally -> tally.plus(entry.timeNanos()));
+      successes.incrementAndGet();
     }
     return entry;
   }
@@ -150,17 +142,7 @@ final class HistoryRecorder {
   }
 
   long okCount() {
-    return successes.get().count();
-  }
-
-  /** When the last successful operation returned; 0 before the first. */
-  long lastOkNanos() {
-    return successes.get().lastNanos();
-  }
-
-  /** The longest wait for a successful operation so far. */
-  long longestGapNanos() {
-    return successes.get().longestGapNanos();
+    return successes.get();
   }
 
   List<Op> ops() {

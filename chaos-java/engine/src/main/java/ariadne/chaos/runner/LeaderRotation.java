@@ -5,16 +5,15 @@ import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.nemesis.CommandedIsolation;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.workload.NodeTurns;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FailoverStep;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -149,18 +148,19 @@ final class LeaderRotation {
   /** Returns whether every key was read in time, and collects the nodes that answered. */
   private boolean readAll(List<String> quorum, String first, Set<String> responders)
       throws InterruptedException {
-    Deque<Op> unread = new ArrayDeque<>(reads.workload().finalReads(0, clock.getAsLong()));
-    int asked = quorum.indexOf(first);
-    while (!unread.isEmpty() && hasTime()) {
-      Optional<String> responder = perform(quorum.get(asked), unread.getFirst(), quorum);
-      if (responder.isPresent()) {
-        responders.add(responder.get());
-        unread.removeFirst();
-      } else {
-        asked = (asked + 1) % quorum.size();
+    NodeTurns<String> turns = new NodeTurns<>(quorum).startingAt(first);
+    for (Op read : reads.workload().finalReads(0, clock.getAsLong())) {
+      NodeTurns.NodeAttempt<String> attempt =
+          node -> {
+            Optional<String> responder = perform(node, read, quorum);
+            responder.ifPresent(responders::add);
+            return responder.isPresent();
+          };
+      if (!hasTime() || !turns.untilAnswered(attempt, failures -> hasTime())) {
+        return false;
       }
     }
-    return unread.isEmpty();
+    return true;
   }
 
   /** Returns the node of the quorum that answered the operation, and pauses if none did. */

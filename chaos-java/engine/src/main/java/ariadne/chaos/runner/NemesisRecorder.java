@@ -1,15 +1,21 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.FaultEffects;
+import ariadne.chaos.analysis.LinkEffects;
+import ariadne.chaos.analysis.OccurredFault;
 import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.ClientBreaker;
+import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.CommandedIsolation;
 import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.nemesis.FaultGenerator;
+import ariadne.chaos.nemesis.FaultLeak;
 import ariadne.chaos.nemesis.FaultProbe;
 import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisEvent;
@@ -19,6 +25,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.edn.Keyword;
@@ -33,9 +40,7 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
-import ariadne.faults.Grudge;
 import ariadne.faults.LifecycleFault;
-import ariadne.faults.PartitionFault;
 import ariadne.faults.PowerFault;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,12 +64,6 @@ import org.apache.logging.log4j.Logger;
 final class NemesisRecorder implements NemesisListener {
   private static final Logger LOG = LogManager.getLogger(NemesisRecorder.class);
 
-  /** A cluster that is silent for longer needs time, and no further fault. */
-  private static final long ELECTION_NANOS = 4_000_000_000L;
-
-  /** If it is silent for so many times as long, only another fault can end that. */
-  private static final int HOPELESS_ELECTIONS = 5;
-
   /** Longest description that fits into a line of the terminal, after time and kind. */
   private static final int MAX_DESCRIPTION_CHARS = 56;
 
@@ -86,9 +85,7 @@ final class NemesisRecorder implements NemesisListener {
 
   private final boolean isWritten;
   private final long startMillis;
-  private final long electionNanos;
-  private final boolean cutsOften;
-  private final boolean isHunted;
+  private final RecoveryPause pause;
 
   /** Without requests, nothing shows that the cluster has recovered, so no fault waits for it. */
   private final boolean hasRequests;
@@ -102,18 +99,18 @@ final class NemesisRecorder implements NemesisListener {
   /** The starts of the faults that last. */
   private final List<NemesisEvent> active = new ArrayList<>();
 
-  /** Those of them that are none, and why. */
+  /** Those of them that can change nothing, and why. */
   private final Map<NemesisEvent, String> notReal = new HashMap<>();
+
+  private final Map<NemesisEvent, List<FaultLeak>> leaks = new HashMap<>();
 
   /** Also the faults that the lab is just ending. */
   private final Map<NemesisEvent, FaultMeter> unfinished = new HashMap<>();
 
   /** The faults that have ended, with times of the test. */
-  private final List<NemesisEvent> occurred = new ArrayList<>();
+  private final List<OccurredFault> occurred = new ArrayList<>();
 
   private final List<SkippedFault> skipped = new ArrayList<>();
-  private final List<InjectedFault> injected = new ArrayList<>();
-  private final Map<InjectedFault, Grudge> cutLinks = new HashMap<>();
 
   /**
    * @param planned the faults to cause
@@ -136,15 +133,13 @@ final class NemesisRecorder implements NemesisListener {
     this.eventListener = eventListener;
     this.offsetNanos = clockNanos.getAsLong() - System.nanoTime();
     this.cluster = cluster;
-    this.electionNanos = scale.window(ELECTION_NANOS, 3);
+    this.pause = new RecoveryPause(plan, lab.roles().clientNodes(), scale, recorder);
     this.operator = operator;
     this.replacesItself = plan.isOwnDatabase();
     this.maxStallNanos =
         TimeUnit.SECONDS.toNanos(Math.max(MIN_STALL_SECONDS, plan.timeLimitSeconds()));
     this.startMillis = plan.startSeconds() * 1000L;
     this.hasRequests = plan.rate() > 0;
-    this.cutsOften = plan.schedule().isEmpty() && plan.pace().cutsOften(plan.choices());
-    this.isHunted = plan.schedule().isEmpty() && plan.isHunted() && !plan.pacesFailovers();
     this.planned = planned;
     this.runner =
         new NemesisRunner(
@@ -310,9 +305,9 @@ final class NemesisRecorder implements NemesisListener {
     return occurred.size();
   }
 
-  /** The faults that have ended and had an effect, as evidence. */
+  /** The faults that have ended and may have had an effect, as they were planned. */
   synchronized List<InjectedFault> injected() {
-    return List.copyOf(injected);
+    return occurred.stream().flatMap(it -> it.injected().stream()).toList();
   }
 
   /** The faults that have ended, and the active ones as if they ended now. */
@@ -320,7 +315,7 @@ final class NemesisRecorder implements NemesisListener {
     List<InjectedFault> all;
     Map<NemesisEvent, FaultMeter> meters;
     synchronized (this) {
-      all = new ArrayList<>(injected);
+      all = new ArrayList<>(injected());
       meters = Map.copyOf(unfinished);
     }
     meters.forEach(
@@ -328,10 +323,6 @@ final class NemesisRecorder implements NemesisListener {
             all.add(
                 meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
     return all;
-  }
-
-  synchronized Map<InjectedFault, Grudge> cutLinks() {
-    return Map.copyOf(cutLinks);
   }
 
   /** A sentence for each line of the schedule whose event never came. */
@@ -371,25 +362,10 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   @Override
-  public boolean isRecovering() {
-    long now = System.nanoTime() + offsetNanos;
-    long silentNanos = now - recorder.lastOkNanos();
-    return hasRequests
-        && silentNanos < HOPELESS_ELECTIONS * electionNanos
-        && (silentNanos > electionNanos || isBackTooShortly(now));
-  }
-
-  /**
-   * Whether the cluster has served too little since the last fault. Cuts that come as often as the
-   * nodes do leave them half of the time to serve; the faults of a hunt come when it has served.
-   */
-  private synchronized boolean isBackTooShortly(long now) {
-    if (occurred.isEmpty()) {
-      return false;
-    }
-    long lastEnd = occurred.getLast().endNanos().orElse(now);
-    return cutsOften && now - lastEnd < recorder.longestGapNanos() * 3 / 2
-        || isHunted && recorder.lastOkNanos() < lastEnd;
+  public synchronized boolean isRecovering() {
+    OptionalLong lastEnd =
+        occurred.isEmpty() ? OptionalLong.empty() : occurred.getLast().event().endNanos();
+    return pause.isDue(System.nanoTime() + offsetNanos, lastEnd, !active.isEmpty());
   }
 
   @Override
@@ -411,7 +387,9 @@ final class NemesisRecorder implements NemesisListener {
     active.add(event);
     unfinished.put(event, new FaultMeter(lab, event.fault()));
     eventListener.accept(
-        (event.cause().isEmpty() ? "" : event.cause() + ": ") + shortText(event.fault()));
+        (event.cause().isEmpty() ? "" : event.cause() + ": ")
+            + shortText(event.fault())
+            + downNodes(event.fault()));
     if (event.fault().kind() == FaultKind.MEMBERSHIP && replacesItself) {
       event.fault().nodes().forEach(cluster::replace);
     }
@@ -458,13 +436,33 @@ final class NemesisRecorder implements NemesisListener {
             () -> {
               try {
                 startingNodes.forEach(node -> lab.awaitReady(node, startMillis));
-                events.stream()
-                    .filter(this::lasts)
-                    .forEach(event -> notReal(event, FaultProbe.stillWorks(lab, event.fault())));
+                events.stream().filter(this::lasts).forEach(this::lookForLeaks);
               } catch (LabException e) {
                 LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
               }
             });
+  }
+
+  private void lookForLeaks(NemesisEvent start) {
+    if (lab instanceof FaultWitness witness) {
+      noteLeaks(
+          start,
+          FaultProbe.leaks(
+              witness, lab.nodes(), start.fault(), () -> System.nanoTime() + offsetNanos));
+    } else {
+      notReal(start, "the lab \"" + lab.name() + "\" can't verify that a fault took effect");
+    }
+  }
+
+  /** A paused node may have been restarted meanwhile, which is known only when the pause ends. */
+  private synchronized void noteLeaks(NemesisEvent start, List<FaultLeak> seen) {
+    FaultKind kind = start.fault().kind();
+    if (!seen.isEmpty() && lasts(start)) {
+      if (!leaks.containsKey(start) && kind != FaultKind.PAUSE) {
+        eventListener.accept(seen.getFirst().sentence(kind));
+      }
+      leaks.computeIfAbsent(start, event -> new ArrayList<>()).addAll(seen);
+    }
   }
 
   private synchronized boolean lasts(NemesisEvent start) {
@@ -509,7 +507,7 @@ final class NemesisRecorder implements NemesisListener {
       idleBecause = shortText(fault) + " had no effect: no node made an affected call";
       eventListener.accept(idleBecause);
     }
-    // A partition that leaks on one link may still have cut the others.
+    // A cut of links that another fault had cut already lasts as long as it was planned.
     boolean isEvidence =
         idleBecause.isEmpty()
             || fault.kind() == FaultKind.PARTITION
@@ -518,17 +516,43 @@ final class NemesisRecorder implements NemesisListener {
       idleBecause = unusedDisks(power);
     }
     occurred.add(
-        new NemesisEvent(
-            fault, event.mechanism(), start, OptionalLong.of(end), idleBecause, event.cause()));
-    if (meter != null && isEvidence) {
-      injected.add(meter.evidence(start, end));
-      if (fault instanceof PartitionFault partition && idleBecause.isEmpty()) {
-        cutLinks.put(injected.getLast(), partition.grudge());
-      }
-    }
-    if (fault.kind().traits().restartsNodes()) {
+        new OccurredFault(
+            new NemesisEvent(
+                fault, event.mechanism(), start, OptionalLong.of(end), idleBecause, event.cause()),
+            Optional.ofNullable(meter).filter(it -> isEvidence).map(it -> it.evidence(start, end)),
+            Objects.requireNonNullElse(leaks.remove(event.asStarted()), List.of())));
+    if (fault.kind() == FaultKind.PAUSE) {
+      reportPauseLeaks(occurred.getLast());
+    } else if (fault.kind().traits().restartsNodes()) {
       lookAtCutsOf(fault.nodes());
     }
+  }
+
+  private void reportPauseLeaks(OccurredFault pause) {
+    List<NodeRun> runs =
+        pause.leaks().stream()
+            .flatMap(leak -> lab.runs(leak.node()).stream())
+            .map(run -> run.shifted(offsetNanos))
+            .toList();
+    new FaultEffects(runs, LinkEffects.UNOBSERVED)
+        .leaks(pause)
+        .forEach(leak -> eventListener.accept(leak.sentence(FaultKind.PAUSE)));
+  }
+
+  /** Names the nodes that a pause misses, because another fault keeps them down. */
+  private String downNodes(Fault fault) {
+    List<String> down =
+        fault.nodes().stream()
+            .filter(node -> fault.kind() == FaultKind.PAUSE)
+            .filter(
+                node ->
+                    active.stream()
+                        .anyMatch(
+                            it -> it.fault().killsAtOnce() && it.fault().nodes().contains(node)))
+            .toList();
+    return down.isEmpty() || down.size() == fault.nodes().size()
+        ? ""
+        : "; " + ReportFormatter.listed(down) + (down.size() == 1 ? " is down" : " are down");
   }
 
   /** Why a power cut could lose nothing; empty if it could. */
@@ -580,7 +604,7 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** The faults that have ended, with times of the test. */
-  synchronized List<NemesisEvent> occurred() {
+  synchronized List<OccurredFault> occurred() {
     return new ArrayList<>(occurred);
   }
 
@@ -593,6 +617,7 @@ final class NemesisRecorder implements NemesisListener {
     StringBuilder text = new StringBuilder(FaultSchedule.FIRST_LINE).append('\n');
     planned.awaited().forEach(fault -> text.append(fault.line(lab.nodes(), List.of())));
     occurred.stream()
+        .map(OccurredFault::event)
         .filter(event -> event.cause().isEmpty())
         .sorted(Comparator.comparingLong(NemesisEvent::startNanos))
         .forEach(event -> text.append(line(event)));
@@ -618,20 +643,25 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** A fault as the report has it. */
-  FaultRecord record(NemesisEvent event) {
+  FaultRecord record(OccurredFault ended, FaultEffects effects) {
+    NemesisEvent event = ended.event();
     Fault fault = event.fault();
+    List<String> hit =
+        fault.nodes().stream()
+            .filter(node -> effects.evidence(ended).map(it -> it.hits(node)).orElse(true))
+            .toList();
     FaultTraits traits = fault.kind().traits();
     return new FaultRecord(
         fault.kind().label(),
         fault.shape(),
         fault.description() + roles(fault),
-        fault.kind().traits().stopsNodes() ? fault.nodes() : List.of(),
+        fault.kind().traits().stopsNodes() ? hit : List.of(),
         event.mechanism(),
         event.startNanos(),
         event.endNanos().orElseThrow(),
-        event.notReal(),
+        effects.notReal(ended),
         new FaultLook(traits.letter(), traits.colour().label()),
-        "",
-        fault.links().cuts().isEmpty() ? fault.nodes() : fault.links().isolated());
+        effects.exceptions(ended),
+        fault.links().cuts().isEmpty() ? hit : fault.links().isolated());
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.ServingCluster;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
@@ -10,6 +11,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.NodeTurns;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.LifecycleFault;
@@ -101,7 +103,7 @@ final class NodeOperator {
 
   /** Gives up when the node accepts no write for as long as an election may take. */
   private boolean write(String node, String key, AtomicInteger left) throws InterruptedException {
-    try (Database client = serving.cluster().open(serving.spareProcess(node))) {
+    try (Database client = serving.client(RequestPurpose.BACKLOG, node)) {
       for (int i = 0; left.get() > 0; i++) {
         // MySQL and others do not replicate a write that changes nothing.
         String value = Integer.toString(1 + i % 2).repeat(folder.lagBytes());
@@ -242,12 +244,7 @@ final class NodeOperator {
   }
 
   private boolean runOnAPeer(String program, String node) throws InterruptedException {
-    for (String peer : peers(node)) {
-      if (run(program, node, peer)) {
-        return true;
-      }
-    }
-    return false;
+    return new NodeTurns<>(peers(node)).onAnyNode(peer -> run(program, node, peer));
   }
 
   private boolean run(String program, String argument, String node) throws InterruptedException {

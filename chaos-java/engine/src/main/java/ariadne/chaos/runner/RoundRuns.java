@@ -1,6 +1,6 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.ExerciseMeter;
+import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.lab.Lab;
@@ -44,10 +44,7 @@ final class RoundRuns {
     long offsetNanos = clock.getAsLong() - System.nanoTime();
     Map<String, TreeSet<Long>> writes = new HashMap<>();
     for (Op op : ops) {
-      if (op.byClient()
-          && op.type() == OpType.OK
-          && op.node() != null
-          && ExerciseMeter.isWrite(op)) {
+      if (op.byClient() && op.type() == OpType.OK && op.node() != null && RequestLog.isWrite(op)) {
         writes.computeIfAbsent(op.node(), node -> new TreeSet<>()).add(op.timeNanos());
       }
     }

@@ -3,6 +3,7 @@ package ariadne.chaos.runner;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterListener;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.cluster.RequestRecorder;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.lab.Lab;
@@ -28,6 +29,7 @@ final class TestRounds implements ClusterListener {
   private final ClusterUnderTest.Connector connector;
   private final TestOutput output;
   private final RoundClock clock = new RoundClock();
+  private final RequestRecorder requests = new RequestRecorder(clock);
 
   /** Judges a round while the cluster runs on. */
   @FunctionalInterface
@@ -68,7 +70,7 @@ final class TestRounds implements ClusterListener {
             .toList();
     try (LogRecorder logs = new LogRecorder(local.stream().map(lab::logFile).toList(), copiers);
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
-      ServingCluster serving = new ServingCluster(plan, lab, cluster, output);
+      ServingCluster serving = new ServingCluster(plan, lab, cluster, requests, output);
       serving.start(clock);
       TestSpec next = plan;
       RoundRuns runs = new RoundRuns(lab);
@@ -111,5 +113,10 @@ final class TestRounds implements ClusterListener {
   @Override
   public void keep(RunNote note) {
     output.keep(note);
+  }
+
+  @Override
+  public RequestRecorder requests() {
+    return requests;
   }
 }

@@ -1,22 +1,24 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.ExerciseMeter;
+import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LinkEffects;
-import ariadne.chaos.analysis.QuorumTimes;
+import ariadne.chaos.analysis.OccurredFault;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.RequestCoverage;
-import ariadne.chaos.cluster.AnyCluster;
+import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.cluster.ClusterUnderTest;
-import ariadne.chaos.cluster.NodeProbe;
+import ariadne.chaos.cluster.RecoveryWatch;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.Supervisor;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.JvmExit;
@@ -31,13 +33,16 @@ import ariadne.chaos.process.HostMeter;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.NodeState;
+import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.terminal.TestProgress;
-import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.ClusterHealth;
+import ariadne.chaos.verdict.RecoveryDuties;
+import ariadne.chaos.verdict.Shortfall;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
@@ -57,11 +62,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The phases of a test, or of one of its rounds, on a cluster that serves: let clients work while
@@ -93,7 +99,7 @@ final class TestRunner {
 
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
-  private int probedKeys;
+  private RecoveryWatch watch;
   private boolean stoppedEarly;
   private volatile boolean interrupted;
 
@@ -164,7 +170,11 @@ final class TestRunner {
   }
 
   RecordedTest run() throws IOException, InterruptedException {
-    workload.setUp(clientNodes.size(), node -> open(serving.spareProcess(clientNodes.get(node))));
+    serving.requests().beginRound();
+    workload.setUp(
+        clientNodes.size(),
+        node ->
+            RoundDatabase.of(serving.client(RequestPurpose.SET_UP, clientNodes.get(node)), round));
     InterruptHandler.onFirst(this::interrupt);
     syncDisks();
     NemesisRecorder nemesis =
@@ -184,7 +194,8 @@ final class TestRunner {
     if (round > 0) {
       cluster.prepareRound();
     }
-    clock.restart(); // Only now, or the lab's preparations would count as an outage.
+    // Only now, or the lab's preparations would count as an outage.
+    serving.requests().setBack(clock.restart());
     start = Instant.now();
     if (round == 0) {
       cluster.observe(clock);
@@ -209,7 +220,7 @@ final class TestRunner {
     if (round == 0) { // Later ones would hold what no client of the round has written.
       attempt(() -> chains.addAll(cluster.chains()));
     }
-    attempt(() -> probeKeys(nemesis.injected(), workedNanos));
+    attempt(() -> probeKeys(workedNanos));
     if (!interrupted && !recovery.afterFaults().isEmpty()) {
       attempt(() -> recovery = supervisor.restartStuckNodes(recovery));
     }
@@ -249,47 +260,54 @@ final class TestRunner {
     boolean sound = isSound();
     JvmExit.blockIfBegun(); // Nodes that the exit has killed must not get a verdict.
     recorder.requireReadableAnswers();
-    List<NemesisEvent> faults = nemesis.occurred().stream().map(links::judged).toList();
-
-    Exercise exercise = exercise(ops, faults, runs, workedNanos);
-    TestRecord test =
-        new TestRecord(
-            start,
-            workedNanos,
-            description.toString(),
-            lab.nodes(),
-            faults.stream().map(nemesis::record).toList(),
-            leaders,
-            cluster.samples(),
-            finalStates,
-            exercise.longestOutage().span(),
-            exercise);
+    FaultEffects effects = new FaultEffects(runs, links);
+    List<OccurredFault> occurred = nemesis.occurred();
+    List<InjectedFault> faults =
+        occurred.stream().flatMap(it -> effects.evidence(it).stream()).toList();
+    List<FaultRecord> listed = occurred.stream().map(it -> nemesis.record(it, effects)).toList();
     return new RecordedTest(
-        test,
-        ops,
-        nemesis.schedule(),
-        stoppedEarly ? List.of() : nemesis.missedEvents(),
-        nemesis.skipped(),
-        nemesis.failovers(),
-        nemesis.freezes(),
-        clockSteps(faults),
-        links,
-        stalls.between(0, workedNanos),
-        serving.timeScale(),
-        events.counts(),
-        chains,
-        cluster.messages(),
-        nemesis.injected(),
-        links.isBypassed() ? Map.of() : nemesis.cutLinks(),
-        runs,
-        recovery,
-        stoppedEarly ? finalReads.afterStop() : finalReads,
-        replicas,
-        coverage(ops, nemesis.injected(), workedNanos),
-        unsynced,
-        LogFileWarnings.of(plan.target().folder().list("log-file"), copiers),
-        hostState(sound, hasCutPower(nemesis)).withLeakingCuts(links.leakingCuts(faults)),
-        failure);
+            testRecord(workedNanos, description.toString(), listed, finalStates),
+            ops,
+            serving.requests().all(),
+            nemesis.schedule(),
+            stoppedEarly ? List.of() : nemesis.missedEvents(),
+            nemesis.skipped(),
+            nemesis.failovers(),
+            nemesis.freezes(),
+            clockSteps(occurred.stream().map(OccurredFault::event).toList()),
+            links,
+            stalls.between(0, workedNanos),
+            serving.timeScale(),
+            events.counts(),
+            chains,
+            cluster.messages(),
+            faults,
+            runs,
+            recovery,
+            stoppedEarly ? finalReads.afterStop() : finalReads,
+            replicas,
+            coverage(ops, nemesis.injected(), workedNanos),
+            unsynced,
+            LogFileWarnings.of(plan.target().folder().list("log-file"), copiers),
+            hostState(sound, hasCutPower(nemesis)).withLeakingCuts(links.leakingCuts(faults)),
+            failure)
+        .measured(plan.contract());
+  }
+
+  /** Leaves out availability, which {@link RecordedTest#measured} derives from the requests. */
+  private TestRecord testRecord(
+      long workedNanos, String description, List<FaultRecord> faults, List<NodeState> finalStates) {
+    return new TestRecord(
+        start,
+        workedNanos,
+        description,
+        lab.nodes(),
+        faults,
+        leaders,
+        cluster.samples(),
+        finalStates,
+        Silence.NONE.span(),
+        Exercise.NOT_MEASURED);
   }
 
   private static List<MeasuredOffset> clockSteps(List<NemesisEvent> faults) {
@@ -347,8 +365,15 @@ final class TestRunner {
       if (!faults.isEmpty()) {
         operator.recoverFromOutage();
       }
-      recovery =
-          supervisor.awaitRecovery(serving.baseline(recorder.ops(), faults), faults, healingNanos);
+      RecoveryDuties duties =
+          new RecoveryDuties(
+              lab.nodes(),
+              serving.baseline(),
+              RequestLog.of(recorder.ops(), clientNodes),
+              faults,
+              healingNanos);
+      watch = new RecoveryWatch(serving.prober(), serving.requests(), duties, clientNodes);
+      recovery = supervisor.awaitRecovery(watch, Set.of());
     }
   }
 
@@ -371,41 +396,48 @@ final class TestRunner {
     }
   }
 
-  private void probeKeys(List<InjectedFault> faults, long workedNanos) throws InterruptedException {
-    if (cluster instanceof AnyCluster && hasRecovered()) {
-      probedKeys =
-          new KeyProbes(reads(), clientNodes, probe -> awaitKey(probe, faults))
-              .run(workedNanos, finalReads.startNanos());
+  /** A key gets as much time to recover as a node. */
+  private void probeKeys(long workedNanos) throws InterruptedException {
+    if (cluster.maxUpdatedKeys() == 0 || !mayProbe() || !health().isAcceptable()) {
+      return;
+    }
+    Set<String> excused =
+        health().shortfalls().stream().map(Shortfall::node).collect(Collectors.toSet());
+    List<String> nodes = clientNodes.stream().filter(node -> !excused.contains(node)).toList();
+    KeyRecovery.RecoveryWait wait =
+        () -> {
+          output.status("waiting for the keys that are unavailable");
+          recovery = supervisor.awaitRecovery(watch, excused);
+          return mayProbe()
+              && health().shortfalls().stream().allMatch(it -> excused.contains(it.node()));
+        };
+    if (!nodes.isEmpty()) {
+      new KeyRecovery(reads(), watch, nodes, wait).run(workedNanos, finalReads.startNanos());
     }
   }
 
-  /** Gives a key as much time to recover as a node. */
-  private boolean awaitKey(NodeProbe probe, List<InjectedFault> faults)
-      throws InterruptedException {
-    Baseline baseline = new Baseline(recovery.baseline(), plan.contract());
-    if (new ClusterHealth(baseline, recovery.afterFaults(), faults).excusesAnyNode()) {
-      output.warn(
-          "the " + probe.name() + " failed on every node; a fault may have damaged its only copy");
-      return false;
-    } else if (hasRecovered()) {
-      output.status("waiting for the " + probe.name());
-      serving.prober().include(probe);
-      recovery = supervisor.awaitRecovery(recovery.baseline(), faults, healingNanos);
-    }
-    return hasRecovered();
+  private boolean mayProbe() {
+    return !interrupted && failure == null;
   }
 
-  private boolean hasRecovered() {
-    return !interrupted
-        && failure == null
-        && new Baseline(recovery.baseline(), plan.contract())
-            .shortfalls(recovery.afterFaults())
-            .isEmpty();
+  private ClusterHealth health() {
+    return watch.duties().health(recovery.afterFaults());
   }
 
   private RequestCoverage coverage(List<Op> ops, List<InjectedFault> faults, long workedNanos) {
     FinalKeys keys = new FinalKeys(ops, workedNanos, finalReads.startNanos());
-    int unprobedKeys = plan.isOwnDatabase() ? 0 : keys.updatedCount() - probedKeys;
+    long probedKeys =
+        serving.requests().all().stream()
+            .filter(
+                it ->
+                    it.purpose() == RequestPurpose.RECOVERY
+                        && it.isAnswered()
+                        && RequestLog.isWrite(it))
+            .map(RecordedRequest::key)
+            .filter(key -> !key.isEmpty())
+            .distinct()
+            .count();
+    int unprobedKeys = plan.isOwnDatabase() ? 0 : keys.updatedCount() - (int) probedKeys;
     return new RequestCoverage(
         RequestCoverage.ofNodes(clientNodes, ops, faults, workedNanos),
         reads().areRepeatable()
@@ -425,7 +457,8 @@ final class TestRunner {
         || !nemesis.failovers().suggestFailovers()
         || !reads().areRepeatable()
         || !recorder.isOpen()
-        || !hasRecovered()) {
+        || !mayProbe()
+        || !health().shortfalls().isEmpty()) {
       return;
     }
     ReplicaChecks.RotationResult result =
@@ -482,20 +515,6 @@ final class TestRunner {
       event("the lab failed; checking what was recorded: " + e.getMessage());
       failure = failure == null ? e : failure;
     }
-  }
-
-  private Exercise exercise(
-      List<Op> ops, List<NemesisEvent> faults, List<NodeRun> runs, long workedNanos) {
-    int restarts = (int) runs.stream().filter(run -> run.startNanos() > 0).count();
-    List<NemesisEvent> hindering = faults.stream().filter(links::mayHaveHindered).toList();
-    return ExerciseMeter.measure(
-        ops,
-        hindering,
-        new QuorumTimes(
-            lab.nodes(), plan.contract(), hindering, runs, workedNanos, serving.timeScale()),
-        leaders.isEmpty() ? Exercise.UNKNOWN : leaders.size() - 1,
-        restarts,
-        stalls.between(0, workedNanos));
   }
 
   /** If not, that is the failure which explains all others. */

@@ -3,6 +3,8 @@ package ariadne.chaos.runner;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.Lab;
@@ -121,9 +123,12 @@ public final class WholeTest {
     JudgedTest checked = judge(last, store.path());
     JudgedTest judged =
         closeFailure != null
-            ? checked.abortedBy("the lab failed: " + closeFailure.getMessage())
+            ? checked.abortedBy(
+                new Obstacle(
+                    ObstacleKind.LAB_FAILED, "the lab failed: " + closeFailure.getMessage()))
             : InterruptHandler.wasCancelled()
-                ? checked.abortedBy("the test was interrupted")
+                ? checked.abortedBy(
+                    new Obstacle(ObstacleKind.INTERRUPTED, "the test was interrupted"))
                 : checked;
     if (closeFailure != null && recorded.failure() != null) {
       output.warn(closeFailure.getMessage()); // The verdict names only the first failure.
@@ -140,10 +145,10 @@ public final class WholeTest {
     printer.print(result.get());
     // What was found is true. What was not found may be due to a lab that failed.
     LabException failure = recorded.failure() != null ? recorded.failure() : closeFailure;
-    if (failure != null && judged.validity() != Validity.INVALID) {
+    if (failure != null && result.get().validity() != Validity.INVALID) {
       throw failure;
     }
-    return judged.validity();
+    return result.get().validity();
   }
 
   private List<RunNote> notes() {

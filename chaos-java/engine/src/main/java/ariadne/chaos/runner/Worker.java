@@ -1,14 +1,17 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.ExerciseMeter;
+import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.DroppedAnswers;
+import ariadne.chaos.workload.ObservedClient;
+import ariadne.chaos.workload.SentRequest;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
@@ -60,6 +63,9 @@ final class Worker implements Runnable, AutoCloseable {
   private boolean readsLast;
 
   private boolean readsLocally;
+
+  /** Of the current operation, which may consist of several requests. */
+  private ReplyOutcome outcome;
 
   /**
    * @param number of the worker, from 0; also the number of its first process
@@ -213,7 +219,7 @@ final class Worker implements Runnable, AutoCloseable {
 
   /** Performs one operation after the time limit, and returns its completion. */
   Op performLate(Op op) throws InterruptedException {
-    readsLast = !ExerciseMeter.isWrite(op);
+    readsLast = !RequestLog.isWrite(op);
     openEarly();
     return complete(Op.invoke(process, op.f(), op.key(), op.value(), clock.getAsLong()), false);
   }
@@ -221,7 +227,7 @@ final class Worker implements Runnable, AutoCloseable {
   /** An update that shows whether the database is available. */
   Op nextUpdate() {
     return Stream.generate(() -> workload.nextProbe(process, random, clock.getAsLong()))
-        .filter(ExerciseMeter::isWrite)
+        .filter(RequestLog::isWrite)
         .findFirst()
         .orElseThrow();
   }
@@ -233,7 +239,7 @@ final class Worker implements Runnable, AutoCloseable {
   void failedRead(String reason) {
     Op read = workload.finalReads(process, clock.getAsLong()).getFirst();
     recorder.add(read);
-    recorder.add(read.fail(reason, clock.getAsLong()));
+    recorder.add(read.fail(reason, clock.getAsLong()).withOutcome(ReplyOutcome.NOT_SENT));
   }
 
   /** Opens the client before an operation begins, since some take long to start. */
@@ -247,8 +253,12 @@ final class Worker implements Runnable, AutoCloseable {
 
   private void open() {
     if (database == null) {
-      database = clients.apply(process);
+      database = new ObservedClient(clients.apply(process), this::note);
     }
+  }
+
+  private void note(SentRequest request) {
+    outcome = outcome == ReplyOutcome.DROPPED ? outcome : request.outcome();
   }
 
   /**
@@ -263,6 +273,7 @@ final class Worker implements Runnable, AutoCloseable {
   private Op complete(Op planned, boolean isFinal) throws InterruptedException {
     Op invocation = recorder.add(planned);
     Op completion = null;
+    outcome = ReplyOutcome.DONE;
     try {
       open();
       completion = workload.execute(invocation, database, clock);
@@ -279,9 +290,15 @@ final class Worker implements Runnable, AutoCloseable {
       recorder.stop(e);
     } catch (RuntimeException e) {
       completion = invocation.info(DroppedAnswers.FAILED + e, clock.getAsLong());
+      outcome = ReplyOutcome.DROPPED;
     } finally {
       if (completion == null) {
         completion = invocation.info("interrupted", clock.getAsLong());
+        outcome = ReplyOutcome.NO_ANSWER;
+      }
+      if (completion.outcome() == ReplyOutcome.REJECTED
+          && outcome.compareTo(ReplyOutcome.REJECTED) < 0) {
+        completion = completion.withOutcome(outcome);
       }
       completion = readsLast ? completion.asLastRead() : completion;
       completion = readsLocally ? completion.asLocalRead() : completion;

@@ -3,22 +3,22 @@ package ariadne.chaos.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
-import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
-import ariadne.faults.FaultSchedule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ExerciseMeterTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -217,23 +217,30 @@ final class ExerciseMeterTest {
 
   @Test
   void refusalsOfFollowersAreNoOutageWhileTheLeaderIsNotAsked() {
-    leaderGetsNoCasForTwoSeconds();
+    leaderGetsNoCasForAWhile();
     assertThat(measured("").possibleServedShare()).hasValue(1);
     assertThat(measured("").longestOutage().lengthNanos()).isLessThan(200 * MILLI);
   }
 
-  @Test
-  void theyAreAnOutageIfTheLeaderRefusesOnce() {
-    leaderGetsNoCasForTwoSeconds();
-    callsOn("n1", "cas", 6_000, 6_001, op -> op.fail("no leader", op.timeNanos() + MILLI));
-    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+  @ParameterizedTest
+  @CsvSource({"2, 1", "3, 0.925"})
+  void theyAreAnOutageIfTheLeaderRejectsThreeRequests(int rejections, double share) {
+    leaderGetsNoCasForAWhile();
+    callsOn(
+        "n1",
+        "cas",
+        6_000,
+        6_000 + 100 * rejections,
+        op -> op.fail("no leader", op.timeNanos() + MILLI));
+
+    assertThat(measured("").possibleServedShare()).hasValue(share);
   }
 
   @Test
   void theyAreAnOutageIfTheLeaderBlocksItsClientsInOtherRequests() {
-    leaderGetsNoCasForTwoSeconds();
+    leaderGetsNoCasForAWhile();
     callsOn("n1", "read", 5_000, 5_001, op -> op.ok(8_000 * MILLI));
-    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+    assertThat(measured("").possibleServedShare()).hasValue(0.925);
   }
 
   @Test
@@ -245,43 +252,71 @@ final class ExerciseMeterTest {
 
   @Test
   void refusalsOfAnotherShardsKeysAreNoOutage() {
-    shardsGetOnlyForeignKeysUntil(7_000);
+    shardsGetOnlyForeignKeysUntil(6_500);
     assertThat(measured("").possibleServedShare()).hasValue(1);
   }
 
   @Test
   void oneErrorOfAShardDoesNotMakeThemAnOutage() {
-    shardsGetOnlyForeignKeysUntil(7_000);
+    shardsGetOnlyForeignKeysUntil(6_500);
     casOn("n2", 2, 5_100, 5_101, false);
     assertThat(measured("").possibleServedShare()).hasValue(1);
   }
 
   @Test
   void shardsThatRefuseTheirOwnKeysAreAnOutage() {
-    shardsGetOnlyForeignKeysUntil(7_000);
-    casOn("n1", 1, 5_000, 7_000, false);
-    casOn("n2", 2, 5_000, 7_000, false);
-    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+    shardsGetOnlyForeignKeysUntil(6_500);
+    casOn("n1", 1, 5_000, 6_500, false);
+    casOn("n2", 2, 5_000, 6_500, false);
+    assertThat(measured("").possibleServedShare()).hasValue(0.925);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 0.925", "n2, 1"})
+  void aShardThatHangsIsAnOutageOnlyIfItOwnsTheKey(String node, double share) {
+    shardsGetOnlyForeignKeysUntil(6_500);
+    callsOn(node, "cas", 5_000, 5_001, op -> op.info("timeout", 6_500 * MILLI));
+
+    assertThat(measured("").possibleServedShare()).hasValue(share);
   }
 
   @Test
-  void aShardThatHangsOnAForeignKeyIsAnOutage() {
-    shardsGetOnlyForeignKeysUntil(7_000);
-    callsOn("n2", "cas", 5_000, 5_001, op -> op.info("timeout", 7_000 * MILLI));
-    assertThat(measured("").possibleServedShare()).hasValue(0.9);
-  }
-
-  @Test
-  void refusalsOfForeignKeysCountAfterFiveSeconds() {
+  void aGapFarLongerThanTheUsualOnesIsAnOutageWhoeverWasAsked() {
     shardsGetOnlyForeignKeysUntil(12_000);
-    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+
+    assertThat(measured("").possibleServedShare()).hasValue(0.65);
   }
 
   @Test
-  void theyAlsoCountIfAKeyMovesAsWithALeader() {
-    shardsGetOnlyForeignKeysUntil(7_000);
+  void aKeyThatMovesChangesNothingForTheOtherGaps() {
+    shardsGetOnlyForeignKeysUntil(6_500);
     casOn("n2", 1, 19_000, 19_001, true);
-    assertThat(measured("").possibleServedShare()).hasValue(0.9);
+
+    assertThat(measured("").possibleServedShare()).hasValue(1);
+  }
+
+  @Test
+  void anOutageOfOneShardNamesItsKeys() {
+    for (String node : NODES) {
+      casOn(node, 1, 0, 20_000, true);
+      casOn(node, 2, 0, 4_000, true);
+      casOn(node, 2, 4_000, 12_000, false);
+      casOn(node, 2, 12_000, 20_000, true);
+    }
+
+    assertThat(measured("").possibleServedShare()).hasValue(1);
+    assertThat(measured("").keyOutage())
+        .hasValue(new Exercise.KeyOutage(List.of("2"), 8_000 * MILLI));
+    assertThat(measured("4 kill n1 n2 n3 for 4").keyOutage()).isEmpty();
+  }
+
+  @Test
+  void theResolutionFollowsTheRarestKind() {
+    calls("read", 0, 20_000, op -> op.ok(op.timeNanos() + MILLI));
+    assertThat(measured("").resolutionNanos()).isEqualTo(600 * MILLI);
+
+    writes(0, 20_000, 1_000);
+    assertThat(measured("").resolutionNanos()).isEqualTo(6_000 * MILLI);
   }
 
   /** Node n1 owns key 1, and n2 key 2. They get none of their own keys from 5 s on. */
@@ -295,17 +330,17 @@ final class ExerciseMeterTest {
   }
 
   private void casOn(String node, long key, long fromMillis, long untilMillis, boolean isOk) {
-    for (long millis = fromMillis; millis < untilMillis; millis += 100) {
-      Op op = Op.invoke((long) ops.size(), "cas", key, 1L, millis * MILLI);
+    for (long millis = fromMillis; millis < untilMillis; millis += isOk ? 500 : 100) {
+      Op op = Op.invoke(process(node), "cas", key, 1L, millis * MILLI);
       long endNanos = op.timeNanos() + MILLI;
       ops.add(op);
       ops.add((isOk ? op.ok(endNanos) : op.fail("not mine", endNanos)).withNode(node));
     }
   }
 
-  private void leaderGetsNoCasForTwoSeconds() {
-    callsOn("n1", "cas", 0, 5_000, op -> op.ok(op.timeNanos() + MILLI));
-    callsOn("n1", "cas", 7_000, 20_000, op -> op.ok(op.timeNanos() + MILLI));
+  private void leaderGetsNoCasForAWhile() {
+    casOn("n1", 1, 0, 5_000, true);
+    casOn("n1", 1, 6_500, 20_000, true);
     callsOn("n2", "cas", 10, 20_000, op -> op.fail("not the leader", op.timeNanos() + MILLI));
     callsOn("n2", "read", 20, 20_000, op -> op.ok(op.timeNanos() + MILLI));
   }
@@ -321,10 +356,15 @@ final class ExerciseMeterTest {
   private void callsOn(
       String node, String function, long fromMillis, long untilMillis, UnaryOperator<Op> end) {
     for (long millis = fromMillis; millis < untilMillis; millis += 100) {
-      Op op = Op.invoke((long) ops.size(), function, 1L, 1L, millis * MILLI);
+      Op op = Op.invoke(process(node), function, 1L, 1L, millis * MILLI);
       ops.add(op);
       ops.add(end.apply(op).withNode(node)); // As in a real history, only the completion has it.
     }
+  }
+
+  /** A new process that is a client of this node, or of n1 for null. */
+  private long process(String node) {
+    return (long) ops.size() * NODES.size() + (node == null ? 0 : NODES.indexOf(node));
   }
 
   private double majority(String schedule) {
@@ -333,22 +373,16 @@ final class ExerciseMeterTest {
 
   /** Measures the operations so far, and the faults of a schedule file. */
   private Exercise measured(String schedule) {
-    List<NemesisEvent> faults =
-        FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + schedule, 100_000).faults().stream()
-            .map(
-                fault ->
-                    new NemesisEvent(
-                        fault.resolve(NODES, List.of()),
-                        "",
-                        fault.startMillis() * MILLI,
-                        OptionalLong.of(fault.endMillis() * MILLI),
-                        "",
-                        ""))
-            .toList();
+    List<OccurredFault> occurred = FaultEffectsFixture.of(NODES, schedule);
+    FaultEffects effects = new FaultEffects(List.of(), LinkEffects.UNOBSERVED);
+    List<InjectedFault> faults =
+        occurred.stream().flatMap(it -> effects.evidence(it).stream()).toList();
     ops.sort(Comparator.comparingLong(Op::timeNanos));
     QuorumTimes quorum =
         new QuorumTimes(NODES, contract, faults, runs, SECONDS * 1000 * MILLI, scale);
-    return ExerciseMeter.measure(ops, faults, quorum, Exercise.UNKNOWN, 0, LabDelays.NONE);
+    return new ExerciseMeter(ops, NODES, quorum, LabDelays.NONE)
+        .measure(
+            RequestLog.of(ops, NODES), FaultEffectsFixture.listed(faults), Exercise.UNKNOWN, 0);
   }
 
   @Test
@@ -356,11 +390,11 @@ final class ExerciseMeterTest {
     for (long millis = 0; millis + 4_000 < SECONDS * 1000; millis += 4_000) {
       add("write", millis, millis + 4_000);
     }
-    assertThat(measureWithoutFaults().tooLittle()).isTrue();
+    assertThat(measured("").tooLittle()).isTrue();
 
     scale = new TimeScale(2_000 * MILLI, 8_000);
-    assertThat(measureWithoutFaults().tooLittle()).isFalse();
-    assertThat(measureWithoutFaults().availableShare()).isEqualTo(1);
+    assertThat(measured("").tooLittle()).isFalse();
+    assertThat(measured("").availableShare()).isEqualTo(1);
   }
 
   @Test
@@ -369,14 +403,8 @@ final class ExerciseMeterTest {
     add("write", 0, 1_000);
     add("write", 1_000, SECONDS * 1000 + 1);
 
-    assertThat(measureWithoutFaults().silences()).hasSize(1);
-    assertThat(measureWithoutFaults().availableShare()).isLessThan(0.3);
-  }
-
-  private Exercise measureWithoutFaults() {
-    QuorumTimes quorum =
-        new QuorumTimes(NODES, Contract.NONE, List.of(), List.of(), SECONDS * 1000 * MILLI, scale);
-    return ExerciseMeter.measure(ops, List.of(), quorum, 0, 0, LabDelays.NONE);
+    assertThat(measured("").silences()).hasSize(1);
+    assertThat(measured("").availableShare()).isLessThan(0.3);
   }
 
   private void writes(long fromMillis, long untilMillis, long periodMillis) {
@@ -386,7 +414,7 @@ final class ExerciseMeterTest {
   }
 
   private void add(String function, long fromMillis, long untilMillis) {
-    Op op = Op.invoke((long) ops.size(), function, 1L, 1L, fromMillis * MILLI);
+    Op op = Op.invoke(process(null), function, 1L, 1L, fromMillis * MILLI);
     ops.add(op);
     ops.add(op.ok(untilMillis * MILLI));
   }

@@ -40,7 +40,9 @@ final class LabDelaysTest {
             List.of(),
             20 * SECOND,
             new TimeScale(0, 1_500));
-    return ExerciseMeter.measure(withGap(), List.of(), quorum, 0, 0, delays);
+    List<String> nodes = List.of("n1");
+    return new ExerciseMeter(withGap(), nodes, quorum, delays)
+        .measure(RequestLog.of(withGap(), nodes), List.of(), 0, 0);
   }
 
   @Test

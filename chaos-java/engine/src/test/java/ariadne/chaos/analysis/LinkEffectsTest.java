@@ -2,26 +2,14 @@ package ariadne.chaos.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.lab.PeerTraffic;
-import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.faults.Grudge;
-import ariadne.faults.PartitionFault;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class LinkEffectsTest {
-  private static NemesisEvent cut(String link) {
-    return new NemesisEvent(
-        new PartitionFault("", List.of(), Grudge.parse(List.of(link)), link),
-        "",
-        0,
-        OptionalLong.of(1),
-        "",
-        "");
-  }
 
   @ParameterizedTest
   @CsvSource({
@@ -55,12 +43,18 @@ final class LinkEffectsTest {
                 isUdpIdle,
                 0),
             true);
-    List<NemesisEvent> judged = Stream.of(cut("n1-n2"), cut("n1-n3")).map(effects::judged).toList();
+    FaultEffects all = new FaultEffects(List.of(), effects);
+    List<OccurredFault> cuts =
+        FaultEffectsFixture.of(TestFixture.NODES, "0 cut n1-n2 for 1\n0 cut n1-n3 for 1");
+    List<InjectedFault> faults = cuts.stream().flatMap(it -> all.evidence(it).stream()).toList();
 
-    assertThat(judged).filteredOn(it -> it.notReal().isEmpty()).hasSize(counted);
-    assertThat(effects.leakingCuts(judged).isPresent()).isEqualTo(isUnknown);
+    assertThat(cuts).filteredOn(it -> all.notReal(it).isEmpty()).hasSize(counted);
+    assertThat(faults).filteredOn(it -> it.cutLinks().isPresent()).hasSize(counted);
+    assertThat(effects.leakingCuts(faults).isPresent()).isEqualTo(isUnknown);
     assertThat(effects.leakingCuts(List.of())).isEmpty();
-    assertThat(judged).extracting(effects::mayHaveHindered).containsOnly(usesProxies);
+    assertThat(faults)
+        .extracting(it -> !it.spans().orElseThrow().isEmpty())
+        .containsOnly(usesProxies);
     assertThat(effects.remark().isEmpty())
         .isEqualTo(usesProxies && direct.isEmpty() && sidePort.isEmpty());
   }

@@ -52,8 +52,8 @@ final class LostWritesTest {
   void aStaleReadBeforeTheFinalReadsIsOnlyAReasonToReadAgain() {
     write(4, 10, 20, true);
     read(7, null, 30);
-    assertThat(LostWrites.of(ops, 100))
-        .isEqualTo(new LostWrites("writes", List.of(), 0, List.of()));
+    assertThat(summary(LostWrites.of(ops, 100)))
+        .containsExactly("writes", List.of(), 0L, List.of());
     assertThat(LostWrites.keysToReread(ops, 100)).containsExactly(7L);
     read(7, 4L, 100);
     assertThat(LostWrites.keysToReread(ops, 100)).isEmpty();
@@ -96,8 +96,8 @@ final class LostWritesTest {
     add(7, 3, false);
     read(7, Set.of(1L));
     add(8, 4, true); // Never read.
-    assertThat(LostWrites.of(ops, 0))
-        .isEqualTo(new LostWrites("elements", List.of(1L), 2, List.of(7L)));
+    assertThat(summary(LostWrites.of(ops, 0)))
+        .containsExactly("elements", List.of(1L), 2L, List.of(7L));
   }
 
   @Test
@@ -124,8 +124,8 @@ final class LostWritesTest {
     write(3, 40, 50, true);
     write(4, 60, 70, false);
     read(7, 1L);
-    assertThat(LostWrites.of(ops, 0))
-        .isEqualTo(new LostWrites("writes", List.of(50L), 3, List.of(7L)));
+    assertThat(summary(LostWrites.of(ops, 0)))
+        .containsExactly("writes", List.of(50L), 3L, List.of(7L));
     read(7, 4L); // Nobody knows when it took effect.
     assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty();
     write(5, 80, 90, true);
@@ -161,8 +161,8 @@ final class LostWritesTest {
     assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty(); // Nobody read to the end.
     call("final-poll", 0L, List.of());
     call("final-poll", 0L, List.of(List.of(0L, 1L)));
-    assertThat(LostWrites.of(ops, 0))
-        .isEqualTo(new LostWrites("elements", List.of(5L), 2, List.of()));
+    assertThat(summary(LostWrites.of(ops, 0)))
+        .containsExactly("elements", List.of(5L), 2L, List.of());
   }
 
   @Test
@@ -174,9 +174,14 @@ final class LostWritesTest {
     assertThat(LostWrites.of(ops, 0).lostNanos()).isEmpty(); // It may have more.
     Op last = Op.invoke(1, "dequeue", 7L, null, 6);
     ops.addAll(List.of(last, last.ok(null, 7)));
-    assertThat(LostWrites.of(ops, 0))
-        .isEqualTo(new LostWrites("elements", List.of(5L, 5L, 5L), 4, List.of()));
+    assertThat(summary(LostWrites.of(ops, 0)))
+        .containsExactly("elements", List.of(5L, 5L, 5L), 4L, List.of());
     call("dequeue", null, null); // It may have taken one.
     assertThat(LostWrites.of(ops, 0).lostNanos()).hasSize(2);
+  }
+
+  private static List<Object> summary(LostWrites lost) {
+    assertThat(lost.sentNanos()).hasSameSizeAs(lost.lostNanos());
+    return List.of(lost.what(), lost.lostNanos(), lost.acknowledged(), lost.keys());
   }
 }

@@ -70,6 +70,7 @@ public final class TestFixture {
   private List<NodeRun> runs = List.of();
   private List<FaultRecord> faults = List.of(PARTITION, KILL, PARTITION);
   private long workedNanos = 20 * SECOND;
+  private TimeSpan outage = new TimeSpan(2 * SECOND, 3 * SECOND);
   private int skippedFaults;
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private FailoverCounts failovers = FailoverCounts.NONE;
@@ -282,6 +283,11 @@ public final class TestFixture {
     return this;
   }
 
+  public TestFixture unavailable(long fromSecond, long toSecond) {
+    outage = new TimeSpan(fromSecond * SECOND, toSecond * SECOND);
+    return this;
+  }
+
   public TestFixture stoppedEarly() {
     isStopped = true;
     return this;
@@ -375,12 +381,13 @@ public final class TestFixture {
             List.of(new ElectedLeader("n1", 0), new ElectedLeader("n2", 3 * SECOND)),
             samples,
             samples,
-            new TimeSpan(2 * SECOND, 3 * SECOND),
+            outage,
             exercise);
     RecordedTest recorded =
         new RecordedTest(
             test,
             ops,
+            List.of(),
             "",
             List.of(),
             Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
@@ -394,7 +401,6 @@ public final class TestFixture {
             chains,
             (operations, values) -> MessageDrawing.NONE,
             injected,
-            Map.of(),
             runs,
             RecoveryEvidence.NONE,
             isStopped ? FinalReadPhase.SKIPPED : new FinalReadPhase(finalReadsNanos, 0),

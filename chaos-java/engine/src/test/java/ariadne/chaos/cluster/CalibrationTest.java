@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class CalibrationTest {
-  private static NodeObservation node(ProbeOutcome outcome, String text) {
+  private static NodeObservation node(ReplyOutcome outcome, String text) {
     return new NodeObservation(
         "n", 0, true, true, List.of(new ProbeAnswer("read", outcome, text)), NodeActivity.IDLE);
   }
@@ -26,11 +26,11 @@ final class CalibrationTest {
     "DONE, '', 10"
   })
   void theWaitIsShortOnlyIfAllButOneRejectAsFollowers(
-      ProbeOutcome third, String text, long seconds) {
+      ReplyOutcome third, String text, long seconds) {
     var nodes =
         List.of(
-            node(ProbeOutcome.DONE, ""),
-            node(ProbeOutcome.REJECTED, "not the leader"),
+            node(ReplyOutcome.DONE, ""),
+            node(ReplyOutcome.REJECTED, "not the leader"),
             node(third, text));
     assertThat(Calibration.standbyNanos(nodes)).isEqualTo(seconds * 1_000_000_000);
   }

@@ -11,6 +11,7 @@ import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.verdict.RecoveryDuties;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -57,11 +58,19 @@ final class SupervisorTest {
           }
         }
       };
+  private final RequestRecorder requests = new RequestRecorder(clock);
   private final NodeProber prober =
-      new NodeProber(lab, node -> PROBES, SimulatedClient::new, clock, 60_000);
+      new NodeProber(lab, node -> PROBES, SimulatedClient::new, clock, requests);
 
   private Supervisor supervisor(TestSpec plan) {
     return new Supervisor(plan, lab, prober, clock, event -> {});
+  }
+
+  private RecoveryWatch watch(List<NodeObservation> baseline) {
+    RecoveryDuties duties =
+        new RecoveryDuties(
+            lab.nodes(), new Baseline(baseline, Contract.NONE), List.of(), List.of(), 0);
+    return new RecoveryWatch(prober, requests, duties, lab.nodes());
   }
 
   private List<NodeObservation> calibrate(boolean hasStandbys) throws InterruptedException {
@@ -75,7 +84,7 @@ final class SupervisorTest {
     nodes = afterFaults;
     Supervisor supervisor = supervisor(TestFixture.PLAN);
     supervisor.startAll();
-    return supervisor.restartStuckNodes(supervisor.awaitRecovery(baseline, List.of(), 0));
+    return supervisor.restartStuckNodes(supervisor.awaitRecovery(watch(baseline), Set.of()));
   }
 
   private static List<String> failing(RecoveryEvidence recovery) {
@@ -145,7 +154,7 @@ final class SupervisorTest {
     Supervisor supervisor = supervisor(TestFixture.PLAN);
     supervisor.startAll();
     RecoveryEvidence recovery =
-        supervisor.restartStuckNodes(supervisor.awaitRecovery(baseline, List.of(), 0));
+        supervisor.restartStuckNodes(supervisor.awaitRecovery(watch(baseline), Set.of()));
     assertThat(started).containsOnly("n1").hasSize(6);
     assertThat(failing(recovery)).containsExactly("n1 DOWN", "n2 REJECTS", "n3 REJECTS");
     assertThat(clock.getAsLong()).isBetween(20 * SECOND, 23 * SECOND);
@@ -156,7 +165,7 @@ final class SupervisorTest {
     List<NodeObservation> baseline = calibrate(true);
     lockExpiresNanos = 10 * SECOND;
     dead.add("n1");
-    assertThat(failing(supervisor(TestFixture.PLAN).awaitRecovery(baseline, List.of(), 0)))
+    assertThat(failing(supervisor(TestFixture.PLAN).awaitRecovery(watch(baseline), Set.of())))
         .isEmpty();
   }
 

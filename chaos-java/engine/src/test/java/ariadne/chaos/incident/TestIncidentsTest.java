@@ -26,6 +26,7 @@ import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
@@ -263,7 +264,8 @@ final class TestIncidentsTest {
 
   private static Exercise withOutage(long quorumNanos) {
     Silence outage = new Silence("write", 0, 15 * SECOND, quorumNanos);
-    return new Exercise(0, 1, false, 1, 0, 0, 0, OptionalDouble.empty(), List.of(), 0, outage);
+    return new Exercise(
+        0, 1, false, 1, 0, 0, 0, OptionalDouble.empty(), List.of(), 0, outage, 0, Optional.empty());
   }
 
   @Test

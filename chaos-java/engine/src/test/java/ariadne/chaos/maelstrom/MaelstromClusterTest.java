@@ -3,8 +3,6 @@ package ariadne.chaos.maelstrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.cluster.NodeProbe;
-import ariadne.chaos.lab.ExternalLab;
-import ariadne.chaos.lab.Lab;
 import ariadne.chaos.nemesis.FaultProbe;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
@@ -119,15 +117,15 @@ final class MaelstromClusterTest {
       while (lab.logFile("n1").toFile().length() == 0 && lab.isRunning("n1")) {
         Thread.yield();
       }
-      assertThat(FaultProbe.stillWorks(lab, kill)).isEqualTo("n1 still answers after its kill");
+      assertThat(FaultProbe.leaks(lab, nodes, kill, () -> 0))
+          .extracting(it -> it.sentence(kill.kind()))
+          .containsExactly("n1 still answers after its kill");
       lab.pause("n1");
-      assertThat(FaultProbe.stillWorks(lab, pause)).isEmpty();
+      assertThat(FaultProbe.leaks(lab, nodes, pause, () -> 0)).isEmpty();
       lab.kill("n1");
-      assertThat(FaultProbe.stillWorks(lab, kill)).isEmpty();
+      assertThat(FaultProbe.leaks(lab, nodes, kill, () -> 0)).isEmpty();
       lab.cut("n1", "n2");
       assertThat(lab.carrying(List.of(link, link.reversed()))).containsExactly(link.reversed());
     }
-    Lab blind = ExternalLab.factory().opener().open(nodes, "", place, 0);
-    assertThat(FaultProbe.stillWorks(blind, kill)).contains("can't verify");
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
-import ariadne.chaos.analysis.SlowRestart;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
@@ -15,6 +14,7 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.disk.UnforcedFile;
 import ariadne.disk.UnforcedFile.LaterUse;
@@ -54,20 +54,20 @@ final class TestSummaryTest {
         .contains("errors       1 like \"no leader\"");
   }
 
-  /** The client succeeds at 19 s, and fails at 30 s. */
+  /** The client succeeds at 19 s, and fails at 30 s. The text of the error plays no part. */
   @ParameterizedTest
   @CsvSource({
-    "the client exited, 1, 16, false, Unknown, true",
-    "the client exited, 31, 32, false, Unknown, true",
-    "the client exited, 1, 18, false, Linearizable, true",
-    "the client exited, 1, 29, true, Unknown, true",
-    "the client exited, 1, 31, true, Linearizable, true",
-    "client failed: an exception, 1, 2, false, Unknown, true",
-    "a malformed answer: x, 1, 2, false, Unknown, true",
-    "no leader, 1, 2, false, Linearizable, false"
+    "DROPPED, 1, 16, false, Unknown, true",
+    "DROPPED, 31, 32, false, Unknown, true",
+    "DROPPED, 1, 18, false, Linearizable, true",
+    "DROPPED, 1, 29, true, Unknown, true",
+    "DROPPED, 1, 31, true, Linearizable, true",
+    "DROPPED, 1, 2, false, Unknown, true",
+    "NO_ANSWER, 1, 2, false, Linearizable, false",
+    "REJECTED, 1, 2, false, Linearizable, false"
   })
   void aDroppedAnswerPreventsACleanPass(
-      String error,
+      ReplyOutcome outcome,
       int faultStart,
       int faultEnd,
       boolean isFinal,
@@ -75,7 +75,7 @@ final class TestSummaryTest {
       boolean isNamed) {
     Op write = Op.invoke(1, "write", 8L, 1L, 19 * TestFixture.SECOND);
     Op read = Op.invoke(1, "read", 8L, null, 30 * TestFixture.SECOND);
-    Op failed = read.fail(error, read.timeNanos());
+    Op failed = read.fail("rpc client failed: x", read.timeNanos()).withOutcome(outcome);
     TestFixture run =
         TestFixture.valid()
             .with(write, write.ok(write.timeNanos()), read, isFinal ? failed.asLastRead() : failed)
@@ -335,15 +335,13 @@ final class TestSummaryTest {
 
   @Test
   void whoServedTooLittleAfterARestartIsToldWhatHelps() {
-    TestFixture run = TestFixture.valid().thatServedTooLittle();
-    long second = TestFixture.SECOND;
+    TestFixture run = TestFixture.valid().thatServedTooLittle().unavailable(9, 20);
     FaultRecord power = TestFixture.fault("power", "n1", 9, 11, "");
     assertThat(summary(run.withFaults(TestFixture.KILL, power)).sentence())
         .endsWith(
             "After nodes restarted at 11.0 s, the database was unavailable for 9 s. If recovery"
                 + " takes that long, allow more time between faults: a longer --time-limit.");
-    assertThat(new SlowRestart(11 * second, 9 * second).advice(true))
-        .endsWith("--fault-seconds 9-18 and a longer --time-limit.");
+    assertThat(summary(run.unavailable(9, 15)).sentence()).doesNotContain("After nodes restarted");
   }
 
   @Test

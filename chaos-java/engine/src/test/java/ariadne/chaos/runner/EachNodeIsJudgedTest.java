@@ -6,13 +6,18 @@ import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.results.ProbeFile;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.tested.TestedStore.StoreClient;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultAims;
@@ -39,6 +44,7 @@ final class EachNodeIsJudgedTest {
   @TempDir private Path directory;
   private Contract contract = Contract.NONE;
   private int rounds = 1;
+  private int startSeconds = TestSpec.DEFAULT_START_SECONDS;
   private FaultPace pace = FaultPace.SPACED;
 
   private Validity verdict(NodesInMemory nodes, String schedule) throws Exception {
@@ -62,7 +68,7 @@ final class EachNodeIsJudgedTest {
             List.of(),
             directory.resolve("store"),
             IsolationLevel.STRICT_SERIALIZABLE,
-            TestSpec.DEFAULT_START_SECONDS,
+            startSeconds,
             rounds,
             pace,
             StopGoal.NONE);
@@ -126,7 +132,7 @@ final class EachNodeIsJudgedTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"read", "write"})
-  void aKeyMayRecoverLateAndOnOneNodeOnly(String failing) throws Exception {
+  void aKeyMayRecoverLate(String failing) throws Exception {
     Map<String, Integer> attempts = new ConcurrentHashMap<>();
     NodesInMemory nodes =
         new NodesInMemory("") {
@@ -135,7 +141,7 @@ final class EachNodeIsJudgedTest {
             if (!function.equals(failing) || key.startsWith("lab-")) {
               return false;
             }
-            return !node.equals("n2") || attempts.merge(key, 1, Integer::sum) < 4;
+            return attempts.merge(node + key, 1, Integer::sum) < 4;
           }
         };
 
@@ -145,6 +151,27 @@ final class EachNodeIsJudgedTest {
     assertThat(directory.resolve("store/latest/results.edn"))
         .content()
         .contains(":unread 0", ":unprobed 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read", "write"})
+  void aKeyThatEveryNodeServedMustRecoverOnEach(String failing) throws Exception {
+    NodesInMemory nodes =
+        new NodesInMemory("") {
+          @Override
+          boolean rejects(String node, String function, String key) {
+            return function.equals(failing) && node.equals("n3") && key.equals("r1");
+          }
+        };
+    startSeconds = 1;
+    contract = Contract.NONE.with(Contract.ContractKey.NEEDS_RESTART, "never");
+
+    assertThat(verdict(nodes, "0.9 cut n1-n2 for 60\n")).isEqualTo(Validity.INVALID);
+    Path test = directory.resolve("store/latest");
+    assertThat(RunResult.read(test).summary()).contains("n3 failed every " + failing + " of key 1");
+    assertThat(ProbeFile.read(test))
+        .extracting(RecordedRequest::purpose)
+        .contains(RequestPurpose.TRIAL, RequestPurpose.BASELINE, RequestPurpose.RECOVERY);
   }
 
   /** The pauses would last for longer than the test. */

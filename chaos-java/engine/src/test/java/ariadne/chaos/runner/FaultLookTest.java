@@ -3,6 +3,8 @@ package ariadne.chaos.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import ariadne.chaos.analysis.FaultEffects;
+import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class FaultLookTest {
   private static final DirectedLink LEAK = new DirectedLink("n2", "n1");
+
+  private static final FaultEffects EFFECTS = new FaultEffects(List.of(), LinkEffects.UNOBSERVED);
 
   private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
   private final BlockingQueue<Collection<DirectedLink>> looks = new LinkedBlockingQueue<>();
@@ -116,7 +120,7 @@ final class FaultLookTest {
     end(cut);
     assertThat(recorder.occurred())
         .singleElement()
-        .satisfies(event -> assertThat(event.notReal()).isNotEmpty());
+        .satisfies(it -> assertThat(EFFECTS.notReal(it)).isNotEmpty());
   }
 
   @Test
@@ -131,7 +135,7 @@ final class FaultLookTest {
     assertThat(nextLine()).isEqualTo("n2 still reaches n1, though that link is cut");
     end(cut);
     assertThat(recorder.occurred())
-        .extracting(event -> event.notReal().isEmpty())
+        .extracting(it -> EFFECTS.notReal(it).isEmpty())
         .containsExactly(true, false);
   }
 
@@ -142,7 +146,7 @@ final class FaultLookTest {
     end(felt);
     end(start("disk full n1"));
     assertThat(recorder.occurred())
-        .extracting(NemesisEvent::notReal)
+        .extracting(EFFECTS::notReal)
         .containsExactly("", "disk n1 full had no effect: no node made an affected call");
     assertThat(recorder.injected())
         .flatExtracting(InjectedFault::diskErrors)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ManualClock;
+import ariadne.chaos.cluster.RequestRecorder;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.nemesis.CommandedIsolation;
 import ariadne.chaos.nemesis.NemesisClock;
@@ -113,7 +114,12 @@ final class LeaderRotationTest {
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
     ServingCluster serving =
-        new ServingCluster(plan, lab, new AnyCluster(lab, program, 3, event -> {}), output);
+        new ServingCluster(
+            plan,
+            lab,
+            new AnyCluster(lab, program, 3, event -> {}),
+            new RequestRecorder(System::nanoTime),
+            output);
     serving.start(clock);
     Workload workload = Workloads.named("register", plan.concurrency());
     return new FinalReads(plan, serving, 0, workload, new HistoryRecorder(clock), clock, output);

@@ -1,52 +1,49 @@
 package ariadne.chaos.nemesis;
 
 import ariadne.chaos.lab.FaultWitness;
-import ariadne.chaos.lab.Lab;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.Fault;
 import ariadne.faults.LifecycleFault;
 import ariadne.faults.PartitionFault;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Asks the nodes and links themselves whether a fault did what it says. */
 public final class FaultProbe {
   private FaultProbe() {}
 
   /**
-   * What works though the fault should have stopped it. Call it while the fault lasts; it takes up
-   * to some seconds.
-   *
-   * @return a sentence; empty if the fault is real
+   * The nodes and links that work although the fault should have stopped them. Call it while the
+   * fault lasts. Blocks for up to some seconds.
    */
-  public static String stillWorks(Lab lab, Fault fault) {
-    if (!(lab instanceof FaultWitness witness)) {
-      return "the lab \"" + lab.name() + "\" can't verify that a fault took effect";
-    }
+  public static List<FaultLeak> leaks(
+      FaultWitness lab, List<String> nodes, Fault fault, LongSupplier clock) {
     return switch (fault.kind()) {
-      case KILL -> answering(witness, fault.nodes(), " still answers after its kill");
-      case POWER ->
-          !fault.killsAtOnce()
-              ? ""
-              : answering(witness, fault.nodes(), " still answers after its power failed");
-      case PAUSE -> answering(witness, fault.nodes(), " still answers in its pause");
-      case PARTITION -> carrying(witness, ((PartitionFault) fault).grudge().cuts());
-      case LAG -> carrying(witness, ((LifecycleFault) fault).links(lab.nodes()));
+      case KILL, PAUSE -> answering(lab, fault.nodes(), clock);
+      case POWER -> answering(lab, fault.killsAtOnce() ? fault.nodes() : List.of(), clock);
+      case PARTITION -> carrying(lab, ((PartitionFault) fault).grudge().cuts(), clock);
+      case LAG -> carrying(lab, ((LifecycleFault) fault).links(nodes), clock);
       // The lab counts the traffic or the calls that these affect.
-      case DELAY, LOSS, DISK, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> "";
+      case DELAY, LOSS, DISK, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> List.of();
       // The mechanisms of these report their own failure.
-      case CLOCK, MEMBERSHIP, CORRUPTION, PROGRAM, RESTART, MAINTAIN, LEAD, UPGRADE -> "";
+      case CLOCK, MEMBERSHIP, CORRUPTION, PROGRAM, RESTART, MAINTAIN, LEAD, UPGRADE -> List.of();
     };
   }
 
-  private static String answering(FaultWitness lab, List<String> nodes, String sentence) {
-    return nodes.stream().filter(lab::answers).findFirst().map(node -> node + sentence).orElse("");
+  private static List<FaultLeak> answering(
+      FaultWitness lab, List<String> nodes, LongSupplier clock) {
+    return nodes.stream()
+        .filter(lab::answers)
+        .map(node -> new FaultLeak(node, Optional.empty(), clock.getAsLong()))
+        .toList();
   }
 
-  private static String carrying(FaultWitness lab, Collection<DirectedLink> cuts) {
+  private static List<FaultLeak> carrying(
+      FaultWitness lab, Collection<DirectedLink> cuts, LongSupplier clock) {
     return lab.carrying(cuts).stream()
-        .findFirst()
-        .map(link -> link.from() + " still reaches " + link.to() + ", though that link is cut")
-        .orElse("");
+        .map(link -> new FaultLeak(link.from(), Optional.of(link.to()), clock.getAsLong()))
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.report;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.StringJoiner;
 
@@ -24,6 +25,8 @@ import java.util.StringJoiner;
  * @param silences the longest one of each kind of operation, if it was long; the longest first
  * @param availableShare as {@code servedShare}, but of the half-seconds with a request in flight
  * @param longestOutage of any kind of operation, with or without a quorum
+ * @param resolutionNanos a shorter outage may have gone unnoticed; 0 if that is not known
+ * @param keyOutage present if some keys were unavailable for long while others were not
  */
 public record Exercise(
     double servedShare,
@@ -36,7 +39,17 @@ public record Exercise(
     OptionalDouble possibleServedShare,
     List<Silence> silences,
     double availableShare,
-    Silence longestOutage) {
+    Silence longestOutage,
+    long resolutionNanos,
+    Optional<KeyOutage> keyOutage) {
+  /**
+   * An outage of single keys, such as those of one shard. It does not count for {@code --served}.
+   *
+   * @param keys in the order in which they became unavailable
+   * @param lengthNanos the time with a quorum in which at least one of them was unavailable
+   */
+  public record KeyOutage(List<String> keys, long lengthNanos) {}
+
   /** The {@code elections} of a database that does not say who leads. */
   public static final int UNKNOWN = -1;
 
@@ -70,7 +83,9 @@ public record Exercise(
         possibleServedShare,
         silences,
         servedShare,
-        silences.isEmpty() ? Silence.NONE : silences.getFirst());
+        silences.isEmpty() ? Silence.NONE : silences.getFirst(),
+        0,
+        Optional.empty());
   }
 
   /** One without silences. */

@@ -55,4 +55,18 @@ public record TestRecord(
         unavailable,
         exercise);
   }
+
+  public TestRecord withExercise(Exercise measured) {
+    return new TestRecord(
+        start,
+        workedNanos,
+        lab,
+        nodes,
+        faults,
+        leaders,
+        samples,
+        finalStates,
+        measured.longestOutage().span(),
+        measured);
+  }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.evidence;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,8 @@ import java.util.Optional;
  * @param runs the processes of all nodes, each node's in the order of their starts
  * @param loggedCrashes for each node, the first log line that the pattern {@code crash} matches
  * @param unsynced what the nodes had not synced at each power cut
+ * @param obstacles those that the other components do not show; empty in the files of earlier
+ *     releases
  */
 public record Evidence(
     List<String> nodes,
@@ -22,7 +25,30 @@ public record Evidence(
     HistoryEvidence history,
     List<UnsyncedFile> unsynced,
     Availability availability,
-    HostState host) {
+    HostState host,
+    Optional<List<Obstacle>> obstacles) {
+  public Evidence(
+      List<String> nodes,
+      List<InjectedFault> faults,
+      List<NodeRun> runs,
+      List<LoggedCrash> loggedCrashes,
+      RecoveryEvidence recovery,
+      HistoryEvidence history,
+      List<UnsyncedFile> unsynced,
+      Availability availability,
+      HostState host) {
+    this(
+        nodes,
+        faults,
+        runs,
+        loggedCrashes,
+        recovery,
+        history,
+        unsynced,
+        availability,
+        host,
+        Optional.empty());
+  }
 
   /** A log line that the target declares to be a crash. */
   public record LoggedCrash(String node, String line) {}
@@ -60,6 +86,22 @@ public record Evidence(
 
   /** How many of the clients' requests succeeded. */
   public record RequestTally(long ok, long total) {}
+
+  public Evidence with(Obstacle obstacle) {
+    List<Obstacle> all = new ArrayList<>(obstacles.orElse(List.of()));
+    all.add(obstacle);
+    return new Evidence(
+        nodes,
+        faults,
+        runs,
+        loggedCrashes,
+        recovery,
+        history,
+        unsynced,
+        availability,
+        host,
+        Optional.of(all));
+  }
 
   /** The processes of one node, in the order of their starts. */
   public List<NodeRun> runsOf(String node) {

@@ -47,6 +47,12 @@ public record HistoryEvidence(
    * @param what a plural noun: {@code writes} or {@code elements}
    * @param acknowledgedNanos when each of them was acknowledged
    * @param outOf all acknowledged writes to the keys that were read at the end
+   * @param invokedNanos when each of them was sent; empty in the files of earlier releases
    */
-  public record MissingWrites(String what, List<Long> acknowledgedNanos, long outOf) {}
+  public record MissingWrites(
+      String what, List<Long> acknowledgedNanos, long outOf, Optional<List<Long>> invokedNanos) {
+    public MissingWrites(String what, List<Long> acknowledgedNanos, long outOf) {
+      this(what, acknowledgedNanos, outOf, Optional.empty());
+    }
+  }
 }

@@ -1,8 +1,10 @@
 package ariadne.chaos.evidence;
 
 import ariadne.faults.FaultKind;
+import ariadne.faults.Grudge;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * A fault that had an effect.
@@ -12,6 +14,8 @@ import java.util.Optional;
  * @param aftermath what happened to those nodes, for people, as in {@code it was killed}
  * @param diskErrors the nodes to which it returned an I/O error or a full disk
  * @param effectNanos by when the lab had injected all of it; empty in the files of earlier releases
+ * @param spans where and when it held; empty while the test runs, and in the files of earlier
+ *     releases
  */
 public record InjectedFault(
     FaultKind kind,
@@ -21,7 +25,8 @@ public record InjectedFault(
     String description,
     String aftermath,
     List<DiskErrors> diskErrors,
-    Optional<Long> effectNanos) {
+    Optional<Long> effectNanos,
+    Optional<List<FaultSpan>> spans) {
   public InjectedFault(
       FaultKind kind,
       List<String> nodes,
@@ -30,7 +35,16 @@ public record InjectedFault(
       String description,
       String aftermath,
       List<DiskErrors> diskErrors) {
-    this(kind, nodes, startNanos, endNanos, description, aftermath, diskErrors, Optional.empty());
+    this(
+        kind,
+        nodes,
+        startNanos,
+        endNanos,
+        description,
+        aftermath,
+        diskErrors,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** From when it was in effect. A kill begins with its signal, long before its clean-up ends. */
@@ -43,5 +57,48 @@ public record InjectedFault(
 
   public boolean hits(String node) {
     return nodes.contains(node);
+  }
+
+  /** The same fault, once its intervals are known. It hits only these nodes. */
+  public InjectedFault holding(List<String> hit, List<FaultSpan> held) {
+    return new InjectedFault(
+        kind,
+        hit,
+        startNanos,
+        endNanos,
+        description,
+        aftermath,
+        diskErrors,
+        effectNanos,
+        Optional.of(held));
+  }
+
+  /** The fault as one node experienced it: a pause ends with the process that it stopped. */
+  public InjectedFault on(String node) {
+    long untilNanos =
+        spans.orElse(List.of()).stream()
+            .filter(it -> it.peer().isEmpty() && it.node().equals(node))
+            .mapToLong(FaultSpan::toNanos)
+            .findFirst()
+            .orElse(endNanos);
+    return new InjectedFault(
+        kind,
+        nodes,
+        startNanos,
+        untilNanos,
+        description,
+        aftermath,
+        diskErrors,
+        effectNanos,
+        spans);
+  }
+
+  /** The links of a partition; empty if they are not known, or if any of them leaked. */
+  public Optional<Grudge> cutLinks() {
+    return spans
+        .filter(all -> kind == FaultKind.PARTITION && !all.isEmpty())
+        .filter(all -> all.stream().noneMatch(FaultSpan::leaks))
+        .map(all -> new TreeSet<>(all.stream().flatMap(it -> it.link().stream()).toList()))
+        .map(Grudge::new);
   }
 }

@@ -1,15 +1,19 @@
 package ariadne.chaos.verdict;
 
+import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NodeRoles;
 import ariadne.faults.NodeRoles.NodeRole;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Sorts the nodes that have not recovered by whether they can be held responsible. */
@@ -20,6 +24,8 @@ public final class ClusterHealth {
   private final Contract contract;
   private final NodeRoles roles;
   private final List<Shortfall> shortfalls;
+  private final Map<String, List<ProbeAnswer>> unmet = new HashMap<>();
+  private final Set<String> served;
 
   /**
    * @param now an observation of every node
@@ -31,15 +37,56 @@ public final class ClusterHealth {
     this.contract = baseline.contract();
     this.roles = contract.roles(now.stream().map(NodeObservation::node).toList());
     this.shortfalls = baseline.shortfalls(now);
+    this.served = Baseline.served(now);
+    now.forEach(node -> unmet.put(node.node(), baseline.unmet(node, now)));
   }
 
   public List<Shortfall> shortfalls() {
     return shortfalls;
   }
 
-  /** The fault that entitles a node to stay down: its data was damaged, or may be lost. */
-  Optional<InjectedFault> excuse(String node) {
-    return excuses(node).findFirst();
+  /** The keys that this node should be asked for: those that it owes, or that nobody has served. */
+  public Stream<ProbeAnswer> owedKeys(String node) {
+    return Stream.concat(
+            unmet.get(node).stream(),
+            unmet.values().stream().flatMap(List::stream).filter(it -> !served.contains(it.name())))
+        .filter(it -> it.key().isPresent());
+  }
+
+  /**
+   * The fault that entitles a node to fall short: its data was damaged or may be lost, and the
+   * failure began no earlier. A key that no node serves may have had its only copy on another node.
+   */
+  Optional<InjectedFault> excuse(Shortfall node) {
+    return damage(node, roles.clientNodes())
+        .filter(fault -> onsets(node).noneMatch(it -> it.precedes(fault)))
+        .findFirst();
+  }
+
+  /**
+   * A fault that may explain a shortfall without excusing it: it damaged a role that clients do not
+   * ask, or it hit a node that may still have been recovering.
+   */
+  Optional<InjectedFault> doubt(Shortfall node) {
+    return damage(node, roles.nodes())
+        .filter(fault -> onsets(node).noneMatch(it -> it.rulesOut(fault)))
+        .findFirst();
+  }
+
+  private Stream<InjectedFault> damage(Shortfall node, List<String> keyHolders) {
+    return (lacksOnlyLostKeys(node) ? keyHolders : List.of(node.node()))
+        .stream().flatMap(this::excuses);
+  }
+
+  /** Whether the node works, except for keys that no node serves. */
+  boolean lacksOnlyLostKeys(Shortfall node) {
+    return node.answer().isPresent()
+        && unmet.get(node.node()).stream()
+            .allMatch(it -> it.key().isPresent() && !served.contains(it.name()));
+  }
+
+  Stream<FailureOnset> onsets(Shortfall node) {
+    return unmet.get(node.node()).stream().flatMap(it -> it.onset().stream());
   }
 
   private Stream<InjectedFault> excuses(String node) {
@@ -53,13 +100,8 @@ public final class ClusterHealth {
     return Stream.concat(damage, cuts).filter(fault -> fault.hits(node));
   }
 
-  /** Whether a fault entitles some node to reject its data. */
-  public boolean excusesAnyNode() {
-    return now.stream().anyMatch(node -> excuse(node.node()).isPresent());
-  }
-
   List<Shortfall> excused() {
-    return shortfalls.stream().filter(it -> excuse(it.node()).isPresent()).toList();
+    return shortfalls.stream().filter(it -> excuse(it).isPresent()).toList();
   }
 
   /**
@@ -71,7 +113,15 @@ public final class ClusterHealth {
     return Stream.concat(
             excused().stream().map(Shortfall::node),
             unprobed().filter(node -> isOutage && mayHaveLostData(node)))
+        .filter(node -> !isRuledOut(node))
         .toList();
+  }
+
+  /** Whether the other nodes had begun to fail before this one was damaged. */
+  private boolean isRuledOut(String node) {
+    List<FailureOnset> onsets = unexcused().flatMap(this::onsets).toList();
+    return excuses(node).findAny().isPresent()
+        && excuses(node).allMatch(fault -> onsets.stream().anyMatch(it -> it.rulesOut(fault)));
   }
 
   /** A replaced node has to fetch its data from the others. */
@@ -86,8 +136,13 @@ public final class ClusterHealth {
         .filter(node -> !roles.of(node).hasClients());
   }
 
+  /** Whether each node has recovered, or is entitled not to. */
+  public boolean isAcceptable() {
+    return unexcused().findAny().isEmpty();
+  }
+
   private Stream<Shortfall> unexcused() {
-    return shortfalls.stream().filter(it -> excuse(it.node()).isEmpty());
+    return shortfalls.stream().filter(it -> excuse(it).isEmpty());
   }
 
   /** Nodes without a process, and without an excuse. */
@@ -142,11 +197,7 @@ public final class ClusterHealth {
   private boolean someNodeWorks() {
     return now.stream()
         .filter(node -> roles.of(node.node()).hasClients())
-        .anyMatch(
-            node ->
-                !node.answers().isEmpty()
-                    && node.answers().stream()
-                        .allMatch(answer -> answer.outcome() == ProbeOutcome.DONE));
+        .anyMatch(NodeObservation::works);
   }
 
   /**

@@ -35,6 +35,12 @@ final class FaultWindows {
     this.faults = faults;
   }
 
+  /** Whether the window of any fault overlaps this time. */
+  boolean overlap(long fromNanos, long toNanos) {
+    return faults.stream()
+        .anyMatch(it -> it.startNanos() <= toNanos && fromNanos <= it.endNanos() + GRACE_NANOS);
+  }
+
   /** The faults that can explain an exit, the most likely first. */
   List<InjectedFault> ofExit(NodeRun run) {
     long stoppedNanos =
@@ -118,7 +124,8 @@ final class FaultWindows {
         runsOfNode.stream()
             .flatMap(run -> run.lastWorkedNanos().stream())
             .reduce(Long.MIN_VALUE, Math::max);
-    List<InjectedFault> hits = faults.stream().filter(fault -> fault.hits(node)).toList();
+    List<InjectedFault> hits =
+        faults.stream().filter(fault -> fault.hits(node)).map(it -> it.on(node)).toList();
     return hits.stream()
         .filter(fault -> fault.endNanos() >= workedNanos)
         .min(

@@ -17,6 +17,7 @@ import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.chaos.verdict.TestFinding.TallyBasis;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.math.BigDecimal;
 import java.util.List;
@@ -250,10 +251,27 @@ public record FindingText(Evidence evidence, Contract contract) {
         + (finding.type() == FindingType.SLOW_RECOVERY
             ? activity(shortfall.observation().activity())
             : "")
+        + damageRemark(finding, basis)
         + run(finding)
             .filter(run -> !symptom.contains(run.reason()))
             .map(FindingText::logged)
             .orElse("");
+  }
+
+  private String damageRemark(TestFinding finding, ProbeBasis basis) {
+    boolean isOfKey = basis.shortfall().answer().flatMap(ProbeAnswer::key).isPresent();
+    return basis
+        .damage()
+        .filter(
+            it ->
+                finding.standing() == Standing.SUSPECTED
+                    || (isOfKey && finding.standing() == Standing.ALLOWED))
+        .map(
+            it ->
+                format(
+                    " The fault %s (%s) may have destroyed the data that it needs.",
+                    it.kind().label(), it.description()))
+        .orElse("");
   }
 
   private static String after(TestFinding finding, String node) {
@@ -287,6 +305,13 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   /** Names a node that no longer does what it did, although that is no finding. */
   public static String lostRole(Shortfall node, Contract contract) {
+    ProbeAnswer answer = node.answer().orElseThrow();
+    if (answer.isReadiness()) {
+      return plain(
+          contract.nodeLabel(node.node())
+              + " answers requests at the end, but fails "
+              + probe(answer));
+    }
     return plain(
         ("%s %s at the end, but had accepted one before the faults. This is correct only if"
                 + " another node now leads")
@@ -298,14 +323,18 @@ public record FindingText(Evidence evidence, Contract contract) {
       case DOWN ->
           runs.isEmpty() ? "was down" : "exited with " + ending(runs.getLast()) + " at each start";
       case NOT_LISTENING -> "was running but accepted no connections";
-      case NO_ANSWER -> "did not answer " + probe(shortfall.answer().orElseThrow());
+      case NO_ANSWER ->
+          (shortfall.answer().orElseThrow().outcome() == ReplyOutcome.DROPPED
+                  ? "gave no readable answer to "
+                  : "did not answer ")
+              + probe(shortfall.answer().orElseThrow());
       case REJECTS -> "rejected " + probe(shortfall.answer().orElseThrow());
     };
   }
 
   private static String probe(ProbeAnswer answer) {
     return (answer.operation().matches("[aeio].*") ? "an " : "a ")
-        + answer.operation()
+        + answer.name()
         + (answer.text().isEmpty() ? "" : " (" + answer.text() + ")");
   }
 

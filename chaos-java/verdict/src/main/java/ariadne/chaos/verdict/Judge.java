@@ -3,6 +3,9 @@ package ariadne.chaos.verdict;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
+import ariadne.chaos.evidence.HostState;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.ExcusedCuts.ExcusedCut;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides what a test has found. */
@@ -86,18 +90,31 @@ public final class Judge {
 
   /** The verdict that follows from the findings of {@link #findings}. */
   public static Validity validity(Evidence evidence, List<TestFinding> findings) {
-    return RunFinding.verdict(
-        findings,
-        !evidence.host().labBroken()
-            && evidence.host().labFailure().isEmpty()
-            && evidence.history().whole().validity() != Validity.UNKNOWN
-            && !evidence.availability().tooLow()
-            && evidence.host().leakingCuts().isEmpty());
+    return RunFinding.verdict(findings, obstacles(evidence).isEmpty());
+  }
+
+  /** Every reason why a test without findings cannot pass, the most important first. */
+  public static List<Obstacle> obstacles(Evidence evidence) {
+    List<Obstacle> all = new ArrayList<>();
+    HostState host = evidence.host();
+    if (host.labBroken() || !host.labFailure().isEmpty()) {
+      all.add(new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: " + host.labFailure()));
+    }
+    all.addAll(evidence.obstacles().orElse(List.of()));
+    host.leakingCuts().ifPresent(it -> all.add(new Obstacle(ObstacleKind.LEAKING_CUTS, it)));
+    HistoryCheck check = evidence.history().whole();
+    if (check.validity() == Validity.UNKNOWN) {
+      all.add(new Obstacle(ObstacleKind.UNDECIDED_HISTORY, check.explanation()));
+    }
+    if (evidence.availability().tooLow()) {
+      all.add(new Obstacle(ObstacleKind.LOW_AVAILABILITY, "availability was too low"));
+    }
+    return all.stream().sorted(Comparator.comparing(Obstacle::kind)).toList();
   }
 
   /**
-   * A finding about a node that stays down stands for its failed starts. Only a fatal signal is a
-   * bug even in a node that may stay down.
+   * A finding about a node that stays down stands for its failed starts. Its excuse covers no fatal
+   * signal, and no exit before the damage.
    */
   private static boolean covers(TestFinding recovery, TestFinding exit) {
     return recovery.basis() instanceof ProbeBasis probe
@@ -105,7 +122,9 @@ public final class Judge {
         && recovery.nodes().containsAll(exit.nodes())
         && exit.basis() instanceof ExitBasis ended
         && ended.run().lastWorkedNanos().isEmpty()
-        && (recovery.standing() == Standing.PROVED || exit.type() != FindingType.FATAL_SIGNAL);
+        && (recovery.standing() == Standing.PROVED
+            || (exit.type() != FindingType.FATAL_SIGNAL
+                && recovery.fault().stream().allMatch(exit::mayFollow)));
   }
 
   private static TestFinding quote(FindingType type, List<String> nodes, String text) {
@@ -131,11 +150,13 @@ public final class Judge {
                     .thenComparing(cut -> cut.contract().mayLose().seconds()));
     boolean anythingGoes = excuse.filter(ExcusedCut::givesUpEverything).isPresent();
     List<Long> lost = history.lost().acknowledgedNanos();
+    List<Long> sent = history.lost().invokedNanos().orElse(lost);
     long beyond =
         anythingGoes
             ? 0
-            : lost.stream()
-                .filter(time -> windows.stream().noneMatch(it -> it.contains(time)))
+            : IntStream.range(0, lost.size())
+                .filter(
+                    i -> windows.stream().noneMatch(it -> it.overlaps(sent.get(i), lost.get(i))))
                 .count();
     Optional<HistoryCheck> rest = history.withoutLosable().filter(check -> !windows.isEmpty());
     boolean isAllowed =
@@ -198,7 +219,7 @@ public final class Judge {
   private static Stream<Contract> hitBefore(
       TestFinding finding, FaultKind kind, Evidence evidence, Contract contract) {
     return evidence.faults().stream()
-        .filter(fault -> fault.kind() == kind && fault.startNanos() <= finding.nanos())
+        .filter(fault -> fault.kind() == kind && finding.mayFollow(fault))
         .flatMap(fault -> fault.nodes().stream())
         .distinct()
         .map(contract::ofNode);
@@ -217,7 +238,7 @@ public final class Judge {
   static Optional<String> unseenSyncs(TestFinding finding, Evidence evidence) {
     boolean followsCut =
         evidence.faults().stream()
-            .anyMatch(it -> it.kind() == FaultKind.POWER && it.startNanos() <= finding.nanos());
+            .anyMatch(it -> it.kind() == FaultKind.POWER && finding.mayFollow(it));
     return evidence.host().unseenSyncs().filter(it -> followsCut);
   }
 

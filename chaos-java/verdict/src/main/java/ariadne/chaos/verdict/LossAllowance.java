@@ -1,7 +1,9 @@
 package ariadne.chaos.verdict;
 
+import ariadne.chaos.evidence.FaultSpan;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.faults.FaultKind;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,10 +38,14 @@ public record LossAllowance(double seconds, CutScope scope) {
     TOGETHER
   }
 
-  /** Operations that were acknowledged in this time may be lost. */
-  public record LossWindow(long fromNanos, long toNanos) {
-    public boolean contains(long nanos) {
-      return fromNanos <= nanos && nanos <= toNanos;
+  /**
+   * Operations that were in flight in this time may be lost.
+   *
+   * @param restoredNanos when the power came back. Until then, other nodes may show such a write
+   */
+  public record LossWindow(long fromNanos, long toNanos, long restoredNanos) {
+    public boolean overlaps(long invokedNanos, long completedNanos) {
+      return fromNanos <= completedNanos && invokedNanos <= toNanos;
     }
   }
 
@@ -110,10 +116,17 @@ public record LossAllowance(double seconds, CutScope scope) {
         .count();
   }
 
-  /** The window of a covered cut. It lasts until the cut ends, since no node restarts earlier. */
+  /** The window of a covered cut. It ends when the last of its nodes has lost power. */
   Optional<LossWindow> window(InjectedFault cut) {
-    long fromNanos = (long) (cut.startNanos() - windowSeconds() * 1e9);
-    return Optional.of(new LossWindow(fromNanos, cut.endNanos())).filter(it -> seconds > 0);
+    List<Long> losses = cut.spans().orElse(List.of()).stream().map(FaultSpan::fromNanos).toList();
+    long firstNanos = losses.isEmpty() ? cut.startNanos() : Collections.min(losses);
+    long lastNanos =
+        losses.isEmpty()
+            ? cut.endNanos()
+            : Math.max(Collections.max(losses), cut.effectNanos().orElse(firstNanos));
+    return Optional.of(
+            new LossWindow((long) (firstNanos - windowSeconds() * 1e9), lastNanos, cut.endNanos()))
+        .filter(it -> seconds > 0);
   }
 
   /**

@@ -14,6 +14,7 @@ import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,7 +39,12 @@ final class RecoveryRules {
 
   List<TestFinding> findings() {
     List<TestFinding> findings = new ArrayList<>();
-    health.excused().forEach(node -> findings.add(excused(node)));
+    Map<Boolean, List<Shortfall>> excused =
+        health.excused().stream().collect(Collectors.partitioningBy(health::lacksOnlyLostKeys));
+    excused.get(false).forEach(node -> findings.add(excused(List.of(node))));
+    if (!excused.get(true).isEmpty()) {
+      findings.add(excused(excused.get(true)));
+    }
     if (health.down().isEmpty()) { // Else the others were not given their full time.
       health
           .inconclusive()
@@ -56,22 +62,29 @@ final class RecoveryRules {
     } else if (health.hasQuorum()) {
       // The restart is the proof. Without it, as after Ctrl-C, only a deadline has passed.
       boolean isProved = recovery.restarted().containsAll(health.worthRestarting());
+      TestFinding finding =
+          finding(isProved ? FindingType.NO_RECOVERY : FindingType.SLOW_RECOVERY, failing);
       findings.add(
-          finding(isProved ? FindingType.NO_RECOVERY : FindingType.SLOW_RECOVERY, failing));
+          ((ProbeBasis) finding.basis()).damage().isPresent() ? finding.suspected() : finding);
     }
     return findings;
   }
 
-  private TestFinding excused(Shortfall node) {
-    Optional<InjectedFault> fault = health.excuse(node.node());
+  private TestFinding excused(List<Shortfall> nodes) {
+    Shortfall first = nodes.getFirst();
+    Optional<InjectedFault> fault = health.excuse(first);
     if (fault.orElseThrow().kind() != FaultKind.POWER) {
-      return finding(FindingType.REJECTS_DAMAGED_DATA, List.of(node)).after(fault);
+      return finding(FindingType.REJECTS_DAMAGED_DATA, nodes).after(fault);
     }
     FindingType type =
-        node.symptom() == NodeSymptom.DOWN ? FindingType.FAILS_TO_START : FindingType.NO_RECOVERY;
-    return finding(type, List.of(node))
-        .after(fault)
-        .allowedBy(contract.ofNode(node.node()).declared(ContractKey.MAY_LOSE));
+        first.symptom() == NodeSymptom.DOWN ? FindingType.FAILS_TO_START : FindingType.NO_RECOVERY;
+    Contract excusing =
+        ExcusedCuts.of(contract, evidence.faults(), evidence.nodes()).all().stream()
+            .filter(it -> it.fault().equals(fault.get()) && it.givesUpEverything())
+            .min(Comparator.comparing(it -> !it.role().nodes().contains(first.node())))
+            .orElseThrow()
+            .contract();
+    return finding(type, nodes).after(fault).allowedBy(excusing.declared(ContractKey.MAY_LOSE));
   }
 
   private TestFinding withoutQuorum(List<Shortfall> failing) {
@@ -95,29 +108,32 @@ final class RecoveryRules {
     Set<String> failing =
         health.shortfalls().stream().map(Shortfall::node).collect(Collectors.toSet());
     List<String> hidden = hiddenRestarts(evidence, contract);
-    List<Shortfall> cured =
+    ClusterHealth before =
         new ClusterHealth(
-                new Baseline(recovery.baseline(), contract),
-                recovery.afterFaults(),
-                evidence.faults())
-            .stuck().stream()
-                .filter(
-                    node ->
-                        (recovery.restarted().contains(node.node()) || !hidden.isEmpty())
-                            && !failing.contains(node.node()))
-                .toList();
+            new Baseline(recovery.baseline(), contract), recovery.afterFaults(), evidence.faults());
+    List<Shortfall> cured =
+        before.stuck().stream()
+            .filter(
+                node ->
+                    (recovery.restarted().contains(node.node()) || !hidden.isEmpty())
+                        && !failing.contains(node.node()))
+            .toList();
     if (cured.isEmpty()) {
       return Optional.empty();
     }
-    TestFinding finding = finding(FindingType.NEEDS_RESTART, cured);
-    if (evidence.faults().isEmpty()) {
-      return Optional.of(finding.proved());
+    TestFinding finding = finding(FindingType.NEEDS_RESTART, cured, before);
+    List<InjectedFault> earlier = evidence.faults().stream().filter(finding::mayFollow).toList();
+    if (earlier.isEmpty()) {
+      return Optional.of(finding.after(Optional.empty()).proved());
     }
     List<InjectedFault> near =
-        cured.stream().flatMap(node -> faultsOfStall(node).stream()).toList();
+        cured.stream()
+            .flatMap(node -> faultsOfStall(node).stream())
+            .filter(earlier::contains)
+            .toList();
     // A background task may notice the damage long after the fault.
     List<InjectedFault> faults =
-        near.isEmpty() ? List.of(finding.fault().orElse(evidence.faults().getLast())) : near;
+        near.isEmpty() ? List.of(finding.fault().orElse(earlier.getLast())) : near;
     return Optional.of(
         hidden.isEmpty() ? declaredByAll(finding, faults) : declaredByAny(finding, hidden, faults));
   }
@@ -170,14 +186,27 @@ final class RecoveryRules {
   }
 
   private TestFinding finding(FindingType type, List<Shortfall> nodes) {
+    return finding(type, nodes, health);
+  }
+
+  private TestFinding finding(FindingType type, List<Shortfall> nodes, ClusterHealth then) {
     Shortfall first = nodes.getFirst();
     List<NodeRun> runs = evidence.runsOf(first.node());
-    List<String> absent = health.excusedNodes();
-    return TestFinding.of(
+    Optional<InjectedFault> damage =
+        then.doubt(first)
+            .filter(it -> nodes.stream().allMatch(node -> then.doubt(node).isPresent()));
+    TestFinding finding =
+        TestFinding.of(
             type,
             nodes.stream().map(Shortfall::node).toList(),
             first.observation().nanos(),
-            new ProbeBasis(first, absent))
-        .after(runs.isEmpty() ? Optional.empty() : windows.lastBlow(runs));
+            new ProbeBasis(
+                first,
+                health.excusedNodes(),
+                nodes.stream().flatMap(then::onsets).toList(),
+                damage));
+    FaultWindows earlier =
+        new FaultWindows(evidence.faults().stream().filter(finding::mayFollow).toList());
+    return finding.after(runs.isEmpty() ? Optional.empty() : earlier.lastBlow(runs));
   }
 }

@@ -2,7 +2,7 @@ package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.Optional;
 
 /**
@@ -25,10 +25,13 @@ public record Shortfall(
     return observation.node();
   }
 
-  /** Whether the node may only be slow, or could not be asked. */
+  /** Whether the node may only be slow, or the lab could not ask it or read its answer. */
   boolean isInconclusive() {
     return symptom != NodeSymptom.DOWN
         && (observation.activity().isBusy()
-            || answer.filter(it -> it.outcome() == ProbeOutcome.NOT_SENT).isPresent());
+            || answer
+                .map(ProbeAnswer::outcome)
+                .filter(it -> it == ReplyOutcome.NOT_SENT || it == ReplyOutcome.DROPPED)
+                .isPresent());
   }
 }

@@ -1,6 +1,7 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence.RequestTally;
+import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
@@ -49,8 +50,15 @@ public record TestFinding(
    * A difference from the node's behaviour before the faults.
    *
    * @param absent other nodes that may be down
+   * @param onsets of the failures that the workload had shown
+   * @param damage a fault that may have destroyed the data that the nodes need
    */
-  public record ProbeBasis(Shortfall shortfall, List<String> absent) implements FindingBasis {}
+  public record ProbeBasis(
+      Shortfall shortfall,
+      List<String> absent,
+      List<FailureOnset> onsets,
+      Optional<InjectedFault> damage)
+      implements FindingBasis {}
 
   /** A line of a log, or a sentence of the checker. */
   public record QuoteBasis(String text) implements FindingBasis {}
@@ -77,6 +85,13 @@ public record TestFinding(
                 check.validity(), check.anomaly(), explanation, check.failedNanos(), check.doubt()),
             old.lostBeyondContract());
     return new TestFinding(type, standing, nodes, nanos, explained, fault, declaration);
+  }
+
+  /** Whether the failure may have begun after this fault did. No fault excuses an earlier one. */
+  boolean mayFollow(InjectedFault earlier) {
+    return earlier.startNanos() <= nanos
+        && !(basis instanceof ProbeBasis probe
+            && probe.onsets().stream().anyMatch(it -> it.rulesOut(earlier)));
   }
 
   TestFinding after(Optional<InjectedFault> preceding) {

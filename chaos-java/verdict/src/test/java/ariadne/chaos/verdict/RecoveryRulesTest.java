@@ -7,12 +7,14 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
+import ariadne.chaos.evidence.ProbeDuty;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,7 +61,7 @@ final class RecoveryRulesTest {
   private static List<NodeObservation> probed(String operation, String signs) {
     List<NodeObservation> nodes = new ArrayList<>();
     for (int i = 0; i < signs.length(); i++) {
-      ProbeOutcome outcome = signs.charAt(i) == '+' ? ProbeOutcome.DONE : ProbeOutcome.REJECTED;
+      ReplyOutcome outcome = signs.charAt(i) == '+' ? ReplyOutcome.DONE : ReplyOutcome.REJECTED;
       nodes.add(
           new NodeObservation(
               "n" + (i + 1),
@@ -83,15 +85,20 @@ final class RecoveryRulesTest {
   @ParameterizedTest
   @CsvSource({"CORRUPTION, '', true", "POWER, all, true", "POWER, '', false", "KILL, all, false"})
   void onlyDamageExcusesAnUnavailableKey(FaultKind kind, String mayLose, boolean isExcused) {
-    List<NodeObservation> nodes = probed("write", "+");
+    ProbeAnswer lost =
+        new ProbeAnswer(
+            "write",
+            ReplyOutcome.REJECTED,
+            "",
+            Optional.of("7"),
+            Optional.of(ProbeDuty.OF_EACH_NODE),
+            Optional.empty());
+    List<NodeObservation> nodes = probed("write", "++");
     var fault = new InjectedFault(kind, List.of("n1"), 1, 2, "", "", List.of());
+    Baseline baseline = new Baseline(nodes, Contract.of(Map.of("may-lose", mayLose)));
+    List<NodeObservation> after = nodes.stream().map(it -> it.withAnswers(List.of(lost))).toList();
 
-    assertThat(
-            new ClusterHealth(
-                    new Baseline(nodes, Contract.of(Map.of("may-lose", mayLose))),
-                    nodes,
-                    List.of(fault))
-                .excusesAnyNode())
+    assertThat(new ClusterHealth(baseline, after, List.of(fault)).isAcceptable())
         .isEqualTo(isExcused);
   }
 

@@ -7,9 +7,9 @@ import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract.ContractKey;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class RoleRulesTest {
     return new ClusterHealth(baseline, evidence.recovery().afterFaults(), evidence.faults());
   }
 
-  private static NodeObservation keyProbe(String node, ProbeOutcome outcome) {
+  private static NodeObservation keyProbe(String node, ReplyOutcome outcome) {
     List<ProbeAnswer> answers = List.of(new ProbeAnswer("read of key 7", outcome, ""));
     return new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE);
   }
@@ -182,14 +182,14 @@ final class RoleRulesTest {
 
   @ParameterizedTest
   @CsvSource({"DONE, 0", "REJECTED, 3"})
-  void aNodeOfAnyRoleMayServeAKey(ProbeOutcome ofStore, int failingNodes) {
+  void aNodeOfAnyRoleMayServeAKey(ReplyOutcome ofStore, int failingNodes) {
     EvidenceFile file = tiers("").file();
     Baseline baseline = new Baseline(file.evidence().recovery().baseline(), file.contract());
     List<NodeObservation> now =
         List.of(
             keyProbe("n1", ofStore),
-            keyProbe("n2", ProbeOutcome.REJECTED),
-            keyProbe("n3", ProbeOutcome.REJECTED));
+            keyProbe("n2", ReplyOutcome.REJECTED),
+            keyProbe("n3", ReplyOutcome.REJECTED));
 
     assertThat(baseline.shortfalls(now)).hasSize(failingNodes);
   }

@@ -11,11 +11,11 @@ import ariadne.chaos.evidence.InjectedFault.DiskErrors;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.NodeObservation.ProbeOutcome;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.Validity;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,16 +30,16 @@ import java.util.StringJoiner;
 final class Scenario {
   static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  private static final Map<Character, ProbeOutcome> OUTCOMES =
+  private static final Map<Character, ReplyOutcome> OUTCOMES =
       Map.of(
           '+',
-          ProbeOutcome.DONE,
+          ReplyOutcome.DONE,
           '-',
-          ProbeOutcome.REJECTED,
+          ReplyOutcome.REJECTED,
           '?',
-          ProbeOutcome.NO_ANSWER,
+          ReplyOutcome.NO_ANSWER,
           '_',
-          ProbeOutcome.NOT_SENT);
+          ReplyOutcome.NOT_SENT);
 
   private final List<InjectedFault> faults = new ArrayList<>();
   private final List<NodeRun> runs = new ArrayList<>();

@@ -1,0 +1,268 @@
+package ariadne.chaos.analysis;
+
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.plan.TimeScale;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Says when the database had an outage, for the verdict, the page and the nemesis.
+ *
+ * <p>A gap begins with a request, and lasts until a request of the same kind is answered: reads may
+ * work while all writes hang. Followers and shards reject requests by design, so at a low rate a
+ * gap may be chance. It is an outage only if the {@link ServingNodes} hung once or rejected several
+ * requests in it, or if it is far longer than the usual gaps. Not thread-safe.
+ */
+public final class Outages {
+  /** Short enough to see an election, long enough for a slow client to come back with an answer. */
+  private static final long WINDOW_NANOS = 500_000_000;
+
+  /** Two failures that are further apart say nothing about the time between them. */
+  private static final long REST_NANOS = 5_000_000_000L;
+
+  private static final int MIN_REJECTIONS = 3;
+
+  /** Of the node that ends the first gap. It may be a shard that was asked for other keys. */
+  private static final int MIN_EARLY_FAILURES = 6;
+
+  /** With random arrivals, one gap in a million is this many times as long as the mean. */
+  private static final int UNUSUAL_GAPS = 14;
+
+  private static final int MIN_GAPS = 15;
+
+  /** An outage of this many mean gaps has enough rejections in 94 of 100 cases. */
+  private static final int GAPS_PER_VISIBLE_OUTAGE = 6;
+
+  static final String ANY_OPERATION = "operation";
+  static final String ANY_UPDATE = "update";
+
+  /**
+   * @param kind of the operations, as a noun
+   * @param answeredNanos when that kind was last answered before; negative if it never was
+   * @param isAnswered whether an answer ended it
+   */
+  public record Outage(
+      String kind, long answeredNanos, long startNanos, long endNanos, boolean isAnswered) {
+    public long lengthNanos() {
+      return endNanos - startNanos;
+    }
+
+    /** False for a kind that has never worked, unless no other has either. */
+    public boolean isOfServedKind() {
+      return answeredNanos >= 0 || kind.equals(ANY_OPERATION);
+    }
+  }
+
+  private final long windowNanos;
+  private final RequestLog log;
+  private final ServingNodes servers = new ServingNodes();
+  private final Map<String, GapMeter> meters = new TreeMap<>();
+  private final List<Outage> ended = new ArrayList<>();
+
+  /** The longest gap that is too short to cost a window. */
+  private Outage longestBrief = new Outage(ANY_OPERATION, -1, 0, 0, true);
+
+  /** Follows the gaps of one kind of operation. */
+  private final class GapMeter {
+    final String kind;
+
+    int answers;
+
+    /** The time until the last answer, without the outages. */
+    long usualNanos;
+
+    long answeredNanos = -1;
+    int inFlight;
+
+    /** When the current gap began; -1 if there is none. */
+    long sinceNanos = -1;
+
+    /** When the number of requests in flight last rose from zero. */
+    long busyNanos;
+
+    long lastEndNanos;
+    int rejections;
+    boolean hasHung;
+
+    /** By node: the failures before any node had answered their kind. */
+    final Map<String, Integer> earlyFailures = new HashMap<>();
+
+    GapMeter(String kind) {
+      this.kind = kind;
+    }
+
+    void begin(long nanos) {
+      if (inFlight++ == 0) {
+        busyNanos = nanos;
+        splitAtPause(REST_NANOS, null);
+      }
+      sinceNanos = sinceNanos < 0 ? nanos : sinceNanos;
+    }
+
+    void end(RecordedRequest request) {
+      inFlight--;
+      if (request.isAnswered()) {
+        splitAtPause(windowNanos, request.asked());
+        close(request.endNanos(), request.asked(), true);
+        answers++;
+        usualNanos += request.endNanos() - Math.max(0, answeredNanos);
+        answeredNanos = request.endNanos();
+        sinceNanos = inFlight > 0 ? answeredNanos : -1;
+      } else if (!servers.areKnown(kindOf(request))) {
+        earlyFailures.merge(
+            request.asked(),
+            isLate(request.startNanos(), request.endNanos()) ? MIN_EARLY_FAILURES : 1,
+            Integer::sum);
+      } else if (servers.isExpected(kindOf(request), request)) {
+        rejections++;
+      }
+      lastEndNanos = request.endNanos();
+    }
+
+    /** Ends the gap at its last failure, if no request followed that within this time. */
+    private void splitAtPause(long pauseNanos, String answerer) {
+      if (isFollowedByPause(busyNanos, pauseNanos)) {
+        close(lastEndNanos, answerer, false);
+        sinceNanos = busyNanos;
+      }
+    }
+
+    private boolean isFollowedByPause(long untilNanos, long pauseNanos) {
+      return 0 <= sinceNanos
+          && sinceNanos <= lastEndNanos
+          && untilNanos - lastEndNanos > pauseNanos;
+    }
+
+    private void close(long nanos, String answerer, boolean isAnswered) {
+      if (!isLate(sinceNanos, nanos)) {
+        if (nanos - sinceNanos > longestBrief.lengthNanos()) {
+          longestBrief = new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered);
+        }
+      } else if (isOutage(nanos, answerer)) {
+        ended.add(new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered));
+        usualNanos -= nanos - sinceNanos;
+      }
+      rejections = 0;
+      hasHung = false;
+      earlyFailures.clear();
+    }
+
+    Optional<Outage> current(long nanos) {
+      long untilNanos =
+          inFlight == 0 && isFollowedByPause(nanos, windowNanos) ? lastEndNanos : nanos;
+      return sinceNanos >= 0 && isLate(sinceNanos, untilNanos) && isOutage(untilNanos, null)
+          ? Optional.of(new Outage(kind, answeredNanos, sinceNanos, untilNanos, false))
+          : Optional.empty();
+    }
+
+    /**
+     * @param answerer the node whose answer ends the gap; null if there is none
+     */
+    private boolean isOutage(long nanos, String answerer) {
+      return (answers == 0 && answerer == null)
+          || rejections >= MIN_REJECTIONS
+          || earlyFailures.getOrDefault(answerer, 0) >= MIN_EARLY_FAILURES
+          || hasHung
+          || log.open().stream()
+              .anyMatch(
+                  it ->
+                      isHang(it, nanos)
+                          || (it.asked().equals(answerer)
+                              && isLate(Math.max(sinceNanos, it.startNanos()), nanos)))
+          || isUnusual(nanos - sinceNanos);
+    }
+
+    /** A node that hangs blocks its clients, so that they send no request of any other kind. */
+    boolean isHang(RecordedRequest request, long nanos) {
+      return sinceNanos >= 0
+          && isLate(Math.max(sinceNanos, request.startNanos()), nanos)
+          && (request.isAnswered() || servers.isExpected(kindOf(request), request));
+    }
+
+    private boolean isUnusual(long gapNanos) {
+      return answers >= MIN_GAPS
+          && gapNanos > Math.max(windowNanos, UNUSUAL_GAPS * usualNanos / answers);
+    }
+  }
+
+  /**
+   * @param clientNodes process p is a client of node p mod n
+   */
+  public Outages(List<String> clientNodes, TimeScale scale) {
+    // A node that forwards needs twice the measured latency, and half a window counts as prompt.
+    this.windowNanos = scale.window(WINDOW_NANOS, 5);
+    this.log = new RequestLog(clientNodes);
+  }
+
+  /** The unit in which availability is measured. */
+  long windowNanos() {
+    return windowNanos;
+  }
+
+  /** Takes the next entry of the history. */
+  public void add(Op op) {
+    if (op.byClient() && op.type() == OpType.INVOKE) {
+      RecordedRequest request = log.begin(op);
+      metersOf(request).forEach(it -> it.begin(request.startNanos()));
+    } else if (op.byClient()) {
+      RecordedRequest request = log.end(op);
+      if (isLate(request.startNanos(), request.endNanos())) {
+        meters.values().forEach(it -> it.hasHung |= it.isHang(request, request.endNanos()));
+      }
+
+      metersOf(request).forEach(it -> it.end(request));
+      servers.add(kindOf(request), request);
+    }
+  }
+
+  /** A delete is a write of nil, so an answer to either ends a gap of writes. */
+  private static String kindOf(RecordedRequest request) {
+    return request.kind().equals(RequestLog.DELETE) ? "write" : request.kind();
+  }
+
+  /** Clients may send each kind too rarely to show an outage that several kinds share. */
+  private List<GapMeter> metersOf(RecordedRequest request) {
+    GapMeter own = meters.computeIfAbsent(kindOf(request), GapMeter::new);
+    GapMeter any = meters.computeIfAbsent(ANY_OPERATION, GapMeter::new);
+    return RequestLog.isWrite(request)
+        ? List.of(any, meters.computeIfAbsent(ANY_UPDATE, GapMeter::new), own)
+        : List.of(any, own);
+  }
+
+  /** Whether a wait is long enough to cost a window. */
+  private boolean isLate(long sinceNanos, long nanos) {
+    return nanos - sinceNanos > windowNanos / 2;
+  }
+
+  /** The outages that no answer has ended by this time. */
+  public List<Outage> unanswered(long nanos) {
+    return meters.values().stream().flatMap(it -> it.current(nanos).stream()).toList();
+  }
+
+  /** All outages until this time, and the longest gap that is too short to cost a window. */
+  public List<Outage> until(long nanos) {
+    return Stream.of(List.of(longestBrief), ended, unanswered(nanos))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /**
+   * The shortest outage that the rarest kind of operation would show.
+   *
+   * @param availableNanos the time outside all outages
+   */
+  long resolutionNanos(long availableNanos) {
+    return meters.values().stream()
+        .filter(it -> it.answers > 0)
+        .mapToLong(
+            it -> Math.min(availableNanos, GAPS_PER_VISIBLE_OUTAGE * availableNanos / it.answers))
+        .reduce(windowNanos, Math::max);
+  }
+}

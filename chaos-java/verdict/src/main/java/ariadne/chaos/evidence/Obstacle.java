@@ -1,0 +1,21 @@
+package ariadne.chaos.evidence;
+
+/**
+ * A reason why a test cannot pass although it has no finding.
+ *
+ * @param clause for people
+ */
+public record Obstacle(ObstacleKind kind, String clause) {
+  /** In the order in which a verdict prefers them as its reason. */
+  public enum ObstacleKind {
+    LAB_FAILED,
+    INTERRUPTED,
+    NO_REQUESTS,
+    STOPPED_EARLY,
+    DROPPED_ANSWERS,
+    DIVERGED_COPY,
+    LEAKING_CUTS,
+    UNDECIDED_HISTORY,
+    LOW_AVAILABILITY
+  }
+}
