@@ -226,7 +226,8 @@ class EveryClientTest(unittest.TestCase):
             return [b"\1", b"\3def", b"\xfe", b"\1" + number, b"\xfe"]
 
         conflict = b"\xff" + (1213).to_bytes(2, "little") + b"#40001Deadlock"
-        for later, outcome in (view(b"3"), "fail"), (view(b"4"), "unknown"), ([], "unknown"):
+        for number, outcome in (b"3", "fail"), (b"4", "unknown"), (b"", "unknown"):
+            later = view(number) if number else []
             wire = framed(4, "little", b"\n", b"\0\0", *view(b"3"), conflict, *later)
             self.assertIn(
                 outcome, self.answer("galera", {"f": "write", "key": "k", "value": "1"}, wire))
