@@ -8,8 +8,6 @@ import ariadne.command.ShellQuotes;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -43,17 +41,13 @@ public record CrashScope(
         identity,
         plan.isOfDatabase(),
         Math.max(1, plan.clusterNodes().size()),
-        plan.contract().keys().entrySet().stream()
-            .map(it -> new EvidenceFile.StoredKey(it.getKey(), it.getValue()))
-            .toList(),
+        EvidenceFile.StoredKey.of(plan.contract()),
         List.of(plan.share().index() + 1),
         plan.share().count());
   }
 
   Contract contract() {
-    Map<String, String> keys = new TreeMap<>();
-    declared.forEach(it -> keys.put(it.key(), it.value()));
-    return Contract.of(keys);
+    return EvidenceFile.StoredKey.contract(declared);
   }
 
   long missingParts() {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** The decided chain of a node as a file in the store. */
 public final class ChainDump {
   private static final String FILE_NAME = "chain.edn";
+  private static final String PART_NAME = "chain-part.edn";
   private static final Keyword HEIGHT = Keyword.of("height");
   private static final Keyword HASH = Keyword.of("hash");
   private static final Keyword IDS = Keyword.of("ids");
@@ -27,7 +28,7 @@ public final class ChainDump {
 
   /** Name of the file. An incomplete chain gets another name, so that nobody takes it for all. */
   public static String fileName(NodeChain chain) {
-    return chain.complete() ? FILE_NAME : "chain-part.edn";
+    return chain.complete() ? FILE_NAME : PART_NAME;
   }
 
   /** Writes one line for each block into the directory of the node. */
@@ -44,27 +45,39 @@ public final class ChainDump {
     }
   }
 
-  /** The complete chains that a test, ours or Jepsen's, wrote next to its history, if any. */
   static List<NodeChain> readNextTo(Path history) throws IOException {
-    List<Path> files;
-    try (Stream<Path> nodes = Files.list(history.toAbsolutePath().getParent())) {
-      files =
-          nodes.map(node -> node.resolve(FILE_NAME)).filter(Files::isRegularFile).sorted().toList();
+    Path directory = history.toAbsolutePath().getParent();
+    try (Stream<Path> nodes = Files.list(directory)) {
+      List<String> names = nodes.map(it -> it.getFileName().toString()).sorted().toList();
+      return read(directory, names).stream().filter(NodeChain::complete).toList();
     }
+  }
+
+  /** The chains of those of these nodes that have one in the directory of a test. */
+  public static List<NodeChain> read(Path directory, List<String> nodes) throws IOException {
     List<NodeChain> chains = new ArrayList<>();
-    for (Path file : files) {
-      List<NodeChain.ChainEntry> blocks = new ArrayList<>();
-      try {
-        for (String line : Files.readAllLines(file)) {
-          blocks.add(block((Map<?, ?>) Edn.parse(line)));
+    for (String node : nodes) {
+      for (String name : List.of(FILE_NAME, PART_NAME)) {
+        Path file = directory.resolve(node).resolve(name);
+        if (Files.isRegularFile(file)) {
+          chains.add(new NodeChain(node, name.equals(FILE_NAME), blocks(file)));
         }
-      } catch (EdnException | ClassCastException | NullPointerException e) {
-        throw new BadHistoryException(
-            file + ": line " + (blocks.size() + 1) + " is not a block of a chain");
       }
-      chains.add(new NodeChain(file.getParent().getFileName().toString(), true, blocks));
     }
     return chains;
+  }
+
+  private static List<NodeChain.ChainEntry> blocks(Path file) throws IOException {
+    List<NodeChain.ChainEntry> blocks = new ArrayList<>();
+    try {
+      for (String line : Files.readAllLines(file)) {
+        blocks.add(block((Map<?, ?>) Edn.parse(line)));
+      }
+    } catch (EdnException | ClassCastException | NullPointerException e) {
+      throw new BadHistoryException(
+          file + ": line " + (blocks.size() + 1) + " is not a block of a chain");
+    }
+    return blocks;
   }
 
   private static NodeChain.ChainEntry block(Map<?, ?> map) {

@@ -16,10 +16,10 @@ import ariadne.chaos.verdict.Shortfall;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.OptionalTrials;
 import ariadne.chaos.workload.TrialOperation;
-import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -175,13 +175,9 @@ public final class ServingCluster {
         : workloads.get(new SplittableRandom(seed).nextInt(workloads.size()));
   }
 
-  /** Makes a workload use what the database has. */
-  public Workload adapted(Workload workload) {
-    workload.adaptTo(served::contains);
-    if (plan.contract().keepsAppendOrder()) {
-      workload.checkAppendOrder();
-    }
-    return workload;
+  /** The operations that the database has, of those that were tried. */
+  public Set<TrialOperation> operations() {
+    return Collections.unmodifiableSet(served);
   }
 
   /** Whether the database has plain writes. */

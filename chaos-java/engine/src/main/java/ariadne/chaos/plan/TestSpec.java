@@ -2,6 +2,8 @@ package ariadne.chaos.plan;
 
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.workload.TrialOperation;
+import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
@@ -23,6 +25,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -290,6 +293,16 @@ public record TestSpec(
 
   public TestSpec withSeed(long other) {
     return with(it -> it.seed = other);
+  }
+
+  /** Creates the workload, with only the operations that the database has. */
+  public Workload newWorkload(Predicate<TrialOperation> databaseHas) {
+    Workload created = Workloads.named(workload, concurrency);
+    created.adaptTo(databaseHas);
+    if (contract().keepsAppendOrder()) {
+      created.checkAppendOrder();
+    }
+    return created;
   }
 
   /** The same with another workload. Some need that most nodes have right clocks. */

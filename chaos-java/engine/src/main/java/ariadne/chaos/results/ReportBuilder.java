@@ -15,15 +15,18 @@ import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.OperationSpan;
 import ariadne.chaos.report.PhaseMark;
 import ariadne.chaos.report.ReportData;
 import ariadne.chaos.report.ReportPage;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.TestFacts;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TestTitle;
 import ariadne.chaos.verdict.EvidenceFile;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
@@ -68,6 +71,26 @@ public final class ReportBuilder {
       }
     }
     return build.getProperty("version", "");
+  }
+
+  /** A result, and the timeline that its notes quote. */
+  record TimedResult(RunResult result, IncidentTimeline timeline) {}
+
+  /**
+   * @param earlier the notes that arose during the test
+   */
+  TimedResult result(List<RunNote> earlier) {
+    List<RunNote> notes = new ArrayList<>(earlier);
+    IncidentTimeline timeline;
+    try {
+      timeline = timeline();
+    } catch (IOException | RuntimeException e) {
+      // No log, whatever it contains, may cost a test its verdict.
+      String reason = "the timeline can't be built: " + FindingText.plain(e.toString());
+      notes.add(NoteKind.WARNING.note(reason));
+      timeline = IncidentTimeline.missing(reason);
+    }
+    return new TimedResult(summary.result(notes, timeline), timeline);
   }
 
   void write(ReportVerdict verdict, IncidentTimeline timeline) throws IOException {

@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.ReportVerdict.VerdictBrief;
 import ariadne.chaos.report.RunNote;
@@ -75,6 +76,18 @@ public record RunResult(
     };
   }
 
+  /**
+   * What was found is true. What was not found may be due to a lab that failed.
+   *
+   * @throws LabException the failure, unless the verdict is invalid
+   */
+  public Validity validityDespite(Optional<LabException> failure) {
+    if (failure.isPresent() && validity() != Validity.INVALID) {
+      throw failure.orElseThrow();
+    }
+    return validity();
+  }
+
   public List<RunNote> notes() {
     return verdict.brief().notes();
   }
@@ -87,6 +100,10 @@ public record RunResult(
   public RunResult withNext(String next) {
     return new RunResult(
         command, directory, verdict.withNext(next), summary, reason, findings, coverage);
+  }
+
+  RunResult withVerdict(ReportVerdict other) {
+    return new RunResult(command, directory, other, summary, reason, findings, coverage);
   }
 
   public RunResult withNotes(List<RunNote> notes) {

@@ -4,14 +4,12 @@ import ariadne.chaos.analysis.ChainDump;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.report.IncidentTimeline;
-import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.verdict.EvidenceFile;
-import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.UnsyncedText;
 import ariadne.checker.CheckSettings;
 import ariadne.checker.checks.NodeChain;
@@ -26,10 +24,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes the files of a test into its directory: what was asked, what happened, what was found. */
@@ -79,27 +77,32 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     HistoryWriter.write(History.of(recorded.ops()), store.file("history.edn"));
     ProbeFile.write(store.path(), recorded.probes());
     Files.writeString(store.file("schedule.txt"), recorded.schedule());
+    for (NodeChain chain : recorded.chains()) {
+      ChainDump.write(chain, store.file(chain.node()));
+    }
     if (!recorded.unsynced().isEmpty()) {
       Files.writeString(
           store.file(UNFORCED), new UnsyncedText(recorded.unsynced(), plan.contract()).all());
     }
   }
 
+  /**
+   * Writes the rest of the record, after which the test can be judged from its files.
+   *
+   * @param operations the functions that the database supports
+   */
+  public void write(
+      RecordedTest recorded, List<String> operations, List<RunNote> notes, Optional<Obstacle> abort)
+      throws IOException {
+    RecordFile.of(StoredPlan.of(plan, operations), recorded, notes, abort).write(store.path());
+  }
+
   /** Writes the result in all formats. The notes are those that arose during the test. */
   public RunResult write(JudgedTest judged, List<RunNote> earlier) throws IOException {
     TestSummary summary = new TestSummary(judged);
     ReportBuilder page = new ReportBuilder(judged, summary);
-    List<RunNote> notes = new ArrayList<>(earlier);
-    IncidentTimeline timeline;
-    try {
-      timeline = page.timeline();
-    } catch (IOException | RuntimeException e) {
-      // No log, whatever it contains, may cost a test its verdict.
-      String reason = "the timeline can't be built: " + FindingText.plain(e.toString());
-      notes.add(NoteKind.WARNING.note(reason));
-      timeline = IncidentTimeline.missing(reason);
-    }
-    RunResult result = summary.result(notes, timeline);
+    ReportBuilder.TimedResult timed = page.result(earlier);
+    RunResult result = timed.result();
     EdnMap results = new ResultsMap(judged, summary).results(result);
     if (judged.analysis().indeterminateInChain() > 0) { // Now they have positions.
       HistoryWriter.write(judged.analysis().history(), store.file("history.edn"));
@@ -108,13 +111,11 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
         store.file(EvidenceFile.NAME), new EvidenceFile(judged.evidence(), plan.contract()).text());
     Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
     JsonResult.write(result);
-    for (NodeChain chain : judged.recorded().chains()) {
-      ChainDump.write(chain, store.file(chain.node()));
-    }
+
     if (CheckFile.isPromised()) {
       writeCheckPage(judged);
     }
-    page.write(result.verdict(), timeline);
+    page.write(result.verdict(), timed.timeline());
     return result;
   }
 

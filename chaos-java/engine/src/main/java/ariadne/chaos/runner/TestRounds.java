@@ -13,8 +13,8 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
-import ariadne.chaos.workload.Workloads;
 import java.io.IOException;
 import java.util.List;
 
@@ -44,13 +44,15 @@ final class TestRounds implements ClusterListener {
    * @param number from 0
    * @param plan that repeats it on a new cluster
    * @param workloads from which its workload was drawn
+   * @param operations the functions that the database supports
    */
   record RoundRecord(
       int number,
       TestSpec plan,
       Workload workload,
       RecordedTest recorded,
-      List<String> workloads) {}
+      List<String> workloads,
+      List<String> operations) {}
 
   TestRounds(TestSpec plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
     this.plan = plan;
@@ -77,12 +79,18 @@ final class TestRounds implements ClusterListener {
       NodeOperator operator = new NodeOperator(plan, lab, serving, this);
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
-        Workload workload = serving.adapted(Workloads.named(now.workload(), now.concurrency()));
+        Workload workload = now.newWorkload(serving.operations()::contains);
         TestRunner runner =
             new TestRunner(
                 now, lab, serving, operator, number, workload, clock, runs, copiers, output);
         RoundRecord round =
-            new RoundRecord(number, now, workload, runner.run(), serving.workloads());
+            new RoundRecord(
+                number,
+                now,
+                workload,
+                runner.run(),
+                serving.workloads(),
+                serving.operations().stream().map(TrialOperation::function).distinct().toList());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
           store(logs);
           return round;

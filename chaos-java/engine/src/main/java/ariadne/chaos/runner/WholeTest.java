@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -120,16 +121,14 @@ public final class WholeTest {
             + ReportFormatter.counted(
                 recorded.ops().stream().filter(op -> op.type() == OpType.INVOKE).count(),
                 "operation"));
+    Optional<Obstacle> earlyAbort = abort(closeFailure);
+    files.write(recorded, last.operations(), notes(), earlyAbort);
     JudgedTest checked = judge(last, store.path());
-    JudgedTest judged =
-        closeFailure != null
-            ? checked.abortedBy(
-                new Obstacle(
-                    ObstacleKind.LAB_FAILED, "the lab failed: " + closeFailure.getMessage()))
-            : InterruptHandler.wasCancelled()
-                ? checked.abortedBy(
-                    new Obstacle(ObstacleKind.INTERRUPTED, "the test was interrupted"))
-                : checked;
+    Optional<Obstacle> abort = abort(closeFailure);
+    if (!abort.equals(earlyAbort)) {
+      files.write(recorded, last.operations(), notes(), abort);
+    }
+    JudgedTest judged = abort.map(checked::abortedBy).orElse(checked);
     if (closeFailure != null && recorded.failure() != null) {
       output.warn(closeFailure.getMessage()); // The verdict names only the first failure.
     }
@@ -143,12 +142,19 @@ public final class WholeTest {
     writeIndex();
     output.clear();
     printer.print(result.get());
-    // What was found is true. What was not found may be due to a lab that failed.
-    LabException failure = recorded.failure() != null ? recorded.failure() : closeFailure;
-    if (failure != null && result.get().validity() != Validity.INVALID) {
-      throw failure;
+    return result
+        .get()
+        .validityDespite(
+            Optional.ofNullable(recorded.failure() != null ? recorded.failure() : closeFailure));
+  }
+
+  private static Optional<Obstacle> abort(LabException closeFailure) {
+    if (closeFailure != null) {
+      return Optional.of(
+          new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: " + closeFailure.getMessage()));
     }
-    return result.get().validity();
+    return Optional.of(new Obstacle(ObstacleKind.INTERRUPTED, "the test was interrupted"))
+        .filter(it -> InterruptHandler.wasCancelled());
   }
 
   private List<RunNote> notes() {

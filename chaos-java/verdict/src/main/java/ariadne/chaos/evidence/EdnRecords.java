@@ -2,20 +2,26 @@ package ariadne.chaos.evidence;
 
 import ariadne.checker.edn.Keyword;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Converts records to EDN values and back. A record is a map whose keys are its components, in
- * lower case with hyphens; an enum constant is a keyword; an empty {@link Optional} is nil. So the
- * names of components and constants are part of the stored format.
+ * lower case with hyphens; an enum constant is a keyword; an empty {@link Optional} is nil; a set
+ * is a list; a map has texts as keys. So the names of components and constants are part of the
+ * stored format.
  */
 public final class EdnRecords {
   private EdnRecords() {}
@@ -26,7 +32,8 @@ public final class EdnRecords {
       case Record fields -> toMap(fields);
       case Enum<?> constant -> keyword(constant);
       case Optional<?> optional -> optional.map(EdnRecords::toEdn).orElse(null);
-      case List<?> list -> list.stream().map(EdnRecords::toEdn).toList();
+      case Collection<?> all -> all.stream().map(EdnRecords::toEdn).toList();
+      case Map<?, ?> map -> mapValues(map, EdnRecords::toEdn);
       case Integer number -> number.longValue();
       default -> value;
     };
@@ -39,6 +46,12 @@ public final class EdnRecords {
 
   private static Keyword keyword(RecordComponent component) {
     return Keyword.of(component.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
+  }
+
+  private static Map<Object, Object> mapValues(Map<?, ?> map, UnaryOperator<Object> convert) {
+    Map<Object, Object> converted = new LinkedHashMap<>();
+    map.forEach((key, value) -> converted.put(key, convert.apply(value)));
+    return converted;
   }
 
   private static Map<Keyword, Object> toMap(Record fields) {
@@ -69,8 +82,14 @@ public final class EdnRecords {
       if (generic.getRawType() == Optional.class) {
         return Optional.ofNullable(edn).map(value -> read(element, value, path));
       }
+      if (generic.getRawType() == Map.class) {
+        Map<?, ?> map = expect(Map.class, edn, path);
+        map.keySet().forEach(key -> expect(String.class, key, path));
+        return mapValues(map, value -> read(generic.getActualTypeArguments()[1], value, path));
+      }
       List<?> list = expect(List.class, edn, path);
-      return list.stream().map(value -> read(element, value, path)).toList();
+      List<Object> values = list.stream().map(value -> read(element, value, path)).toList();
+      return generic.getRawType() == Set.class ? new LinkedHashSet<>(values) : values;
     }
     Class<?> plain = (Class<?>) type;
     if (plain.isRecord()) {
@@ -101,6 +120,8 @@ public final class EdnRecords {
     }
     try {
       return type.getConstructor(types).newInstance(values);
+    } catch (InvocationTargetException e) {
+      throw unexpected(map, path);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(type + " is not accessible", e);
     }

@@ -24,4 +24,14 @@ public record RecoveryEvidence(
   public List<NodeObservation> last() {
     return afterRestart.isEmpty() ? afterFaults : afterRestart;
   }
+
+  /** Leaves out the answers after the faults, which are derived from the recorded requests. */
+  public RecoveryEvidence withoutAnswersAfterFaults() {
+    return new RecoveryEvidence(
+        baseline,
+        healedNanos,
+        afterFaults.stream().map(it -> it.withAnswers(List.of())).toList(),
+        restarted,
+        afterRestart.stream().map(it -> it.withAnswers(List.of())).toList());
+  }
 }

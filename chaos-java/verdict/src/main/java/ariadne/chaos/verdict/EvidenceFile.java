@@ -21,13 +21,26 @@ public record EvidenceFile(Evidence evidence, Contract contract) {
   public record StoredEvidence(long format, List<StoredKey> contract, Evidence evidence) {}
 
   /** A declaration of the contract. */
-  public record StoredKey(String key, String value) {}
+  public record StoredKey(String key, String value) {
+
+    public static List<StoredKey> of(Contract contract) {
+      return contract.keys().entrySet().stream()
+          .map(it -> new StoredKey(it.getKey(), it.getValue()))
+          .toList();
+    }
+
+    /**
+     * @throws IllegalArgumentException if a declaration is malformed
+     */
+    public static Contract contract(List<StoredKey> declared) {
+      Map<String, String> keys = new TreeMap<>();
+      declared.forEach(it -> keys.put(it.key(), it.value()));
+      return Contract.of(keys);
+    }
+  }
 
   public String text() {
-    List<StoredKey> keys =
-        contract.keys().entrySet().stream()
-            .map(it -> new StoredKey(it.getKey(), it.getValue()))
-            .toList();
+    List<StoredKey> keys = StoredKey.of(contract);
     return Edn.pretty(EdnRecords.toEdn(new StoredEvidence(FORMAT, keys, evidence))) + "\n";
   }
 
@@ -48,8 +61,6 @@ public record EvidenceFile(Evidence evidence, Contract contract) {
       throw new IllegalArgumentException("this is not evidence of :format " + FORMAT);
     }
     StoredEvidence stored = EdnRecords.fromEdn(StoredEvidence.class, edn);
-    Map<String, String> keys = new TreeMap<>();
-    stored.contract().forEach(it -> keys.put(it.key(), it.value()));
-    return new EvidenceFile(stored.evidence(), Contract.of(keys));
+    return new EvidenceFile(stored.evidence(), StoredKey.contract(stored.contract()));
   }
 }
