@@ -75,6 +75,7 @@ final class InMemoryDatabase {
   private final Map<String, String> previous = new HashMap<>();
   private final Queue<Runnable> delayed = new ArrayDeque<>();
   private boolean isFaulty;
+  private boolean isHealed;
   private long height;
   private long sequence;
   private long ids;
@@ -93,6 +94,14 @@ final class InMemoryDatabase {
   /** From now on operations fail, and the bug shows. */
   void beginFaults() {
     isFaulty = true;
+  }
+
+  /**
+   * From now on an empty queue always answers. The drain polls it for 30 s, and each lost answer
+   * could explain one lost element.
+   */
+  void beginFinalReads() {
+    isHealed = true;
   }
 
   private boolean chance(int percent) {
@@ -261,7 +270,8 @@ final class InMemoryDatabase {
         case "progress" -> new Reply(ReplyStatus.UNSUPPORTED, null, "");
         case "receive" -> receive(Integer.parseInt(value));
         case "enqueue" -> write(() -> enqueue(key, value));
-        case "dequeue" -> write(() -> dequeue(key));
+        case "dequeue" ->
+            isHealed && queue(key).isEmpty() ? dequeue(key) : write(() -> dequeue(key));
         case "send" -> write(() -> send(log(key), value));
         case "poll" -> read(log(key), Integer.parseInt(value));
         case "generate", "lock" -> write(this::generate); // Each lock is lost to the next holder.

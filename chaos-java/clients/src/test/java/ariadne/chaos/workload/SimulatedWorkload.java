@@ -53,6 +53,7 @@ public final class SimulatedWorkload {
                   ops));
     }
     scheduler.run(clients);
+    database.beginFinalReads();
     try (Database client = database.client("n1")) {
       long process = FIRST_FINAL_READER;
       List<Op> reads = workload.finalReads(process, clock.getAsLong());
