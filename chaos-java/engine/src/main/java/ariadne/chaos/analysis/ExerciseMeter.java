@@ -102,10 +102,11 @@ final class ExerciseMeter {
     boolean tooLittle = (double) served.cardinality() / windows() < LEAST_PART * possible;
     BitSet judged = windowsOutside(quorum.excused());
     BitSet withQuorum = windowsOutside(quorum.withoutQuorum());
-    int measured = windowsOutside(List.of()).cardinality();
     List<Outage> all = outages.until(workedNanos);
     all.forEach(outage -> silent.or(windowsOf(outage)));
     served.andNot(silent);
+    BitSet measured = windowsOutside(List.of());
+    measured.or(served); // A window with an answer counts even if the lab stalled in it.
     BitSet available = without(judged, silent);
     return new Exercise(
         (double) served.cardinality()
@@ -120,7 +121,7 @@ final class ExerciseMeter {
             ? OptionalDouble.empty()
             : OptionalDouble.of((double) available.cardinality() / judged.cardinality()),
         longestOfEachKind(all, judged, withQuorum),
-        (double) served.cardinality() / Math.max(1, measured),
+        (double) served.cardinality() / Math.max(1, measured.cardinality()),
         all.stream()
             .map(it -> silence(it, withQuorum))
             .max(

@@ -58,6 +58,11 @@ final class LabDelaysTest {
   }
 
   @Test
+  void answersDuringAStallDoNotRaiseTheAvailabilityAboveOne() {
+    assertThat(exercise(stall(1, 19)).availableShare()).isEqualTo(1);
+  }
+
+  @Test
   void aStallExcusesOnlyItsOwnTime() {
     LabDelays delays = stall(3, 7);
 
