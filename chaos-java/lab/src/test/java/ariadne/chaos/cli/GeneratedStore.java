@@ -27,6 +27,18 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
       Path.of("src/test/resources/ariadne/chaos/cli").toAbsolutePath();
   private static final int CANDIDATE_SEEDS = 3_000;
   static final String SLOW = "1600";
+  private static final Map<String, String> SIMILAR =
+      Map.of(
+          "TOPOLOGY=rebalanced",
+          "TOPOLOGY=sharded",
+          "FAULTS=kill-in-pause",
+          "FAULTS=kill",
+          "FAULTS=kill-in-cut",
+          "FAULTS=cut",
+          "FAULTS=blackout",
+          "FAULTS=silent-power",
+          "WORKLOAD=queue",
+          "WORKLOAD=counter");
 
   /**
    * Replaces the traits that do not fit the others, such as promises that the store would break.
@@ -41,13 +53,17 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (!bug.suitsSlowStore() || faults.equals("failover")) {
       traits.replace(StoreTrait.LATENCY, SLOW, "20");
     }
-    String contract = traits.get(StoreTrait.CONTRACT);
+    if (traits.get(StoreTrait.LATENCY).equals(SLOW)) {
+      traits.replace(StoreTrait.ERRORS, "most", "some");
+    }
     if (faults.matches("silent-power|blackout")) {
       traits.put(StoreTrait.LAB, "namespaces");
     }
-    if ((faults.matches("dense|failover") && contract.equals("quorum-all"))
-        || (!faults.matches("none|kill") && contract.equals("served"))) {
+    if (!keepsContract(traits)) {
       traits.put(StoreTrait.CONTRACT, "none");
+    }
+    if (traits.get(StoreTrait.WORKLOAD).matches("counter|queue")) {
+      traits.put(StoreTrait.PROTOCOL, "program");
     }
     if (!traits.get(StoreTrait.PROTOCOL).matches("http|command")) {
       traits.put(StoreTrait.LOCAL_READ, "no");
@@ -61,6 +77,23 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (traits.get(StoreTrait.WORKLOAD).equals("register")) {
       traits.put(StoreTrait.APPEND_ORDER, "no");
     }
+  }
+
+  private static boolean keepsContract(Map<StoreTrait, String> traits) {
+    String faults = traits.get(StoreTrait.FAULTS);
+    String topology = traits.get(StoreTrait.TOPOLOGY);
+    boolean isOverloaded = traits.get(StoreTrait.ERRORS).equals("most");
+    return switch (traits.get(StoreTrait.CONTRACT)) {
+      case "quorum-all" -> !isOverloaded && !faults.matches("dense|failover");
+      // A pause of the others leaves no quorum, and the victim is never the fixed leader.
+      case "served" ->
+          !isOverloaded
+              && (faults.matches("none|kill|kill-in-pause")
+                  || topology.equals("leaderless")
+                  || (topology.equals("fixed") && faults.matches("cut|pause|silent-power")));
+      case "may-lag" -> !traits.get(StoreTrait.WORKLOAD).equals("queue");
+      default -> true;
+    };
   }
 
   /** Two in five stores are correct. */
@@ -117,10 +150,47 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
         features.add(bug + " " + (bug == StoreBug.NONE ? all.get(i) : i));
       }
       for (String other : all.subList(0, i)) {
-        features.add(other + " " + all.get(i));
+        features.add(family(other) + " " + family(all.get(i)));
       }
     }
+    features.addAll(specialCases());
     return features;
+  }
+
+  /** Similar values count as one in pairs, which keeps the selection short. */
+  private static String family(String trait) {
+    return SIMILAR.getOrDefault(trait, trait);
+  }
+
+  /** The combinations that all pairs of traits may miss. */
+  List<String> specialCases() {
+    List<String> cases = new ArrayList<>();
+    boolean isCorrect = bug == StoreBug.NONE;
+    if (isCorrect && has(StoreTrait.FAULTS, "cut|kill|silent-power|kill-in-cut")) {
+      if (has(StoreTrait.ROUTE, "refuse") && !has(StoreTrait.TOPOLOGY, "leaderless")) {
+        cases.add("rejects foreign keys, " + traits.get(StoreTrait.TOPOLOGY));
+      } else if (has(StoreTrait.ROUTE, "refuse-updates")
+          && has(StoreTrait.TOPOLOGY, "fixed|moving")) {
+        cases.add("read-only replicas");
+      }
+    }
+    if (isCorrect
+        && has(StoreTrait.FAULTS, "kill-in-pause")
+        && has(StoreTrait.CONTRACT, "served")) {
+      cases.add("available except in overlapping faults");
+    }
+    if (bug == StoreBug.LOST_TAIL && !forbidsBug()) {
+      cases.add("allowed loss");
+    }
+    if (bug == StoreBug.INFLATED_COUNT && has(StoreTrait.CONTRACT, "may-lag")) {
+      cases.add("no excuse for a large count");
+    }
+    if (bug == StoreBug.CLIENT_DIES
+        && has(StoreTrait.ERRORS, "most")
+        && has(StoreTrait.FAULTS, "none")) {
+      cases.add("unknown with mostly errors");
+    }
+    return cases;
   }
 
   /** Simplifies one trait after another, and keeps each change with which the store still fails. */
@@ -198,10 +268,11 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
                 "--rounds=" + traits.get(StoreTrait.ROUNDS),
                 has(StoreTrait.PROTOCOL, "command") ? "--rate=80" : "--rate=240",
                 "--start-seconds=" + (isSlow ? 60 : 5),
-                "--workload=register"
-                    + (has(StoreTrait.WORKLOAD, "register")
-                        ? ""
-                        : ":" + traits.get(StoreTrait.WORKLOAD))));
+                "--env=WORKLOAD_SECONDS=" + seconds(),
+                (has(StoreTrait.WORKLOAD, "register|counter|queue")
+                        ? "--workload="
+                        : "--workload=register:")
+                    + traits.get(StoreTrait.WORKLOAD)));
     traits.forEach((trait, value) -> words.add("--env=" + trait + "=" + value));
     words.addAll(faultOptions(directory));
     words.addAll(clientOptions());
@@ -258,23 +329,32 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
           "--nemesis=partition,kill,pause" + (hasRoles() ? ":data" : ""),
           "--fault-seconds=1-2");
     }
-    String others =
-        nodes().stream().filter(it -> !it.equals(victim())).collect(Collectors.joining(" "));
-    String line =
+    String others = allExcept(victim());
+    String last = nodes().getLast();
+    String lines =
         switch (faults) {
           case "cut" -> "cut %s / %s for 2.8".formatted(victim(), others);
+          case "kill-in-pause" -> "pause %s for 2.8\n1.3 kill %s for 1".formatted(others, victim());
+          case "kill-in-cut" ->
+              "cut %s / %s for 2.8\n1.3 kill %s for 1".formatted(last, allExcept(last), victim());
           case "blackout" -> "power %s for 0.3".formatted(String.join(" ", nodes()));
           case "silent-power" -> "power silent %s for 1".formatted(victim());
           default -> "%s %s for 1".formatted(faults, victim());
         };
     Path file =
-        Files.writeString(directory.resolve("faults"), "ariadne schedule 1\n1 " + line + "\n");
+        Files.writeString(directory.resolve("faults"), "ariadne schedule 1\n1 " + lines + "\n");
     return List.of(timeLimit, "--schedule=" + file);
+  }
+
+  private String allExcept(String node) {
+    return nodes().stream().filter(it -> !it.equals(node)).collect(Collectors.joining(" "));
   }
 
   private int seconds() {
     int usual =
-        has(StoreTrait.FAULTS, "dense|failover") ? 5 : has(StoreTrait.FAULTS, "cut") ? 4 : 3;
+        has(StoreTrait.FAULTS, "dense|failover")
+            ? 5
+            : has(StoreTrait.FAULTS, "cut|kill-in-.*") ? 4 : 3;
     return has(StoreTrait.LATENCY, SLOW) ? usual + 7 : usual;
   }
 

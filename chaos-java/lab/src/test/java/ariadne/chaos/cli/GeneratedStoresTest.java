@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.network.NetworkNamespaces;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +29,9 @@ final class GeneratedStoresTest {
   private static final int RUN_SECONDS = 300;
   private static final int SEEDS_PER_UNKNOWN = 20;
 
+  /** A command in this JVM replaces {@code System.out} while it runs. */
+  private static final Object OUTPUT_LOCK = new Object();
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
@@ -42,6 +49,18 @@ final class GeneratedStoresTest {
         .filteredOn(it -> it.forbidsBug() || it.bug() == StoreBug.NONE)
         .extracting(GeneratedStore::bug)
         .contains(StoreBug.values());
+    assertThat(stores)
+        .flatExtracting(GeneratedStore::specialCases)
+        .contains(
+            "rejects foreign keys, fixed",
+            "rejects foreign keys, moving",
+            "rejects foreign keys, sharded",
+            "rejects foreign keys, rebalanced",
+            "read-only replicas",
+            "available except in overlapping faults",
+            "allowed loss",
+            "no excuse for a large count",
+            "unknown with mostly errors");
   }
 
   @Test
@@ -108,9 +127,11 @@ final class GeneratedStoresTest {
       long startNanos = System.nanoTime();
       Path own = Files.createTempDirectory(directory, store.seed() + "-");
       StoreRun run = judge(store, own, launch(store.prepare(own), own.resolve("output")));
-      System.out.printf(
-          "%s: exit code %d after %.0f s; %s%n",
-          store, run.exitCode(), (System.nanoTime() - startNanos) / 1e9, run.details());
+      synchronized (OUTPUT_LOCK) {
+        System.out.printf(
+            "%s: exit code %d after %.0f s; %s%n",
+            store, run.exitCode(), (System.nanoTime() - startNanos) / 1e9, run.details());
+      }
       return run;
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(store + " can't be run", e);
@@ -124,6 +145,7 @@ final class GeneratedStoresTest {
           new StoreOracle(
               store, own.resolve("latest"), exitCode, Files.readString(own.resolve("output")));
       oracle.check();
+      oracle.checkAnalysis(analyze(store, own.resolve("latest")));
       return new StoreRun(store, exitCode, "", oracle.mustFail() ? "had to fail" : "could pass");
     } catch (AssertionError e) {
       String message = e.getMessage().strip().replaceAll("\\s+", " ");
@@ -133,6 +155,29 @@ final class GeneratedStoresTest {
           message.replaceFirst("].*", "]"),
           "WRONG %.300s; see %s".formatted(message, own));
     }
+  }
+
+  private static CommandOutput analyze(GeneratedStore store, Path test) throws IOException {
+    Map<Path, FileTime> before = modificationTimes(test);
+    CommandOutput analysis;
+    synchronized (OUTPUT_LOCK) {
+      analysis =
+          store.has(StoreTrait.VERBOSE, "yes")
+              ? CommandOutput.of("analyze", "--verbose", test.toString())
+              : CommandOutput.of("analyze", test.toString());
+    }
+    assertThat(modificationTimes(test)).as("analyze changed a file").isEqualTo(before);
+    return analysis;
+  }
+
+  private static Map<Path, FileTime> modificationTimes(Path test) throws IOException {
+    Map<Path, FileTime> times = new HashMap<>();
+    try (Stream<Path> files = Files.walk(test.toRealPath())) {
+      for (Path file : files.toList()) {
+        times.put(file, Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS));
+      }
+    }
+    return times;
   }
 
   private static int launch(List<String> words, Path output)

@@ -22,13 +22,24 @@ enum StoreBug {
   EXIT("unexplained-exit", "FAULTS=none"),
   FATAL_SIGNAL("fatal-signal", "FAULTS=none,cut"),
   LOGGED_CRASH("logged-crash", "FAULTS=none,cut,pause"),
-  FAILS_TO_START("fails-to-start", "FAULTS=kill,silent-power"),
-  NO_RECOVERY("no-recovery", "FAULTS=kill,silent-power CONTRACT=none,may-lag"),
+  FAILS_TO_START("fails-to-start", "FAULTS=RESTARTS"),
+  NO_RECOVERY("no-recovery", "FAULTS=RESTARTS CONTRACT=none,may-lag"),
   DEAD_CONNECTION("no-recovery", "FAULTS=silent-power"),
   READ_ONLY("no-recovery", ""),
   FULL_SHARD("no-recovery", "TOPOLOGY=sharded WORKLOAD=failover"),
   UNREADABLE_KEY("no-recovery", "WORKLOAD=register"),
-  OUTAGE("low-availability", "FAULTS=none CONTRACT=served,none"),
+  REJECTED_KEY("no-recovery", "FAULTS=RESTARTS WORKLOAD=register,deletes+appends,counter,queue"),
+  HANGING_KEY("no-recovery", "FAULTS=RESTARTS WORKLOAD=register,counter CONTRACT=none,may-lag"),
+  STUCK_CAS(
+      "no-recovery",
+      "FAULTS=RESTARTS DIALECT=plain,conflict,acks ERRORS=none,some CONTRACT=none,may-lose"),
+  STUCK_WRITE("no-recovery", "FAULTS=RESTARTS ERRORS=none,some CONTRACT=none,may-lag"),
+  /** Only some counts during the workload are too large, which {@code may-lag} does not excuse. */
+  INFLATED_COUNT("wrong-count", "WORKLOAD=counter CONTRACT=none,may-lag"),
+  /** Updates with an unknown outcome could explain the loss, so this store has none. */
+  DROPPED_UPDATE("wrong-count lost-element", "WORKLOAD=counter,queue FAULTS=none ERRORS=none,most"),
+  REDELIVERY("duplicate", "WORKLOAD=queue"),
+  OUTAGE("low-availability", "FAULTS=none CONTRACT=served,none ERRORS=none,some"),
   ROLE_FAILS_TO_START("fails-to-start", "FAULTS=kill,silent-power ROLES=listener,worker"),
   ROLE_STAYS_UNREADY("no-recovery", "FAULTS=kill,silent-power ROLES=listener,worker");
 
@@ -37,11 +48,12 @@ enum StoreBug {
 
   /**
    * @param tags the finding that decides the verdict must have one of them
-   * @param needs the values of traits under which the bug can show
+   * @param needs the values of traits under which the bug can show. RESTARTS stands for the faults
+   *     that restart the victim
    */
   StoreBug(String tags, String needs) {
     this.tags = tags;
-    this.needs = needs;
+    this.needs = needs.replace("RESTARTS", "kill,silent-power,kill-in-pause,kill-in-cut");
   }
 
   String label() {
@@ -60,6 +72,21 @@ enum StoreBug {
     };
   }
 
+  private boolean needsRegisters() {
+    return switch (this) {
+      case SPLIT_BRAIN,
+          STALE_READ,
+          LOST_TAIL,
+          CORRUPT_VALUE,
+          REJECTED_WRITE,
+          FALSE_MISMATCH,
+          CLIENT_DIES,
+          STUCK_CAS ->
+          true;
+      default -> false;
+    };
+  }
+
   List<String> tags() {
     return List.of(tags.split(" "));
   }
@@ -69,6 +96,9 @@ enum StoreBug {
         .filter(it -> it.startsWith(trait + "="))
         .map(it -> List.of(it.substring(it.indexOf('=') + 1).split(",")))
         .findAny()
-        .orElse(trait.choices());
+        .orElse(
+            trait.choices().stream()
+                .filter(it -> !(needsRegisters() && it.matches("counter|queue")))
+                .toList());
   }
 }

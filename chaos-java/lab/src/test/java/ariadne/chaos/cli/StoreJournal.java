@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The journal of journal_store.py: what really happened in a test, on the test's clock. */
 record StoreJournal(List<JournalEntry> entries) {
@@ -29,6 +30,9 @@ record StoreJournal(List<JournalEntry> entries) {
    */
   static StoreJournal read(Path test, List<Op> history) throws IOException {
     List<String> lines = Files.readAllLines(test.resolve("shared/journal"));
+    if (history.stream().anyMatch(op -> op.f().matches("increment|enqueue"))) {
+      return parse(lines, parse(lines, 0).offsetByOrder(history));
+    }
     Map<String, JournalEntry> writes = parse(lines, 0).writes();
     long earliest = Long.MIN_VALUE;
     long latest = Long.MAX_VALUE;
@@ -43,6 +47,22 @@ record StoreJournal(List<JournalEntry> entries) {
     assertThat(writes).as("acknowledged writes").isNotEmpty();
     assertThat(earliest).as("the offset between the clocks").isLessThanOrEqualTo(latest);
     return parse(lines, latest);
+  }
+
+  /** Without unique values: the nth request cannot arrive before the nth invocation. */
+  private long offsetByOrder(List<Op> history) {
+    List<JournalEntry> asked = between("asked", roundNanos() - 1, Long.MAX_VALUE);
+    List<Op> invoked =
+        history.stream().filter(op -> op.byClient() && op.type() == OpType.INVOKE).toList();
+    return IntStream.range(0, Math.min(asked.size(), invoked.size()) / 2) // Probes come later.
+        .mapToLong(i -> asked.get(i).nanos - invoked.get(i).timeNanos())
+        .min()
+        .orElseThrow();
+  }
+
+  /** When the first request of the last round arrived. */
+  private long roundNanos() {
+    return Collections.max(all("asked"), Comparator.comparing(JournalEntry::subject)).nanos;
   }
 
   private static StoreJournal parse(List<String> lines, long offset) {
@@ -61,13 +81,11 @@ record StoreJournal(List<JournalEntry> entries) {
             .toList());
   }
 
-  /** The acknowledgement of each value that the last round wrote. */
+  /** The first acknowledgement of each value of the last round. Probes repeat their values. */
   Map<String, JournalEntry> writes() {
-    long roundNanos =
-        Collections.max(all("asked"), Comparator.comparing(JournalEntry::subject)).nanos;
-    return between("answers", roundNanos, Long.MAX_VALUE).stream()
+    return between("answers", roundNanos(), Long.MAX_VALUE).stream()
         .filter(it -> !it.subject.equals("-"))
-        .collect(Collectors.toMap(JournalEntry::subject, it -> it));
+        .collect(Collectors.toMap(JournalEntry::subject, it -> it, (first, later) -> first));
   }
 
   /** The history has each write's real outcome and node, and process p asked node p mod n. */

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.json.JsonValues;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.HistoryReader;
@@ -26,11 +27,25 @@ final class StoreOracle {
   /** A single answer may be lost in a fault, or reach a client that has given up. */
   private static final int MIN_WRONG_ANSWERS = 5;
 
+  private static final Map<String, String> JOURNALED_AS =
+      Map.of(
+          "add",
+          "append",
+          "increment",
+          "write",
+          "enqueue",
+          "write",
+          "count",
+          "read",
+          "dequeue",
+          "read");
+
   private final GeneratedStore store;
   private final int exitCode;
   private final String output;
   private final List<String> lines;
   private final EdnMap results;
+  private final Map<String, Object> json;
   private final List<Op> history;
   private final StoreJournal journal;
   private final long workedNanos;
@@ -42,6 +57,7 @@ final class StoreOracle {
     this.lines = output.lines().toList();
     this.output = output.replaceAll("\\s+", " ");
     results = EdnMap.read(test.resolve("results.edn"));
+    json = JsonValues.object(Files.readString(test.resolve("results.json")));
     history = HistoryReader.read(test.resolve("history.edn")).ops();
     journal = StoreJournal.read(test, history);
     firstView = Files.readAllLines(test.resolve("timeline.txt")).stream().limit(60).toList();
@@ -71,6 +87,9 @@ final class StoreOracle {
 
   /** Throws an {@link AssertionError} whose description names the broken rule. */
   void check() {
+    assertThat(json.get("verdict"))
+        .as("two verdicts")
+        .isEqualTo(List.of("valid", "invalid", "unknown").get(exitCode));
     if (exitCode == 0) {
       // A client may also die of a connection that a fault broke, so a warning is enough there.
       boolean isNamed =
@@ -93,6 +112,9 @@ final class StoreOracle {
         .as("wrong latency")
         .isEqualTo(output.contains("without faults, so the lab uses longer windows"))
         .isEqualTo(store.has(StoreTrait.LATENCY, GeneratedStore.SLOW));
+    assertThat((Double) results.nested("exercised").map().get(Keyword.of("available-share")))
+        .as("impossible availability")
+        .isBetween(0.0, 1.0);
     checkEarlyEnd();
     checkScreen();
     journal.assertAcknowledgements(history, store.nodes());
@@ -112,6 +134,18 @@ final class StoreOracle {
             .allMatch(it -> it.number("end-nanos") - it.number("start-nanos") < SECOND / 4)) {
       checkLoad();
     }
+  }
+
+  /** The command analyze must repeat the exit code, the verdict, its findings and its notes. */
+  void checkAnalysis(CommandOutput analysis) {
+    assertThat(analysis.exitCode()).as("exit code of analyze").isEqualTo(exitCode);
+    List<String> again = analysis.out().lines().dropWhile(String::isEmpty).toList();
+    assertThat(again).as("output of analyze").isEqualTo(verdictLines());
+  }
+
+  private List<String> verdictLines() {
+    int first = lines.lastIndexOf(results.nested("verdict").text("headline") + ".");
+    return lines.subList(first, lines.size());
   }
 
   private void checkFinding(EdnMap finding) {
@@ -137,6 +171,16 @@ final class StoreOracle {
             StoreBug.DIVERGED_COPY)
         .contains(store.bug())) {
       assertThat(finding.texts("nodes")).as("wrong node").contains(store.victim());
+    }
+    if (store.bug() == StoreBug.REJECTED_KEY || store.bug() == StoreBug.HANGING_KEY) {
+      assertThat(finding.text("sentence")).as("wrong key").containsPattern("of key 1\\b");
+    } else if (store.bug() == StoreBug.STUCK_CAS || store.bug() == StoreBug.STUCK_WRITE) {
+      assertThat(finding.text("sentence"))
+          .as("wrong operation")
+          .containsPattern(
+              store.bug() == StoreBug.STUCK_CAS
+                  ? "a (cas|compare-and-set)"
+                  : "a write|an increment|an enqueue");
     }
     if (store.bug() == StoreBug.EXIT || store.bug() == StoreBug.FATAL_SIGNAL) {
       long nanos = journal.all("crashes").getFirst().nanos();
@@ -197,7 +241,7 @@ final class StoreOracle {
   private long longestGapOfAnyKind() {
     return history.stream()
         .filter(Op::byClient)
-        .map(op -> op.f().equals("add") ? "append" : op.f())
+        .map(op -> JOURNALED_AS.getOrDefault(op.f(), op.f()))
         .distinct()
         .mapToLong(f -> journal.longestGapNanos("did-" + f, workedNanos))
         .max()
@@ -219,7 +263,7 @@ final class StoreOracle {
           .as("invented final read")
           .doesNotContain("final read");
     } else if (journal.all("crashes").stream()
-            .anyMatch(it -> 0 < it.nanos() && it.nanos() < workedNanos - 3 * SECOND / 2)
+            .anyMatch(it -> 0 < it.nanos() && unstalledNanosAfter(it.nanos()) > 3 * SECOND / 2)
         && store.bug() != StoreBug.FAILS_TO_START
         && !store.bug().isOfMonitor()) {
       assertThat(isAnnounced && store.has(StoreTrait.FAIL_FAST, "no"))
@@ -228,10 +272,22 @@ final class StoreOracle {
     }
   }
 
+  /** The time in which the lab could run, from this moment until the end of the workload. */
+  private long unstalledNanosAfter(long nanos) {
+    long stalled =
+        results.maps("lab-stalls").stream()
+            .mapToLong(
+                it ->
+                    Math.min(workedNanos, it.number("end-nanos"))
+                        - Math.max(nanos, it.number("start-nanos")))
+            .filter(it -> it > 0)
+            .sum();
+    return workedNanos - nanos - stalled;
+  }
+
   /** The options of these stores make the next command long, so it counts as one line. */
   private void checkScreen() {
-    int first = lines.lastIndexOf(results.nested("verdict").text("headline") + ".");
-    String verdict = String.join("\n", lines.subList(first, lines.size()));
+    String verdict = String.join("\n", verdictLines());
     if (store.has(StoreTrait.VERBOSE, "yes")) {
       assertThat(verdict).as("missing statistics").contains("\noperations ");
     } else if (results.maps("findings").size() <= 1) {

@@ -4,7 +4,11 @@ import java.util.List;
 
 /** A choice in a generated store or in the options of its test. The first value is the simplest. */
 enum StoreTrait {
-  TOPOLOGY("fixed moving leaderless sharded"),
+  /** It restricts other traits, so it is the first to be reduced. */
+  WORKLOAD("register deletes+appends failover register deletes+appends failover counter queue"),
+
+  /** A fixed or moving leader, none, or shards, which move every 1.5 s if they are rebalanced. */
+  TOPOLOGY("fixed moving leaderless sharded rebalanced"),
 
   /** How a node treats a request for a key that it does not own. */
   ROUTE("forward redirect refuse-updates refuse"),
@@ -13,8 +17,8 @@ enum StoreTrait {
   /** The wording of errors; see journal_protocols.py. */
   DIALECT("plain conflict acks vague"),
 
-  /** Whether some updates have an unknown outcome even without a fault. */
-  ERRORS("none some"),
+  /** Even without a fault, some updates have an unknown outcome, or most requests are rejected. */
+  ERRORS("none none some some most"),
 
   /** In milliseconds. The last one is longer than the default timeout of HTTP and Redis. */
   LATENCY("0 20 0 20 0 20 1600"),
@@ -25,11 +29,10 @@ enum StoreTrait {
   CLIENTS("15 20 11"),
   LAB("namespaces proxy"),
 
-  /** One scheduled fault on the victim, or a pace. */
-  FAULTS("none none cut cut kill pause silent-power dense failover"),
+  /** A scheduled fault on the victim, alone or during a fault of other nodes; or a pace. */
+  FAULTS("none none cut cut kill pause silent-power kill-in-pause kill-in-cut dense failover"),
   ROUNDS("1 1 1 1 1 2"),
-  CONTRACT("none served quorum-all may-lag may-lose"),
-  WORKLOAD("register deletes+appends failover"),
+  CONTRACT("none served served quorum-all may-lag may-lose"),
   LOCAL_READ("no yes"),
   APPEND_ORDER("no yes"),
   FAIL_FAST("no yes"),

@@ -41,10 +41,14 @@ BUG, VICTIM = trait("BUG"), trait("VICTIM")
 OWN_BUG = BUG if NODE == VICTIM else None
 IS_RESTARTED = (SHARED / f"process-{NODE}").exists()
 BEAT_SECONDS, ELECTION_SECONDS = 0.05, 0.6
-WORKLOAD_KEY = re.compile(r"(?:round(\d+)-)?[ra]\d+")
+WORKLOAD_KEY = re.compile(r"(?:round(\d+)-)?[racq]\d+")
+READS = ("read", "count")
+JOURNALED_AS = {"delete": "write", "increment": "write", "enqueue": "write",
+                "count": "read", "dequeue": "read"}
 REFUSED, UNCLEAR = ("refused", None), ("unclear", None)
 
 heard = {peer: time.monotonic() for peer in PEERS if peer != NODE}
+delivered = collections.defaultdict(list)
 Version = collections.namedtuple("Version", "seconds value mark")
 
 
@@ -88,8 +92,17 @@ class Data:
         if f == "cas" and current != old:
             self.results[name] = "mismatch", current
             return
-        versions.append(Version(seconds, (current or "") + value if f == "append" else value, mark))
-        self.results[name] = "ok", None
+        result = None
+        if f == "append":
+            value = (current or "") + value
+        elif f == "increment":
+            value = str(int(current or 0) + int(value))
+        elif f == "enqueue":
+            value = (*(current or ()), value)
+        elif f == "dequeue" and current:
+            result, value = current[0], current[1:]
+        versions.append(Version(seconds, value, mark))
+        self.results[name] = "ok", result
         if WORKLOAD_KEY.fullmatch(key):
             self.workload_began, self.last_update = self.workload_began or seconds, seconds
 
@@ -118,8 +131,9 @@ def leader():
 
 
 def owner(key):
-    if TOPOLOGY == "sharded":
-        return list(PEERS)[zlib.crc32(key.encode()) % len(PEERS)]
+    if TOPOLOGY in ("sharded", "rebalanced"):
+        moves = int((data.age() + 1) / 1.5) if TOPOLOGY == "rebalanced" else 0
+        return list(PEERS)[(zlib.crc32(key.encode()) + moves) % len(PEERS)]
     return NODE if TOPOLOGY == "leaderless" else leader()
 
 
@@ -216,7 +230,22 @@ def refuses_updates():
     return data.age() > 1 and (BUG == "read-only" or OWN_BUG == "full-shard")
 
 
+def is_lost_key(key):
+    """After the first restart, no node serves the key with the number 1."""
+    return (BUG in ("rejected-key", "hanging-key") and key in ("r1", "c1", "q1")
+            and load("restarted") and len(data.versions(key)) > 1)
+
+
+def stuck_kinds():
+    """They fail after the first restart: on all nodes, or without a leader only on the victim."""
+    kinds = {"stuck-cas": ["cas"], "stuck-write": ["write", "increment", "enqueue"]}.get(BUG)
+    is_affected = kinds and (TOPOLOGY != "leaderless" or NODE == VICTIM) and load("restarted")
+    return kinds if is_affected else []
+
+
 def is_exposed():
+    if stuck_kinds() or any(is_lost_key(key) for key in ("r1", "c1", "q1")):
+        return True
     if split_seconds() > 1.2:
         return data.last_update > max(heard.values()) + 1
     if any(is_forgotten(key) and not all(it.mark for it in data.versions(key)[1:])
@@ -289,6 +318,13 @@ def workload_read(key):
     return "ok", value
 
 
+def workload_count(key):
+    count = int(data.versions(key)[-1].value or 0)
+    if BUG == "inflated-count" and 0 < data.age() < 2 and random.random() < 0.3:
+        return wrong("ok", str(count + 1_000_000))
+    return "ok", str(count)
+
+
 def is_settled(versions):
     """Whether the first update, a later one and the present are too far apart to overlap."""
     first = versions[1]
@@ -309,24 +345,47 @@ def workload_update(request):
     if BUG == "duplicate" and f == "append" and random.random() < 0.2:
         note("wakes")
         data.update(request)
+    if BUG == "dropped-update" and f != "dequeue" and data.age() and random.random() < 0.3:
+        return wrong("ok", None)
+    if BUG == "redelivery" and f == "dequeue" and data.age() < 2.5:
+        return redeliver(request)
     if BUG == "false-mismatch" and f == "cas" and old:
         last = data.versions(key)[-1]
         return wrong("mismatch", last.value, last.value == old and not last.mark)
     return data.update(request)
 
 
+def redeliver(request):
+    """A node delivers each element that it takes to two consumers."""
+    try:
+        return wrong("ok", delivered[request[1]].pop())
+    except IndexError:
+        status, element = data.update(request)
+        if element:
+            delivered[request[1]].append(element)
+        return status, element
+
+
 # Requests
+
+def is_overloaded():
+    return trait("ERRORS") == "most" and 0 < data.age() < int(trait("WORKLOAD_SECONDS"))
+
 
 def execute(request):
     f, key, value, _ = request
     time.sleep(journal_protocols.LATENCY)
     if not has_quorum():
         return UNCLEAR
-    if f != "read" and refuses_updates():
+    if f not in READS and refuses_updates() or f in stuck_kinds():
         return wrong(*REFUSED, False)
-    if WORKLOAD_KEY.fullmatch(key):
-        return workload_read(key) if f == "read" else workload_update(request)
-    return ("ok", data.versions(key)[-1].value) if f == "read" else data.update(request)
+    if not WORKLOAD_KEY.fullmatch(key):
+        return ("ok", data.versions(key)[-1].value) if f in READS else data.update(request)
+    if is_overloaded() and random.random() < 0.6:
+        return REFUSED
+    if f in READS:
+        return workload_read(key) if f == "read" else workload_count(key)
+    return workload_update(request)
 
 
 def route(request, is_forwarded=False):
@@ -339,12 +398,16 @@ def route(request, is_forwarded=False):
             return wrong("ok", None if versions[-1].value else "0", False)
         lagging = data.versions(key, time.monotonic() - 0.1)[-1]
         return "ok", None if is_forgotten(key) else lagging.value
+    if is_lost_key(key):
+        note("wakes")
+        time.sleep(60 if BUG == "hanging-key" else 0)
+        return REFUSED
     if split_seconds() > 1.2 and f == "read":
         return wrong("ok", data.versions(key, max(heard.values()))[-1].value, False)
     if split_seconds() > 0.3:
         return UNCLEAR
     target = owner(key)
-    if target == NODE or f == "read" and ROUTE == "refuse-updates":
+    if target == NODE or f in READS and ROUTE == "refuse-updates":
         return execute(request)
     if is_forwarded or ROUTE.startswith("refuse"):
         return REFUSED
@@ -362,7 +425,7 @@ def answer(f, key, value=None, old=None):
     status, text = route([f, key, value, old])
     if status in ("ok", "mismatch"):
         note("answers", value.split()[0] if f == "write" else "-")
-        note("did-" + ("write" if f == "delete" else f), key)
+        note("did-" + JOURNALED_AS.get(f, f), key)
     return status, text
 
 
@@ -402,6 +465,8 @@ def spawn(function, *arguments):
 def main():
     note("starts")
     save("process-" + NODE, uuid.uuid4().hex)
+    if IS_RESTARTED:
+        save("restarted", "yes")
     # The lab counts a power cut only if the node uses its disk.
     pathlib.Path(os.environ["LAB_DATA"], "started").write_text(NODE)
     if OWN_BUG == "fails-to-start" and IS_RESTARTED:
