@@ -53,6 +53,7 @@ public final class HistoryIncidents {
           AnomalyKind.ORDER);
 
   private final History history;
+  private final Set<String> nodes;
   private final SequentialModel model;
   private final Map<Object, MissedWrites> keys = new HashMap<>();
   private final List<Counterexample> proofs = new ArrayList<>();
@@ -62,6 +63,7 @@ public final class HistoryIncidents {
   /** Finds the anomalies of the keys that the checker rejected. */
   public HistoryIncidents(History history, SequentialModel model, CheckerReport report) {
     this.history = history;
+    this.nodes = StaleSequel.nodes(history);
     this.model = model;
     for (KeyFailure failure : report.failures()) {
       if (failure.verdict() instanceof Verdict.Invalid invalid) {
@@ -132,7 +134,7 @@ public final class HistoryIncidents {
 
   private boolean isConclusive(Counterexample found) {
     return Optional.ofNullable(keys.get(found.key()))
-        .flatMap(key -> key.sequel(found))
+        .flatMap(key -> key.sequel(found, nodes))
         .map(StaleSequel::isConclusive)
         .orElse(true);
   }

@@ -170,8 +170,12 @@ final class MissedWrites {
     return write.end() < later.start() ? write : readers.get(write.valueAfter()).getFirst();
   }
 
-  /** Empty unless the counterexample's wrong response missed one of its writes. */
-  Optional<StaleSequel> sequel(Counterexample found) {
+  /**
+   * Empty unless the counterexample's wrong response missed one of its writes.
+   *
+   * @param nodes all that got requests during the test
+   */
+  Optional<StaleSequel> sequel(Counterexample found, Set<String> nodes) {
     Call stale = found.culprit();
     if (stale == null || !observes(stale)) {
       return Optional.empty();
@@ -188,7 +192,24 @@ final class MissedWrites {
                     stale,
                     reads.stream().filter(it -> it.start() > doneBy(write)).toList(),
                     it -> age(it, write, stale),
-                    history.calls().stream().map(HistoryAnomaly::nodes).distinct().count() == 1));
+                    isMissedByAll(write, stale, nodes)));
+  }
+
+  /** Whether each node's last read began after the last overwrite, and still missed the write. */
+  private boolean isMissedByAll(Call write, Call stale, Set<String> nodes) {
+    int overwritten =
+        history.calls().stream()
+            .filter(it -> !it.action().isReadOnly() && !(it.action() instanceof Action.Add))
+            .mapToInt(Call::start)
+            .reduce(doneBy(write), Math::max);
+    return !nodes.isEmpty()
+        && nodes.stream()
+            .map(node -> lastReadByNode.get(List.of(node)))
+            .allMatch(
+                last ->
+                    last != null
+                        && last.start() > overwritten
+                        && age(last, write, stale) == StaleSequel.ReadAge.OLDER);
   }
 
   private StaleSequel.ReadAge age(Call read, Call write, Call stale) {

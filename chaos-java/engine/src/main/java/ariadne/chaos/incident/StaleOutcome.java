@@ -6,6 +6,6 @@ public enum StaleOutcome {
   CAUGHT_UP,
   /** The node's last read of the key still missed the write. */
   STAYED_WRONG,
-  /** Every node that answered reads of the key missed the write, and none returned it again. */
+  /** Every node missed the write after the key's last overwrite, and none returned it again. */
   WRITE_GONE
 }

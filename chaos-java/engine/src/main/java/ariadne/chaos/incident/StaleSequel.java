@@ -1,17 +1,19 @@
 package ariadne.chaos.incident;
 
 import ariadne.checker.history.History;
+import ariadne.checker.history.Op;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.Calls;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The reads that followed a stale one.
@@ -30,16 +32,14 @@ public record StaleSequel(Optional<StaleOutcome> outcome, Call read, boolean isO
 
   /**
    * @param reads all that began after the write had taken effect, in the order of their responses
-   * @param isOnlyNode whether one node answered all operations of the key
+   * @param isMissedByAll whether every node missed the write after the key's last overwrite
    */
   static StaleSequel of(
-      Call stale, List<Call> reads, Function<Call, ReadAge> age, boolean isOnlyNode) {
-    Map<List<String>, ReadAge> lastByNode = new HashMap<>();
+      Call stale, List<Call> reads, Function<Call, ReadAge> age, boolean isMissedByAll) {
     List<Call> own = new ArrayList<>(List.of(stale));
     boolean survived = false;
     for (Call read : reads) {
       List<String> node = HistoryAnomaly.nodes(read);
-      lastByNode.merge(node, age.apply(read), (old, now) -> now == ReadAge.NEWER ? old : now);
       survived |= read.end() > stale.start() && age.apply(read) == ReadAge.CURRENT;
       if (read.start() > stale.end() && node.equals(HistoryAnomaly.nodes(stale))) {
         own.add(read);
@@ -48,9 +48,7 @@ public record StaleSequel(Optional<StaleOutcome> outcome, Call read, boolean isO
     if (own.size() == 1 && !stale.isLastRead()) {
       return new StaleSequel(Optional.empty(), stale, false);
     }
-    if (!survived
-        && (isOnlyNode || lastByNode.size() > 1)
-        && lastByNode.values().stream().allMatch(ReadAge.OLDER::equals)) {
+    if (!survived && isMissedByAll) {
       return new StaleSequel(Optional.of(StaleOutcome.WRITE_GONE), stale, false);
     }
     List<Call> correct =
@@ -73,7 +71,16 @@ public record StaleSequel(Optional<StaleOutcome> outcome, Call read, boolean isO
         : Calls.byKey(history, model).stream()
             .filter(key -> Objects.equals(key.key(), found.key()))
             .findFirst()
-            .flatMap(key -> new MissedWrites(key).sequel(found));
+            .flatMap(key -> new MissedWrites(key).sequel(found, nodes(history)));
+  }
+
+  /** Includes the nodes that only rejected requests, since they may still have a write. */
+  static Set<String> nodes(History history) {
+    return history.ops().stream()
+        .filter(Op::byClient)
+        .flatMap(op -> Stream.of(op.node(), op.responder()))
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
   }
 
   /** A later write also repairs a replica that would never have caught up. */

@@ -50,7 +50,11 @@ final class FailureLeadTest {
     "n1 read 2; n1 write 3; n3 read 3, CAUGHT_UP, showed a later write",
     "n1 read 2; n3 read 1, STAYED_WRONG, n3 stayed wrong",
     "n3 read 2; n3 read 1, STAYED_WRONG, n3 stayed wrong",
-    "n1 read 1; n2 read 1; n1 write 3; n3 read 3, WRITE_GONE, gone everywhere",
+    "n1 read 1; n2 read 1; n3 read 1, WRITE_GONE, gone everywhere",
+    "n1 write 3; n1 read 1; n2 read 1; n3 read 1, WRITE_GONE, gone everywhere",
+    "n2 read 1; n3 read 1, STAYED_WRONG, n3 stayed wrong",
+    "n2 read 1; n1 write 3; n1 read 1; n3 read 1, STAYED_WRONG, n3 stayed wrong",
+    "n1 read 1; n2 read 1; n1 write 3; n3 read 3, , was overwritten",
     "n2 read 1; n1 write 3; n1 read 3; n3 read 3, , was overwritten",
     "n1 write 3; n3 read 3, , was overwritten",
     "n1 read 2, , n3 had clock skew"
@@ -67,6 +71,22 @@ final class FailureLeadTest {
     assertThat(lead.lines().getLast()).contains(text);
     assertThat(FailureLead.of(judged(run.stoppedEarly())).orElseThrow().staleOutcome())
         .isEqualTo(lead.staleOutcome().filter(StaleOutcome.CAUGHT_UP::equals));
+  }
+
+  @Test
+  void theOnlyNodeThatAnswersDoesNotSpeakForTheOthers() {
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "1")
+            .ok(2, "n1", "write", 1, "2")
+            .ok(3, "n1", "read", 1, "1")
+            .ok(4, "n1", "read", 1, "1");
+    assertThat(lines(run).getLast()).contains("gone everywhere");
+    Op read = Op.invoke(1, "read", 1L, null, 5 * TestFixture.SECOND);
+    run.with(read, read.fail("not the leader", read.timeNanos() + 1).withNode("n2"));
+    assertThat(lines(run).getLast()).startsWith("n1 stayed wrong");
+    run.ok(6, "n1", "write", 1, "3").ok(7, "n1", "read", 1, "3");
+    assertThat(lines(run).getLast()).contains("was overwritten");
   }
 
   @ParameterizedTest
