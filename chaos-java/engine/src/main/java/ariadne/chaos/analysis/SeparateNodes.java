@@ -3,40 +3,59 @@ package ariadne.chaos.analysis;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Tells from a history whether the nodes have behaved as unrelated servers. */
 public final class SeparateNodes {
   /** With fewer reads of the nodes' own values, it may be chance. */
   private static final int MIN_OWN_VALUES = 20;
 
+  /** A leader or a shard may move, but not this often without passing on a value. */
+  private static final int MIN_READER_CHANGES = 10;
+
   /** A value or an element, which workloads write once for each key. */
   private record KeyedValue(Object key, Object value) {}
 
   private SeparateNodes() {}
 
-  /** Whether several nodes returned values, and each only those that were written through it. */
+  /**
+   * Whether the nodes served the same keys side by side, and each returned only the values that
+   * were written through it. Shards and leaders also return only their own values, but one node
+   * serves a key at a time.
+   */
   public static boolean isSuggestedBy(List<Op> ops) {
     List<Op> done = ops.stream().filter(op -> op.byClient() && op.node() != null).toList();
     Map<KeyedValue, String> writers = new HashMap<>();
     done.forEach(op -> values(op, false).forEach(value -> writers.put(value, op.node())));
-    Set<String> readers = new HashSet<>();
+    Map<Object, String> lastReaders = new HashMap<>();
     long own = 0;
+    long changes = 0;
     for (Op op : done) {
       for (KeyedValue value : op.type() == OpType.OK ? values(op, true) : List.<KeyedValue>of()) {
         if (!op.node().equals(writers.get(value))) {
           return false;
         }
-        readers.add(op.node());
+        String previous = lastReaders.put(value.key(), op.node());
+        changes += previous == null || previous.equals(op.node()) ? 0 : 1;
         own++;
       }
     }
-    return readers.size() > 1 && own >= MIN_OWN_VALUES;
+    return own >= MIN_OWN_VALUES && changes >= MIN_READER_CHANGES && eachUsuallyAnswers(done);
+  }
+
+  /** A deposed leader may answer beside its successor, but a follower rarely does. */
+  private static boolean eachUsuallyAnswers(List<Op> ops) {
+    Map<String, Integer> surplus = new HashMap<>();
+    ops.stream()
+        .filter(op -> op.type() != OpType.INVOKE && op.outcome() != ReplyOutcome.NOT_SENT)
+        .forEach(
+            op ->
+                surplus.merge(op.node(), op.outcome() == ReplyOutcome.DONE ? 1 : -1, Integer::sum));
+    return surplus.values().stream().allMatch(it -> it > 0);
   }
 
   /** What an operation read, or what it wrote. */

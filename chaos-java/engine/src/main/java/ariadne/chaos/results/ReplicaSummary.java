@@ -56,7 +56,7 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
     if (!result.leaders().isEmpty()) {
       return text + "; the lab saw " + ReportFormatter.listed(result.leaders()) + " lead";
     }
-    return text + "; the lab saw no leader";
+    return text + "; no redirect or primaries program showed which node led during these reads";
   }
 
   /** The nodes whose copies may never have answered. */

@@ -115,21 +115,45 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
 
   /** Writing a register twice leaves no trace. Ariadne's own chain would show it. */
   private Optional<String> duplicates(SequentialModel model) {
-    boolean namesAppend =
-        plan.targetOptions().stream().anyMatch(it -> it.matches("--append(=.*)?"));
+    boolean namesAppend = option("--append").isPresent();
     if (model != SequentialModel.CAS_REGISTER
         || plan.isOwnDatabase()
         || !(namesAppend || plan.pace() == FaultPace.FAILOVER)) {
       return Optional.empty();
     }
+    String client = option("--client").orElse("");
+    boolean isCommand =
+        namesAppend
+            || (client.isEmpty() ? plan.target().folder().property("client", "") : client)
+                .equals("command");
+    if (plan.program().hasCostlyClients() && !isCommand) {
+      return Optional.of("duplicates (they need --workload log or append)");
+    }
+    String request;
+    if (client.equals("redis")) {
+      request = "Redis's APPEND";
+    } else if (isCommand || client.equals("http")) {
+      request = "a working --append";
+    } else {
+      request = "a working --append, or Redis's APPEND";
+    }
     boolean asksForAppends = Workloads.named(plan.workload(), 1).model() != model;
-    String remedy =
-        (asksForAppends ? "" : "--workload register:appends with ")
-            + "a working --append, or Redis's APPEND";
     return Optional.of(
-        "duplicates (they need "
-            + (plan.program().hasCostlyClients() ? "--workload log or append" : remedy)
-            + ")");
+        "duplicates (they need %s%s)"
+            .formatted(asksForAppends ? "" : "--workload register:appends with ", request));
+  }
+
+  /** The value of an option that describes the database; empty if it was not given. */
+  Optional<String> option(String name) {
+    List<String> words = plan.targetOptions();
+    for (int i = 0; i < words.size(); i++) {
+      if (words.get(i).startsWith(name + "=")) {
+        return Optional.of(words.get(i).substring(name.length() + 1));
+      } else if (words.get(i).equals(name) && i + 1 < words.size()) {
+        return Optional.of(words.get(i + 1));
+      }
+    }
+    return Optional.empty();
   }
 
   String nextCommand() {

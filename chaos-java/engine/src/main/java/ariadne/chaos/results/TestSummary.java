@@ -7,6 +7,7 @@ import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.plan.FixCheck;
+import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.IncidentTimeline;
@@ -273,11 +274,16 @@ public final class TestSummary {
   }
 
   private String separateNodes() {
-    return result.counterexample().isPresent()
-            && SeparateNodes.isSuggestedBy(result.analysis().history().ops())
-        ? "No node ever returned a value that was written through another, so they may not be one"
-            + " cluster; a single server needs --nodes 1. "
-        : "";
+    if (result.counterexample().isEmpty()
+        || !SeparateNodes.isSuggestedBy(result.analysis().history().ops())) {
+      return "";
+    }
+    boolean takesNodes =
+        !plan.hasRoles()
+            && !(plan.target() instanceof MaelstromTarget)
+            && gaps().option("--ports").isEmpty();
+    return "No node ever returned a value that was written through another, so they may not be one"
+        + (takesNodes ? " cluster; a single server needs --nodes 1. " : " cluster. ");
   }
 
   ClientErrors errors() {

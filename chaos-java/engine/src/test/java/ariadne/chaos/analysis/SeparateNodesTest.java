@@ -28,4 +28,25 @@ class SeparateNodesTest {
     assertThat(SeparateNodes.isSuggestedBy(history(1, 0))).isFalse();
     assertThat(SeparateNodes.isSuggestedBy(history(3, 0).subList(0, 10))).isFalse();
   }
+
+  @Test
+  void shardsAreNotSeparateServers() {
+    List<Op> ops = new ArrayList<>();
+    for (long value = 0; value < 30; value++) {
+      long key = value % 3;
+      ops.add(Op.invoke(0, "write", key, value, 0).ok(0).withNode("n" + key));
+      ops.add(Op.invoke(0, "read", key, null, 0).ok(value, 0).withNode("n" + key));
+    }
+    assertThat(SeparateNodes.isSuggestedBy(ops)).isFalse();
+  }
+
+  @Test
+  void twoLeadersOfOneClusterAreNotSeparateServers() {
+    List<Op> ops = history(2, 0);
+    Op read = Op.invoke(0, "read", 1L, null, 0);
+    ops.add(read.fail("busy", 0).withNode("n1"));
+    assertThat(SeparateNodes.isSuggestedBy(ops)).isTrue();
+    ops.add(read.fail("not the leader", 0).withNode("n2"));
+    assertThat(SeparateNodes.isSuggestedBy(ops)).isFalse();
+  }
 }
