@@ -216,7 +216,7 @@ public record TestSpec(
   /** Name of the test in the store: {@code register}, or {@code register-stale-reads}. */
   public String testName() {
     return workload.replaceFirst(":.*", "").replace(',', '-')
-        + (isOwnDatabase() ? "" : "-" + program().name())
+        + (isOwnDatabase() ? "" : "-" + program().specificName())
         + (mutant().isEmpty() ? "" : "-" + mutant());
   }
 

@@ -8,7 +8,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Somebody's own database: the programs that the lab runs. A shell reads each command.
@@ -43,6 +46,12 @@ public record TestedProgram(
     Map<String, String> readyByRole,
     List<String> startOrder,
     FaultTiming timing) {
+  private static final String LAUNCHERS = "cd|env|exec|java|node|python[\\d.]*|ruby|perl";
+  private static final Pattern LAUNCHED_FILE =
+      Pattern.compile(
+          "(\\w[\\w.-]*\\.(?:jar|java|py|m?js|rb|pl))(?![\\w./])"
+              + "|(?:&&|;|exec) \\./(\\w[\\w.-]*)(?!\\S)");
+
   /** The one that a test uses if the user names no other. The lab knows only its clients. */
   public static final TestedProgram DEFAULT =
       of("", null, ProgramDatabase.ANSWER_MILLIS, FaultTiming.STANDARD);
@@ -69,6 +78,17 @@ public record TestedProgram(
         Map.of(),
         List.of(),
         timing);
+  }
+
+  /**
+   * The name, unless it is only the first word of a command such as {@code java -jar kv.jar}; then
+   * the file that this command runs. The folder of a hunt keeps the name, so that it can resume.
+   */
+  public String specificName() {
+    Matcher file = LAUNCHED_FILE.matcher(start);
+    return folder.isEmpty() && start.contains(name) && name.matches(LAUNCHERS) && file.find()
+        ? Objects.requireNonNullElse(file.group(1), file.group(2))
+        : name;
   }
 
   /** The readiness check of a role's nodes; empty if they have none. */
