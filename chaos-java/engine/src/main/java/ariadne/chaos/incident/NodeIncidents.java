@@ -1,6 +1,8 @@
 package ariadne.chaos.incident;
 
+import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
@@ -42,9 +44,20 @@ public final class NodeIncidents {
               "%s of %s at %s."
                   .formatted(name, run.node(), ReportFormatter.time(run.endNanos(), 3)),
               text.title(finding)));
-    } else if (!(finding.basis() instanceof ProbeBasis)) {
+    }
+    if (!(finding.basis() instanceof ProbeBasis probe)) {
       return Optional.empty();
     }
+    return Optional.of(
+        probe
+            .shortfall()
+            .partialFailure()
+            .map(failed -> partialFailure(finding, failed, text, acknowledgedWrites))
+            .orElseGet(() -> nodeFailure(finding, text, acknowledgedWrites)));
+  }
+
+  private static Incident nodeFailure(
+      TestFinding finding, FindingText text, List<Op> acknowledgedWrites) {
     String node = finding.nodes().getFirst();
     Optional<Long> worked =
         acknowledgedWrites.reversed().stream()
@@ -64,22 +77,70 @@ public final class NodeIncidents {
                     List.of(node), it, "its last acknowledged write", Nearness.AT_CAUSE)));
     proof.add(new IncidentStep(List.of(), healed, "the lab ends all faults", Nearness.AFTERMATH));
     proof.add(
-        new IncidentStep(
-            finding.nodes(), finding.nanos(), "still unavailable", Nearness.AFTERMATH));
+        new IncidentStep(List.of(node), finding.nanos(), "still unavailable", Nearness.AFTERMATH));
     long until = Math.max(since, finding.fault().map(InjectedFault::endNanos).orElse(since));
-    return Optional.of(
-        new Incident(
-            IncidentKind.NODE_FAILURE,
-            "%s: %s acknowledged no write%s, and was still unavailable at %s."
-                .formatted(
-                    name,
-                    node,
-                    worked.map(it -> " after " + ReportFormatter.time(it, 3)).orElse(""),
-                    ReportFormatter.time(finding.nanos(), 1)),
-            finding.nodes(),
-            new TimeSpan(since, until),
-            finding.nanos(),
-            proof));
+    return new Incident(
+        IncidentKind.NODE_FAILURE,
+        "%s: %s acknowledged no write%s, and was still unavailable at %s."
+            .formatted(
+                FindingText.capitalized(text.name(finding)),
+                node,
+                worked.map(it -> " after " + ReportFormatter.time(it, 3)).orElse(""),
+                ReportFormatter.time(finding.nanos(), 1)),
+        finding.nodes(),
+        new TimeSpan(since, until),
+        finding.nanos(),
+        proof);
+  }
+
+  /** The node's other writes do not date this failure, so the incident begins at a fault. */
+  private static Incident partialFailure(
+      TestFinding finding, ProbeAnswer failed, FindingText text, List<Op> acknowledgedWrites) {
+    List<String> node = List.of(finding.nodes().getFirst());
+    long healed = text.evidence().recovery().healedNanos();
+    long seen = failed.onset().map(FailureOnset::nanos).orElse(healed);
+    List<IncidentStep> proof = new ArrayList<>();
+    acknowledgedWrites.reversed().stream()
+        .filter(op -> node.getFirst().equals(op.responder()) && op.f().equals(failed.operation()))
+        .filter(op -> failed.key().map(String.valueOf(op.key())::equals).orElse(true))
+        .findFirst()
+        .ifPresent(
+            op ->
+                proof.add(
+                    new IncidentStep(
+                        node,
+                        op.timeNanos(),
+                        "its last acknowledged " + failed.name(),
+                        Nearness.AT_CAUSE)));
+    if (failed.onset().isPresent()) {
+      proof.add(
+          new IncidentStep(
+              node, seen, "from here on, every " + failed.name() + " fails", Nearness.POSSIBLE));
+    }
+    long last = proof.isEmpty() ? healed : proof.getLast().nanos();
+    long since =
+        text.evidence().faults().stream()
+            .mapToLong(InjectedFault::startNanos)
+            .filter(start -> start <= last)
+            .max()
+            .orElse(last);
+    since = Math.min(since, proof.isEmpty() ? healed : proof.getFirst().nanos());
+    proof.add(new IncidentStep(List.of(), healed, "the lab ends all faults", Nearness.AFTERMATH));
+    proof.add(
+        new IncidentStep(
+            node, finding.nanos(), "still fails the " + failed.name(), Nearness.AFTERMATH));
+    return new Incident(
+        IncidentKind.NODE_FAILURE,
+        "%s: %s still failed the %s at %s."
+            .formatted(
+                FindingText.capitalized(text.name(finding)),
+                node.getFirst(),
+                failed.name(),
+                ReportFormatter.time(finding.nanos(), 1)),
+        finding.nodes(),
+        new TimeSpan(since, last),
+        finding.nanos(),
+        proof);
   }
 
   /** The long outages with a quorum. */

@@ -2,6 +2,8 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LostWrites;
+import ariadne.chaos.analysis.RecordedTest;
+import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.HistoryIncidents;
@@ -18,7 +20,6 @@ import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.SequentialModel;
@@ -160,23 +161,35 @@ public record FailureLead(
   }
 
   private static FailureLead ofRecovery(JudgedTest test, TestFinding finding, ProbeBasis probe) {
-    boolean isPartial =
-        probe.shortfall().observation().answers().stream()
-            .anyMatch(it -> it.outcome() == ReplyOutcome.DONE);
-    String failure =
-        probe
-            .shortfall()
-            .answer()
-            .filter(it -> isPartial)
-            .map(it -> " failed every " + it.name() + ".")
-            .orElse(" stayed unavailable.");
-    String node = finding.nodes().getFirst();
+    RecordedTest recorded = test.recorded();
+    List<String> clientNodes = test.plan().contract().roles(test.test().nodes()).clientNodes();
+    boolean wasRestarted = !recorded.recovery().afterRestart().isEmpty();
+    RecoveryFailure failure =
+        RecoveryFailure.of(
+            finding.nodes(),
+            probe.shortfall(),
+            Stream.concat(
+                    RequestLog.of(recorded.ops(), clientNodes).stream(), recorded.probes().stream())
+                .filter(it -> !wasRestarted || it.endNanos() <= finding.nanos())
+                .toList(),
+            recorded.recovery().healedNanos());
+    String predicate =
+        switch (finding.type()) {
+          case FAILS_TO_START -> "exited at every start";
+          case NEEDS_RESTART -> failure.predicate() + ", until a restart";
+          default -> failure.predicate();
+        };
     return new FailureLead(
         test.text().name(finding),
-        finding.nodes(),
-        ReportFormatter.listed(finding.nodes())
-            + (finding.type() == FindingType.FAILS_TO_START ? " exited at every start." : failure),
-        faultText(test).sinceSuccess(node, test.evidence().lastWorkedNanos(node), finding.fault()));
+        failure.nodes(),
+        ReportFormatter.listed(failure.nodes()) + " " + predicate + ".",
+        faultText(test)
+            .beforeFailure(
+                failure.nodes(),
+                failure
+                    .sinceNanos()
+                    .or(() -> test.evidence().lastWorkedNanos(failure.nodes().getFirst())),
+                finding.fault()));
   }
 
   private static Optional<FailureLead> ofHistory(

@@ -110,9 +110,13 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
     return downtimes;
   }
 
-  /** A process that listened and did not recover: from its last write until the lab gave up. */
+  /**
+   * A process that listened and did not recover: from its last write until the lab gave up. A node
+   * that fails only some requests is not down.
+   */
   private List<Downtime> unrecovered(TestFinding finding) {
-    if (!(finding.basis() instanceof ProbeBasis)) {
+    if (!(finding.basis() instanceof ProbeBasis probe)
+        || probe.shortfall().partialFailure().isPresent()) {
       return List.of();
     }
     long healedNanos = judged.evidence().recovery().healedNanos();

@@ -51,6 +51,34 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         : sentences;
   }
 
+  /**
+   * The faults on the first of these nodes that any fault hit. If there is none, it names the last
+   * fault on another node before the failure.
+   *
+   * @param sinceNanos when the failure began, if that is known
+   */
+  List<FaultMention> beforeFailure(
+      List<String> nodes, Optional<Long> sinceNanos, Optional<InjectedFault> preceding) {
+    if (faults.isEmpty()) {
+      return List.of(new FaultMention("The test had no faults."));
+    }
+    for (String node : nodes) {
+      if (faults.stream().anyMatch(fault -> hits(fault, node))) {
+        return sinceSuccess(node, sinceNanos, preceding);
+      }
+    }
+    Stream<FaultMention> elsewhere =
+        faults.stream()
+            .filter(it -> !it.nodes().isEmpty())
+            .filter(it -> it.startNanos() <= sinceNanos.orElse(Long.MAX_VALUE))
+            .max(Comparator.comparingLong(InjectedFault::startNanos))
+            .map(it -> last(it.nodes().getFirst(), Optional.of(it)))
+            .stream();
+    String any = ReportFormatter.listed(nodes).replace(" and ", " or ");
+    FaultMention none = new FaultMention("No fault hit " + any + ".");
+    return Stream.concat(Stream.of(none), elsewhere).toList();
+  }
+
   /** The first faults on a node after its last write, and the one that it did not recover from. */
   List<FaultMention> sinceSuccess(
       String node, Optional<Long> workedNanos, Optional<InjectedFault> preceding) {

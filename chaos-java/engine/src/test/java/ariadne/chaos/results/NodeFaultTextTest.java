@@ -86,6 +86,21 @@ final class NodeFaultTextTest {
   }
 
   @Test
+  void aFailedRecoveryOfUntouchedNodesNamesAnEarlierFaultElsewhere() {
+    NodeFaultText text = new NodeFaultText(List.of(fault(FaultKind.POWER, "n3", 5, 6)), Map.of());
+    List<String> untouched = List.of("n1", "n2");
+    assertThat(text.beforeFailure(untouched, Optional.of(7 * SECOND), Optional.empty()))
+        .extracting(FaultMention::sentence)
+        .containsExactly("No fault hit n1 or n2.", "n3 lost power at 5.0 s.");
+    assertThat(text.beforeFailure(untouched, Optional.of(4 * SECOND), Optional.empty()))
+        .extracting(FaultMention::sentence)
+        .containsExactly("No fault hit n1 or n2.");
+    assertThat(text.beforeFailure(List.of("n1", "n3"), Optional.empty(), Optional.empty()))
+        .extracting(FaultMention::sentence)
+        .containsExactly("n3 lost power at 5.0 s.");
+  }
+
+  @Test
   void successivePartitionsAreNoIsolation() {
     InjectedFault first = fault(FaultKind.PARTITION, "n2", 5, 7);
     InjectedFault second = fault(FaultKind.PARTITION, "n2", 8, 11);

@@ -292,9 +292,8 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private String others(TestFinding finding) {
-    return finding.nodes().size() == 1
-        ? ""
-        : ", nor did " + labels(finding.nodes().subList(1, finding.nodes().size()));
+    List<String> others = finding.nodes().stream().skip(1).map(contract::nodeLabel).toList();
+    return others.isEmpty() ? "" : ", nor did " + String.join(" or ", others);
   }
 
   private String waited(Shortfall shortfall) {

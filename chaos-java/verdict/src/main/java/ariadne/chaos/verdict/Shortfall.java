@@ -25,6 +25,13 @@ public record Shortfall(
     return observation.node();
   }
 
+  /** The request that the node fails, if it concerns one key or the node answers other probes. */
+  public Optional<ProbeAnswer> partialFailure() {
+    boolean answersOthers =
+        observation.answers().stream().anyMatch(it -> it.isDone() && !it.isReadiness());
+    return answer.filter(it -> it.key().isPresent() || answersOthers);
+  }
+
   /** Whether the node may only be slow, or the lab could not ask it or read its answer. */
   boolean isInconclusive() {
     return symptom != NodeSymptom.DOWN
