@@ -13,7 +13,6 @@ import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
-import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunResult;
@@ -41,6 +40,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The results of a crash test, as a report for people and as EDN for programs. */
 record CrashSummary(
@@ -298,22 +298,15 @@ record CrashSummary(
             new FileLink(folder + "/calls.txt", "all calls")));
   }
 
-  RunReport report() {
+  private CrashFigures figures() {
     // Each worker has marked the crash points that it judged; the page shows most failures.
     Map<String, CallTimeline> runs = new LinkedHashMap<>();
     for (CallTimeline run : timelines("")) {
       runs.merge(
           run.title(), run, BinaryOperator.maxBy(Comparator.comparing(it -> it.failed().size())));
     }
-    List<FindingCard> cards =
-        IntStream.range(0, outcome.findings().size()).mapToObj(this::card).toList();
-    return new RunReport(
-        "crash test of " + scope.name(),
-        verdict(),
-        Map.of("Findings", cards),
-        coverage(),
-        new CrashFigures(
-            outcome.files().stream().map(FindingText::plain).toList(), List.copyOf(runs.values())));
+    return new CrashFigures(
+        outcome.files().stream().map(FindingText::plain).toList(), List.copyOf(runs.values()));
   }
 
   private List<CallTimeline> timelines(String folder) {
@@ -323,7 +316,19 @@ record CrashSummary(
         .toList();
   }
 
-  RunResult result(RunReport page) {
+  /**
+   * Writes the result, the page and the progress into the directory.
+   *
+   * @param earlier the notes that arose during the test
+   */
+  RunResult write(List<RunNote> earlier) throws IOException {
+    RunResult result = result(Stream.concat(earlier.stream(), coverage().stream()).toList());
+    writeResults(result);
+    result.writeReport("crash test of " + scope.name(), figures());
+    return result;
+  }
+
+  private RunResult result(List<RunNote> notes) {
     String proved =
         outcome.findings().stream()
             .filter(CrashFinding::failsTest)
@@ -343,15 +348,16 @@ record CrashSummary(
     return RunResult.of(
         "crash-test",
         directory,
-        page,
-        verdict().headline() + ". " + verdict().sentence() + proved,
-        findings);
+        verdict().withNotes(notes),
+        verdict().summary() + proved,
+        findings,
+        Map.of("Findings", IntStream.range(0, findings.size()).mapToObj(this::card).toList()));
   }
 
-  void writeResults(RunResult result) throws IOException {
+  private void writeResults(RunResult result) throws IOException {
     Map<Keyword, Object> results = new LinkedHashMap<>();
     results.put(Keyword.of("format"), FORMAT);
-    results.put(Keyword.of("valid?"), validity().toEdn());
+    results.put(Keyword.of("valid?"), result.validity().toEdn());
     List<Object> findings = new ArrayList<>();
     for (int i = 0; i < outcome.findings().size(); i++) {
       CrashFinding finding = outcome.findings().get(i);

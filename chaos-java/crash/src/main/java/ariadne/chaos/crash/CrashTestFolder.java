@@ -2,11 +2,10 @@ package ariadne.chaos.crash;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.SystemTool;
-import ariadne.chaos.report.RunReport;
-import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.UnfinishedRun;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
 import java.io.IOException;
@@ -70,17 +69,11 @@ public final class CrashTestFolder {
     }
     SystemTool.attempt(List.of("chmod", "-R", "u+rwX", shared.toString()));
     FileTrees.delete(shared);
-    CrashSummary summary =
-        new CrashSummary(scope, isMerged, minCoveragePercent, outcome, stored.path(), seconds);
-    RunReport report = summary.report();
-    RunReport page = report.after(output.notes());
-    RunResult result = summary.result(page);
-    summary.writeResults(result);
-    page.write(stored.path());
-    JsonResult.write(result);
+    RunResult result =
+        new CrashSummary(scope, isMerged, minCoveragePercent, outcome, stored.path(), seconds)
+            .write(output.notes());
     stored.publish();
-    output.print(report, stored.path());
-    output.print(report.verdict());
+    new VerdictPrinter(output, /* isVerbose= */ true).print(result);
     return result;
   }
 

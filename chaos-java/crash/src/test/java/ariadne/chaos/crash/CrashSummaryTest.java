@@ -53,8 +53,7 @@ final class CrashSummaryTest {
   @Test
   void aPartialPassStatesItsCoverage() throws IOException {
     CrashSummary summary = summary(7, 0, 1, 0);
-    summary.writeResults(summary.result(summary.report()));
-    summary.report().write(directory);
+    summary.write(List.of());
     String coverage =
         "7 of 200 groups of crash points, 0 of 100 failing calls; about 43 minutes for all."
             + " Groups exhausted: 2; only sampled: 5.";
@@ -83,7 +82,7 @@ final class CrashSummaryTest {
       int groups, int calls, int parts, double min, VerdictKind kind, int exitCode)
       throws IOException {
     CrashSummary summary = summary(groups, calls, parts, min);
-    summary.writeResults(summary.result(summary.report()));
+    summary.write(List.of());
     assertThat(summary.verdict().kind()).isEqualTo(kind);
     assertThat(summary.verdict().sentence()).contains(groups + " of 200 groups");
     assertThat(RunResult.read(directory).validity().exitCode()).isEqualTo(exitCode);

@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.ReportVerdict.VerdictBrief;
 import ariadne.chaos.report.RunNote;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +35,8 @@ import java.util.stream.Stream;
  * @param summary the verdict with its coverage, for people
  * @param reason why a test did not pass; else empty
  * @param findings the most important first; empty before release 0.3
+ * @param sections the findings of a hunt or a crash test for people, under their headings. A test
+ *     has its findings in the verdict and the notes
  */
 public record RunResult(
     String command,
@@ -40,7 +45,8 @@ public record RunResult(
     String summary,
     String reason,
     List<StoredFinding> findings,
-    TestCoverage coverage) {
+    TestCoverage coverage,
+    Map<String, List<FindingCard>> sections) {
   public static final String TEST_FILE = "results.edn";
   public static final String CRASH_TEST_FILE = "crash-test.edn";
 
@@ -49,23 +55,36 @@ public record RunResult(
 
   public RunResult {
     findings = List.copyOf(findings);
+    Map<String, List<FindingCard>> filled = new LinkedHashMap<>(sections);
+    filled.values().removeIf(List::isEmpty);
+    sections = Collections.unmodifiableMap(filled);
   }
 
-  /** The result of a run whose page is a {@link RunReport}. */
+  /** The result of a run other than a test. It drops empty and repeated notes. */
   public static RunResult of(
       String command,
       Path directory,
-      RunReport report,
+      ReportVerdict verdict,
       String summary,
-      List<StoredFinding> findings) {
+      List<StoredFinding> findings,
+      Map<String, List<FindingCard>> sections) {
+    List<RunNote> notes =
+        verdict.brief().notes().stream().filter(it -> !it.text().isEmpty()).distinct().toList();
     return new RunResult(
         command,
         directory,
-        report.verdict().withNotes(report.coverage()),
+        verdict.withNotes(notes),
         summary,
         "",
         findings,
-        TestCoverage.NONE);
+        TestCoverage.NONE,
+        sections);
+  }
+
+  /** Writes the page and the JSON file of a run other than a test into its directory. */
+  public void writeReport(String subject, RunReport.RunFigures figures) throws IOException {
+    new RunReport(subject, verdict, sections, figures).write(directory);
+    JsonResult.write(this);
   }
 
   public Validity validity() {
@@ -98,17 +117,15 @@ public record RunResult(
   }
 
   public RunResult withNext(String next) {
-    return new RunResult(
-        command, directory, verdict.withNext(next), summary, reason, findings, coverage);
+    return withVerdict(verdict.withNext(next));
   }
 
   RunResult withVerdict(ReportVerdict other) {
-    return new RunResult(command, directory, other, summary, reason, findings, coverage);
+    return new RunResult(command, directory, other, summary, reason, findings, coverage, sections);
   }
 
   public RunResult withNotes(List<RunNote> notes) {
-    return new RunResult(
-        command, directory, verdict.withNotes(notes), summary, reason, findings, coverage);
+    return withVerdict(verdict.withNotes(notes));
   }
 
   /** Adds the verdict and the notes to the EDN of a test or a crash test. */
@@ -236,7 +253,8 @@ public record RunResult(
             results.texts("missed-events").size(),
             results.nested("stats").number("ok-count"),
             exercised.decimal("served-share"),
-            exercised.text("words")));
+            exercised.text("words")),
+        Map.of());
   }
 
   /** Earlier releases stored the text of the verdict only as the summary. */

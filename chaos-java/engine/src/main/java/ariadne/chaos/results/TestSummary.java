@@ -100,7 +100,8 @@ public final class TestSummary {
         headline() + ". " + sentence(),
         reason(),
         result.findings().stream().map(this::stored).toList(),
-        coverage());
+        coverage(),
+        Map.of());
   }
 
   /** The notes of this test as one round of many. */

@@ -5,7 +5,6 @@ import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.report.HuntFigures;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
-import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.command.Main;
 import java.io.IOException;
@@ -92,12 +91,10 @@ public final class UnfinishedRun {
     ReportVerdict verdict =
         new ReportVerdict(
             VerdictKind.UNKNOWN, "Unknown", "The " + command + " did not finish: " + reason);
-    String summary = verdict.headline() + ". " + verdict.sentence();
-    RunReport report =
-        new RunReport(command, verdict, Map.of(), notes, new HuntFigures(Map.of(), Map.of()));
-    RunResult result = RunResult.of(command, directory, report, summary, List.of());
-    JsonResult.write(result);
-    report.write(directory);
+    RunResult result =
+        RunResult.of(
+            command, directory, verdict.withNotes(notes), verdict.summary(), List.of(), Map.of());
+    result.writeReport(command, HuntFigures.NONE);
     return result.addTo(new EdnMap(Map.of())).with("why", reason).with("findings", List.of());
   }
 }

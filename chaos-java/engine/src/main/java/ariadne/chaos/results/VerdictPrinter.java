@@ -1,11 +1,15 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.report.RunReport;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.terminal.TestOutput.Colour;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prints the result of a test. Unless it is verbose, it leaves out the notes of the lowest priority
- * until the result fits one screen. Warnings do not count.
+ * Prints the result of any run: its verdict, findings, notes and links. Unless it is verbose, it
+ * leaves out the notes of the lowest priority until the result fits one screen. Warnings do not
+ * count.
  */
 public record VerdictPrinter(TestOutput output, boolean isVerbose) {
   /** The shell's prompt takes the last of 24 rows. */
@@ -25,12 +30,65 @@ public record VerdictPrinter(TestOutput output, boolean isVerbose) {
     Map<String, String> links = links(result);
     int room =
         ROWS - rows(result.verdict()) - links.values().stream().mapToInt(output::rowsWhole).sum();
-    output.print(result.verdict());
+    print(result.verdict());
+    result
+        .sections()
+        .forEach(
+            (heading, cards) -> {
+              output.out().println("\n" + heading + ":");
+              cards.forEach(card -> print(card, result.directory()));
+            });
     output.out().println();
     for (RunNote note : isVerbose ? notes : select(notes, room)) {
       output.print(note.label(), note.text());
+      if (note.kind() == NoteKind.WARNING) {
+        note.files().ifPresent(it -> output.printWhole("", path(result.directory(), it)));
+      }
     }
     links.forEach(output::printWhole);
+  }
+
+  private void print(ReportVerdict verdict) {
+    output.out().println();
+    output.print(
+        switch (verdict.kind()) {
+          case VALID -> Colour.GREEN;
+          case PARTIAL -> Colour.DEFAULT;
+          case INVALID -> Colour.RED;
+          case UNKNOWN -> Colour.YELLOW;
+        },
+        verdict.headline() + ".");
+    verdict.brief().lead().forEach(line -> output.print("", line));
+    if (!verdict.brief().lead().isEmpty()) {
+      output.out().println();
+    }
+    output.print("", verdict.sentence());
+  }
+
+  private void print(FindingCard card, Path directory) {
+    output.out().println();
+    String text = (card.title() + " " + card.sentence()).strip();
+    output.print(card.standing(), card.isAllowed() ? text : text + " " + card.support());
+    if (!card.isAllowed()) {
+      String label = "  " + card.evidence().caption();
+      for (String line : card.evidence().lines()) {
+        if (line.contains("/") || output.rowsWhole(line) == 1) {
+          output.printWhole(label, line); // Keeps paths and aligned columns intact.
+        } else {
+          output.print(label, line);
+        }
+        label = " "; // An empty label would not be indented.
+      }
+      if (!card.command().isEmpty()) {
+        output.printWhole("  replay", card.command());
+      }
+    }
+    FileLink link = card.links().getFirst();
+    output.printWhole("  " + link.description(), path(directory, link));
+  }
+
+  private static String path(Path directory, FileLink link) {
+    return directory.resolve(link.path()).toString();
   }
 
   private static Map<String, String> links(RunResult result) {
@@ -39,9 +97,9 @@ public record VerdictPrinter(TestOutput output, boolean isVerbose) {
       links.put("next", result.next());
     }
     result.notes().stream()
+        .filter(note -> note.kind() != NoteKind.WARNING)
         .flatMap(note -> note.files().stream())
-        .forEach(
-            it -> links.put(it.description(), result.directory().resolve(it.path()).toString()));
+        .forEach(it -> links.put(it.description(), path(result.directory(), it)));
     links.put("report", result.directory().resolve(RunReport.PAGE).toString());
     return links;
   }

@@ -1,16 +1,11 @@
 package ariadne.chaos.terminal;
 
-import ariadne.chaos.report.FileLink;
-import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.NoteKind;
-import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
-import ariadne.chaos.report.RunReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -245,66 +240,6 @@ public final class TestOutput implements AutoCloseable {
   /** Prints a line, in colour if colours are on. */
   public void print(Colour colour, String line) {
     out.println(coloured ? "\033[1;" + colour.code + "m" + line + "\033[0m" : line);
-  }
-
-  /** Prints a verdict after an empty line. */
-  public void print(ReportVerdict verdict) {
-    out.println();
-    print(
-        switch (verdict.kind()) {
-          case VALID -> Colour.GREEN;
-          case PARTIAL -> Colour.DEFAULT;
-          case INVALID -> Colour.RED;
-          case UNKNOWN -> Colour.YELLOW;
-        },
-        verdict.headline() + ".");
-    verdict.brief().lead().forEach(line -> print("", line));
-    if (!verdict.brief().lead().isEmpty()) {
-      out.println();
-    }
-    print("", verdict.sentence());
-  }
-
-  /** Prints the findings and the coverage of the run whose files are in a directory. */
-  public void print(RunReport report, Path directory) {
-    report
-        .sections()
-        .forEach(
-            (heading, cards) -> {
-              out.println("\n" + heading + ":");
-              cards.forEach(card -> print(card, directory));
-            });
-    out.println();
-    for (RunNote note : RunNote.rows(report.coverage())) {
-      print(note.label(), note.text());
-      note.files().ifPresent(it -> printWhole("", directory.resolve(it.path()).toString()));
-    }
-    if (!report.verdict().brief().next().isEmpty()) {
-      printWhole("next", report.verdict().brief().next());
-    }
-    printWhole("report", directory.resolve(RunReport.PAGE).toString());
-  }
-
-  private void print(FindingCard card, Path directory) {
-    out.println();
-    String text = (card.title() + " " + card.sentence()).strip();
-    print(card.standing(), card.isAllowed() ? text : text + " " + card.support());
-    if (!card.isAllowed()) {
-      String label = "  " + card.evidence().caption();
-      for (String line : card.evidence().lines()) {
-        if (line.contains("/") || LABEL_COLUMNS + line.length() <= width) {
-          printWhole(label, line); // Keeps paths and aligned columns intact.
-        } else {
-          print(label, line);
-        }
-        label = " "; // An empty label would not be indented.
-      }
-      if (!card.command().isEmpty()) {
-        printWhole("  replay", card.command());
-      }
-    }
-    FileLink link = card.links().getFirst();
-    printWhole("  " + link.description(), directory.resolve(link.path()).toString());
   }
 
   /** Removes the status line. */

@@ -3,12 +3,18 @@ package ariadne.chaos.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FindingCard;
+import ariadne.chaos.report.FindingCard.CardEvidence;
 import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunNote.NotePriority;
+import ariadne.chaos.report.VerdictKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -59,5 +65,52 @@ final class VerdictPrinterTest {
     assertThat(TestFixture.printed(failure("store").withNotes(notes), false))
         .contains("hint")
         .doesNotContain("log n1");
+  }
+
+  private static List<String> hunt(List<FindingCard> cards, List<RunNote> notes) {
+    ReportVerdict verdict = new ReportVerdict(VerdictKind.INVALID, "1 cause in kv", "2 rounds.");
+    RunResult result =
+        RunResult.of(
+            "hunt",
+            Path.of("hunt"),
+            verdict.withNotes(notes),
+            "",
+            List.of(),
+            Map.of("Causes", cards));
+    return TestFixture.printed(result, true).lines().toList();
+  }
+
+  @Test
+  void theLinesOfAScheduleWrapButPathsDoNot() {
+    String fault = "1.5 s: " + "partition n1 from n2 and n3, ".repeat(3) + "for 2 s";
+    String call = "write " + "a ".repeat(40) + "to data/log";
+    CardEvidence evidence =
+        new CardEvidence("faults", List.of(fault, fault, call), List.of(), List.of());
+    FindingCard card =
+        new FindingCard("proved", "", "", "", evidence, "", List.of(new FileLink("a", "first")));
+    assertThat(hunt(List.of(card), List.of()))
+        .startsWith("", "1 cause in kv.", "2 rounds.", "", "Causes:")
+        .containsSequence(
+            "  faults     1.5 s: partition n1 from n2 and n3, partition n1 from n2 and n3,",
+            "             partition n1 from n2 and n3, for 2 s",
+            "             1.5 s: partition n1 from n2 and n3, partition n1 from n2 and n3,",
+            "             partition n1 from n2 and n3, for 2 s",
+            "             " + call);
+  }
+
+  @Test
+  void eachWarningIsFollowedByItsOwnFiles() {
+    List<RunNote> notes =
+        List.of(
+            NoteKind.WARNING.note("slow").with(new FileLink("a", "Files")),
+            NoteKind.WARNING.note("hung").with(new FileLink("b", "Files")));
+    assertThat(hunt(List.of(), notes))
+        .doesNotContain("Causes:")
+        .endsWith(
+            "warning      slow",
+            "             hunt/a",
+            "warning      hung",
+            "             hunt/b",
+            "report       hunt/index.html");
   }
 }

@@ -2,20 +2,11 @@ package ariadne.chaos.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.report.FileLink;
-import ariadne.chaos.report.FindingCard;
-import ariadne.chaos.report.FindingCard.CardEvidence;
-import ariadne.chaos.report.HuntFigures;
-import ariadne.chaos.report.ReportVerdict;
-import ariadne.chaos.report.RunReport;
-import ariadne.chaos.report.VerdictKind;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -36,31 +27,6 @@ final class TestOutputTest {
         .containsExactly("  1.2 s  pause n1", "a warning", "of two lines", " 2/60 s");
     output.clear();
     assertThat(shown()).containsExactly("  1.2 s  pause n1", "a warning", "of two lines", "");
-  }
-
-  @Test
-  void theLinesOfAScheduleWrapButPathsDoNot() {
-    String fault = "1.5 s: " + "partition n1 from n2 and n3, ".repeat(3) + "for 2 s";
-    String call = "write " + "a ".repeat(40) + "to data/log";
-    CardEvidence evidence =
-        new CardEvidence("faults", List.of(fault, fault, call), List.of(), List.of());
-    FindingCard card =
-        new FindingCard("proved", "", "", "", evidence, "", List.of(new FileLink("a", "first")));
-    output.print(
-        new RunReport(
-            "hunt",
-            new ReportVerdict(VerdictKind.INVALID, "1 cause", ""),
-            Map.of("Causes", List.of(card)),
-            List.of(),
-            new HuntFigures(Map.of(), Map.of())),
-        Path.of("hunt"));
-    assertThat(shown())
-        .containsSequence(
-            "  faults     1.5 s: partition n1 from n2 and n3, partition n1 from n2 and n3,",
-            "             partition n1 from n2 and n3, for 2 s",
-            "             1.5 s: partition n1 from n2 and n3, partition n1 from n2 and n3,",
-            "             partition n1 from n2 and n3, for 2 s",
-            "             " + call);
   }
 
   @Test

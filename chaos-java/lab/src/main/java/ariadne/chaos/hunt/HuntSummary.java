@@ -11,12 +11,11 @@ import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
-import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.FindingStatus;
-import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -61,11 +60,9 @@ public final class HuntSummary {
   public static RunResult write(HuntRecord record, Path folder, String recheck, TestOutput output)
       throws IOException {
     HuntSummary summary = new HuntSummary(record, folder);
-    RunReport report =
-        summary.report(
-            summary.verdict().withNext(summary.validity() == Validity.INVALID ? recheck : ""));
-    RunResult result = summary.store(report, output);
-    print(report, result, folder, output);
+    String next = summary.validity() == Validity.INVALID ? recheck : "";
+    RunResult result = summary.store(summary.verdict().withNext(next), output);
+    new VerdictPrinter(output, /* isVerbose= */ true).print(result);
     return result;
   }
 
@@ -78,38 +75,24 @@ public final class HuntSummary {
     ReportVerdict verdict =
         new ReportVerdict(
             VerdictKind.valueOf(validity.name()),
-            "Unfinished hunt",
+            "Unfinished hunt in " + record.database(),
             "The hunt did not finish: " + reason);
-    return summary.store(summary.report(verdict), output);
+    return summary.store(verdict, output);
   }
 
-  private RunReport report(ReportVerdict verdict) {
-    return new RunReport(
-        "hunt of " + record.database(), verdict, sections(), coverage(verdict), figures());
-  }
-
-  private RunResult store(RunReport report, TestOutput output) throws IOException {
-    RunReport page = report.after(output.notes());
-    page.write(folder);
+  private RunResult store(ReportVerdict verdict, TestOutput output) throws IOException {
+    List<RunNote> notes = new ArrayList<>(output.notes());
+    notes.addAll(coverage(verdict));
     RunResult result =
         RunResult.of(
             "hunt",
             folder,
-            page,
-            firstLine(report.verdict(), record),
-            sorted().map(this::finding).toList());
-    JsonResult.write(result);
+            verdict.withNotes(notes),
+            verdict.summary(),
+            sorted().map(this::finding).toList(),
+            sections());
+    result.writeReport("hunt of " + record.database(), figures());
     return result;
-  }
-
-  static String firstLine(ReportVerdict verdict, HuntRecord record) {
-    return verdict.headline() + " in " + record.database() + ". " + verdict.sentence();
-  }
-
-  static void print(RunReport report, RunResult result, Path folder, TestOutput output) {
-    output.out().println();
-    output.print("", result.summary());
-    output.print(report, folder);
   }
 
   private Stream<HuntCause> sorted() {
@@ -245,13 +228,17 @@ public final class HuntSummary {
 
   private ReportVerdict verdict() {
     String found = ReportFormatter.counted(causes(CauseSection.CAUSE).size(), "cause");
+    String where = " in " + record.database();
     boolean triedAll = record.coverage().missing().isEmpty() && record.missingWorkloads().isEmpty();
     return switch (validity()) {
       case VALID ->
           new ReportVerdict(
-              triedAll ? VerdictKind.VALID : VerdictKind.PARTIAL, "Nothing found", sentence());
-      case INVALID -> new ReportVerdict(VerdictKind.INVALID, found, sentence() + thisRun());
-      case UNKNOWN -> new ReportVerdict(VerdictKind.UNKNOWN, "Nothing was judged", sentence());
+              triedAll ? VerdictKind.VALID : VerdictKind.PARTIAL,
+              "Nothing found" + where,
+              sentence());
+      case INVALID -> new ReportVerdict(VerdictKind.INVALID, found + where, sentence() + thisRun());
+      case UNKNOWN ->
+          new ReportVerdict(VerdictKind.UNKNOWN, "Nothing was judged" + where, sentence());
     };
   }
 

@@ -12,9 +12,9 @@ import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
 import ariadne.chaos.report.VerdictKind;
-import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.RunFinding;
@@ -33,23 +33,17 @@ record RecheckSummary(
 
   RunResult write(Path folder, TestOutput output) throws IOException {
     Validity validity = RunFinding.verdict(causes, record.hasJudged() || !causes.isEmpty());
-    RunReport report =
-        new RunReport(
-            "recheck of " + record.database(),
-            verdict(validity),
-            Map.of("Known causes", causes.stream().map(this::card).toList()),
-            notes(),
-            new HuntFigures(Map.of(), Map.of()));
+    ReportVerdict verdict = verdict(validity).withNotes(notes());
     RunResult result =
         RunResult.of(
             "recheck",
             folder,
-            report,
-            HuntSummary.firstLine(report.verdict(), record),
-            causes.stream().map(this::finding).toList());
-    report.write(folder);
-    JsonResult.write(result);
-    HuntSummary.print(report, result, folder, output);
+            verdict,
+            verdict.summary(),
+            causes.stream().map(this::finding).toList(),
+            Map.of("Known causes", causes.stream().map(this::card).toList()));
+    result.writeReport("recheck of " + record.database(), HuntFigures.NONE);
+    new VerdictPrinter(output, /* isVerbose= */ true).print(result);
     return result;
   }
 
@@ -64,19 +58,20 @@ record RecheckSummary(
             : "%d failing, %d not reproduced, %d inconclusive."
                 .formatted(failing, passing, causes.size() - failing - passing);
     boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(this::wasReproduced);
-    return switch (validity) {
-      case VALID ->
-          new ReportVerdict(
-              isWeak ? VerdictKind.PARTIAL : VerdictKind.VALID, "No cause reproduced", sentence);
-      case INVALID ->
-          new ReportVerdict(
-              VerdictKind.INVALID,
+    String headline =
+        switch (validity) {
+          case VALID -> "No cause reproduced";
+          case INVALID ->
               "%d of %s still %s"
                   .formatted(
-                      failing, counted(causes.size(), "cause"), failing == 1 ? "fails" : "fail"),
-              sentence);
-      case UNKNOWN -> new ReportVerdict(VerdictKind.UNKNOWN, "Recheck inconclusive", sentence);
-    };
+                      failing, counted(causes.size(), "cause"), failing == 1 ? "fails" : "fail");
+          case UNKNOWN -> "Recheck inconclusive";
+        };
+    boolean isPartial = validity == Validity.VALID && isWeak;
+    return new ReportVerdict(
+        isPartial ? VerdictKind.PARTIAL : VerdictKind.valueOf(validity.name()),
+        headline + " in " + record.database(),
+        sentence);
   }
 
   private List<RunNote> notes() {

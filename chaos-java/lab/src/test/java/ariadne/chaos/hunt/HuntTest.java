@@ -408,7 +408,7 @@ final class HuntTest {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     int exitCode = HuntSummary.write(record, store, "", output(text)).validity().exitCode();
     assertThat(exitCode).isEqualTo(0);
-    assertThat(text.toString(StandardCharsets.UTF_8)).contains("Nothing found in mykv. ");
+    assertThat(text.toString(StandardCharsets.UTF_8)).contains("Nothing found in mykv.\n");
     assertThat(summary(record))
         .contains("Workloads not tried: queue. Requested faults not tested: 3.");
     assertThat(store.resolve("index.html"))
@@ -441,7 +441,7 @@ final class HuntTest {
         .isEqualTo(2);
     assertThat(text.toString(StandardCharsets.UTF_8))
         .containsPattern(
-            "Nothing was judged in mykv\\. (\\d+) rounds \\(\\1 without a\\s+verdict\\)");
+            "Nothing was judged in mykv\\.\n(\\d+) rounds \\(\\1 without a\\s+verdict\\)");
   }
 
   @Test

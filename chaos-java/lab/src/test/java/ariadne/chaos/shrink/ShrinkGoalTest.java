@@ -11,6 +11,7 @@ import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,7 +48,8 @@ final class ShrinkGoalTest {
         "",
         "",
         findings,
-        null);
+        null,
+        Map.of());
   }
 
   @Test

@@ -12,6 +12,8 @@ import java.util.Map;
  */
 public record HuntFigures(Map<String, String> numbers, Map<String, Long> faults)
     implements RunReport.RunFigures {
+  public static final HuntFigures NONE = new HuntFigures(Map.of(), Map.of());
+
   @Override
   public String draw() {
     if (numbers.isEmpty()) {

@@ -30,6 +30,11 @@ public record ReportVerdict(
     }
   }
 
+  /** The headline and the sentence, as one paragraph. */
+  public String summary() {
+    return headline + ". " + sentence;
+  }
+
   public ReportVerdict withNotes(List<RunNote> notes) {
     return withBrief(new VerdictBrief(brief.lead, notes, brief.next));
   }

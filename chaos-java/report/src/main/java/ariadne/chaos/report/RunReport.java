@@ -7,37 +7,19 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * The report of a hunt or a crash test, for its page and for the terminal.
+ * The page of a hunt or a crash test.
  *
- * @param sections the findings under each heading; empty sections are dropped
- * @param coverage notes without a sentence are dropped
+ * @param verdict its notes follow the findings
+ * @param sections the findings under each heading
  */
 public record RunReport(
     String subject,
     ReportVerdict verdict,
     Map<String, List<FindingCard>> sections,
-    List<RunNote> coverage,
     RunFigures figures) {
   public static final String PAGE = "index.html";
-
-  public RunReport {
-    sections = new LinkedHashMap<>(sections);
-    sections.values().removeIf(List::isEmpty);
-    coverage = coverage.stream().filter(note -> !note.text().isEmpty()).toList();
-  }
-
-  /** The same, preceded by the notes that arose during the run. */
-  public RunReport after(List<RunNote> earlier) {
-    return new RunReport(
-        subject,
-        verdict,
-        sections,
-        Stream.concat(earlier.stream(), coverage.stream()).distinct().toList(),
-        figures);
-  }
 
   /** The end of the page, which the terminal omits. */
   public sealed interface RunFigures permits CrashFigures, HuntFigures {
@@ -56,9 +38,9 @@ public record RunReport(
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("title", html(subject + ": " + verdict.headline()));
     parts.put("style", PageTemplate.resources(List.of("colours.css", "page.css", "run.css")));
-    parts.put("verdict", VerdictHead.verdict(verdict, subject, ""));
+    parts.put("verdict", VerdictHead.verdict(verdict.withNotes(List.of()), subject, ""));
     parts.put("findings", findings.toString());
-    parts.put("coverage", RunNote.draw(coverage));
+    parts.put("coverage", RunNote.draw(verdict.brief().notes()));
     parts.put("figures", figures.draw());
     PageTemplate.write(directory.resolve(PAGE), PageTemplate.fill("run.html", parts));
   }
