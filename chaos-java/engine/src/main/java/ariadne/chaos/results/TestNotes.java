@@ -298,7 +298,8 @@ record TestNotes(JudgedTest result, TestSummary summary) {
             .map(
                 it ->
                     String.format(
-                        "not every node must accept a %s: %s accepted none before the faults (%s)",
+                        "not every node must accept a %s: %s failed that probe before the faults"
+                            + " (%s)",
                         it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())));
     Stream<String> local =
         result.recorded().replicas().copies().stream()
