@@ -165,10 +165,15 @@ final class RegisterWorkload implements Workload {
     Long key = keys.next(random);
     int choice = random.nextInt(100);
     if (choice < readPercent) {
-      Object read = readsKeysAtRisk ? atRisk.forRead(random, timeNanos).orElse(key) : key;
+      // A long outage retires every key that has a value, and a read of a new key shows no loss.
+      boolean isBlind = !lastSeen.containsKey(key) && atRisk.isOutage(timeNanos);
+      Object read =
+          readsKeysAtRisk || isBlind ? atRisk.forRead(random, timeNanos).orElse(key) : key;
       return Op.invoke(process, "read", read, null, timeNanos);
     }
-    for (int draws = 0; draws < MAX_REDRAWS && atRisk.contains(key, timeNanos); draws++) {
+    for (int draws = 0;
+        readsKeysAtRisk && draws < MAX_REDRAWS && atRisk.contains(key, timeNanos);
+        draws++) {
       key = keys.next(random);
     }
     if (deletesColdKeys && retiresKey(key, random, timeNanos)) {
@@ -204,7 +209,7 @@ final class RegisterWorkload implements Workload {
         AppendedKeys.owns(op.key())
             ? appended.execute(op, database, clock)
             : executeOnRegister(op, database, clock);
-    if (readsKeysAtRisk && done.type() == OpType.OK && !op.f().equals("read")) {
+    if (done.type() == OpType.OK && !op.f().equals("read")) {
       atRisk.onAcknowledged(op.key(), done.timeNanos());
     }
     return done;

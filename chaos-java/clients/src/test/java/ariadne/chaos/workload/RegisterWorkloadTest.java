@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,5 +230,23 @@ final class RegisterWorkloadTest {
       ops.add(register.next(3, random, i));
     }
     return ops;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false", "2000000000, true"})
+  void readsReturnToTheLastWrittenKeyOnlyDuringAnOutage(long nanos, boolean isRead)
+      throws Exception {
+    execute(Op.invoke(3, "write", 0L, 1L, 100), new Reply(ReplyStatus.OK, null, ""));
+    invocations(1_200); // Retires key 0.
+    Random random = new Random(1);
+
+    List<Op> ops =
+        Stream.generate(() -> register.next(3, random, nanos))
+            .limit(100)
+            .filter(op -> op.key().equals(0L))
+            .toList();
+
+    assertThat(ops).allMatch(op -> op.f().equals("read"));
+    assertThat(!ops.isEmpty()).isEqualTo(isRead);
   }
 }
