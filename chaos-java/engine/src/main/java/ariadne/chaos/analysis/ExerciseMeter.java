@@ -129,7 +129,24 @@ final class ExerciseMeter {
                     .thenComparing(it -> !it.kind().equals(Outages.ANY_UPDATE)))
             .orElseThrow(),
         outages.resolutionNanos(Math.max(0, workedNanos - silent.cardinality() * windowNanos)),
-        keyOutage(requests, available));
+        keyOutage(requests, available),
+        (double) without(without(judged, certainWindows(all)), available).cardinality()
+            / Math.max(1, judged.cardinality()));
+  }
+
+  /** The windows that lie in an outage even if both of its ends are chance. */
+  private BitSet certainWindows(List<Outage> all) {
+    BitSet certain = new BitSet();
+    for (Outage outage : all) {
+      BitSet windows = windowsOf(outage);
+      long margin = outages.marginNanos(outage);
+      if (margin > 0) {
+        windows.clear(0, window(outage.startNanos() + margin) + 1);
+        windows.clear(window(Math.max(0, outage.endNanos() - margin)), windows());
+      }
+      certain.or(windows);
+    }
+    return certain;
   }
 
   /** One outage for each kind that had a long one, the worst first. */

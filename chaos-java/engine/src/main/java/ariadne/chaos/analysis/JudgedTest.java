@@ -155,7 +155,8 @@ public record JudgedTest(
         exercise.tooLittle(),
         exercise.possibleServedShare().stream().boxed().findFirst(),
         exercise.silences().stream().findFirst().map(Silence::words).orElse(""),
-        Optional.of(recorded.delays().tally(recorded.ops())));
+        Optional.of(recorded.delays().tally(recorded.ops())),
+        Optional.of(exercise.doubtfulShare()));
   }
 
   private static TestIncidents incidents(

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -17,8 +18,9 @@ import java.util.stream.Stream;
  *
  * <p>A gap begins with a request, and lasts until a request of the same kind is answered: reads may
  * work while all writes hang. Followers and shards reject requests by design, so at a low rate a
- * gap may be chance. It is an outage only if the {@link ServingNodes} hung once or rejected several
- * requests in it, or if it is far longer than the usual gaps. Not thread-safe.
+ * gap may be chance. It is an outage if it is far longer than the usual gaps. Otherwise the {@link
+ * ServingNodes} must have hung once or rejected several requests, and only the time of those
+ * failures counts. Not thread-safe.
  */
 public final class Outages {
   /** Short enough to see an election, long enough for a slow client to come back with an answer. */
@@ -39,6 +41,9 @@ public final class Outages {
 
   /** An outage of this many mean gaps has enough rejections in 94 of 100 cases. */
   private static final int GAPS_PER_VISIBLE_OUTAGE = 6;
+
+  /** One chance gap in 150 is longer than this many mean gaps. */
+  private static final int GAPS_PER_MARGIN = 5;
 
   static final String ANY_OPERATION = "operation";
   static final String ANY_UPDATE = "update";
@@ -91,6 +96,11 @@ public final class Outages {
     int rejections;
     boolean hasHung;
 
+    /** From the first to the last failure of a serving node in this gap. */
+    long failingFromNanos = Long.MAX_VALUE;
+
+    long failingToNanos = -1;
+
     /** By node: the failures before any node had answered their kind. */
     final Map<String, Integer> earlyFailures = new HashMap<>();
 
@@ -122,8 +132,21 @@ public final class Outages {
             Integer::sum);
       } else if (servers.isExpected(kindOf(request), request)) {
         rejections++;
+        noteFailure(request.startNanos(), request.endNanos());
       }
       lastEndNanos = request.endNanos();
+    }
+
+    void noteFailure(long fromNanos, long toNanos) {
+      failingFromNanos = Math.min(failingFromNanos, fromNanos);
+      failingToNanos = Math.max(failingToNanos, toNanos);
+    }
+
+    void noteIfHang(RecordedRequest request, long nanos) {
+      if (isHang(request, nanos)) {
+        hasHung = true;
+        noteFailure(request.startNanos(), nanos);
+      }
     }
 
     /** Ends the gap at its last failure, if no request followed that within this time. */
@@ -145,10 +168,16 @@ public final class Outages {
         if (nanos - sinceNanos > longestBrief.lengthNanos()) {
           longestBrief = new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered);
         }
-      } else if (isOutage(nanos, answerer)) {
-        ended.add(new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered));
-        usualNanos -= nanos - sinceNanos;
+      } else {
+        outage(nanos, answerer, isAnswered)
+            .ifPresent(
+                it -> {
+                  ended.add(it);
+                  usualNanos -= it.lengthNanos();
+                });
       }
+      failingFromNanos = Long.MAX_VALUE;
+      failingToNanos = -1;
       rejections = 0;
       hasHung = false;
       earlyFailures.clear();
@@ -157,26 +186,39 @@ public final class Outages {
     Optional<Outage> current(long nanos) {
       long untilNanos =
           inFlight == 0 && isFollowedByPause(nanos, windowNanos) ? lastEndNanos : nanos;
-      return sinceNanos >= 0 && isLate(sinceNanos, untilNanos) && isOutage(untilNanos, null)
-          ? Optional.of(new Outage(kind, answeredNanos, sinceNanos, untilNanos, false))
+      return sinceNanos >= 0 && isLate(sinceNanos, untilNanos)
+          ? outage(untilNanos, null, false)
           : Optional.empty();
     }
 
     /**
+     * The part of the gap that is no chance.
+     *
      * @param answerer the node whose answer ends the gap; null if there is none
      */
-    private boolean isOutage(long nanos, String answerer) {
-      return (answers == 0 && answerer == null)
-          || rejections >= MIN_REJECTIONS
+    private Optional<Outage> outage(long nanos, String answerer, boolean isAnswered) {
+      if ((answers == 0 && answerer == null)
           || earlyFailures.getOrDefault(answerer, 0) >= MIN_EARLY_FAILURES
-          || hasHung
-          || log.open().stream()
-              .anyMatch(
+          || (answers >= MIN_GAPS
+              && nanos - sinceNanos > Math.max(windowNanos, meanGaps(UNUSUAL_GAPS)))) {
+        return Optional.of(new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered));
+      }
+      OptionalLong hungNanos =
+          log.open().stream()
+              .filter(
                   it ->
                       isHang(it, nanos)
                           || (it.asked().equals(answerer)
                               && isLate(Math.max(sinceNanos, it.startNanos()), nanos)))
-          || isUnusual(nanos - sinceNanos);
+              .mapToLong(RecordedRequest::startNanos)
+              .min();
+      long from =
+          Math.max(sinceNanos, Math.min(failingFromNanos, hungNanos.orElse(Long.MAX_VALUE)));
+      long to = hungNanos.isPresent() ? nanos : Math.min(nanos, failingToNanos);
+      if (rejections < MIN_REJECTIONS && !hasHung && hungNanos.isEmpty()) {
+        return Optional.empty();
+      }
+      return Optional.of(new Outage(kind, answeredNanos, from, to, isAnswered && to == nanos));
     }
 
     /** A node that hangs blocks its clients, so that they send no request of any other kind. */
@@ -186,9 +228,8 @@ public final class Outages {
           && (request.isAnswered() || servers.isExpected(kindOf(request), request));
     }
 
-    private boolean isUnusual(long gapNanos) {
-      return answers >= MIN_GAPS
-          && gapNanos > Math.max(windowNanos, UNUSUAL_GAPS * usualNanos / answers);
+    private long meanGaps(int count) {
+      return count * usualNanos / Math.max(1, answers);
     }
   }
 
@@ -214,7 +255,7 @@ public final class Outages {
     } else if (op.byClient()) {
       RecordedRequest request = log.end(op);
       if (isLate(request.startNanos(), request.endNanos())) {
-        meters.values().forEach(it -> it.hasHung |= it.isHang(request, request.endNanos()));
+        meters.values().forEach(it -> it.noteIfHang(request, request.endNanos()));
       }
 
       metersOf(request).forEach(it -> it.end(request));
@@ -264,5 +305,14 @@ public final class Outages {
         .mapToLong(
             it -> Math.min(availableNanos, GAPS_PER_VISIBLE_OUTAGE * availableNanos / it.answers))
         .reduce(windowNanos, Math::max);
+  }
+
+  /**
+   * How much of either end of an outage may be a chance gap, because its kind is rarely answered.
+   */
+  long marginNanos(Outage outage) {
+    GapMeter meter = meters.get(outage.kind());
+    long nanos = meter == null ? 0 : meter.meanGaps(GAPS_PER_MARGIN);
+    return nanos < windowNanos / 4 ? 0 : nanos;
   }
 }

@@ -40,9 +40,16 @@ final class ServingNodes {
   void add(String kind, RecordedRequest request) {
     String node = request.asked();
     if (request.isAnswered()) {
-      failing.getOrDefault(kind, Set.of()).stream()
-          .filter(it -> !it.equals(node))
-          .forEach(nodes::remove);
+      boolean takesOver = !isExpected(kind, request);
+      for (String other : failing.getOrDefault(kind, Set.of())) {
+        if (takesOver && !other.equals(node)) {
+          nodes.remove(other);
+        } else if (!other.equals(node)) {
+          // A leader that fails one read beside its replicas still serves the updates.
+          recordOf(other).keys(request).clear();
+          recordOf(other).streaks.remove(kind);
+        }
+      }
       failing.remove(kind);
       answerers.computeIfAbsent(kind, it -> new HashSet<>()).add(node);
       recordOf(node).keys(request).add(request.key());

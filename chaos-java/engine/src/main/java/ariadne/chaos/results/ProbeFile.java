@@ -5,8 +5,8 @@ import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import ariadne.command.BadInput;
-import ariadne.command.TextFile;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,8 +32,8 @@ public final class ProbeFile {
    */
   public static List<RecordedRequest> read(Path directory) throws IOException {
     Path file = directory.resolve(NAME);
-    List<String> lines = TextFile.read(file, "probes").lines().filter(it -> !it.isBlank()).toList();
     try {
+      List<String> lines = Files.readAllLines(file).stream().filter(it -> !it.isBlank()).toList();
       BadInput.require(
           !lines.isEmpty() && Edn.parse(HEADER).equals(Edn.parse(lines.getFirst())),
           file + " can't be read: it does not begin with " + HEADER);
@@ -41,7 +41,7 @@ public final class ProbeFile {
           .skip(1)
           .map(line -> EdnRecords.fromEdn(RecordedRequest.class, Edn.parse(line)))
           .toList();
-    } catch (EdnException | IllegalArgumentException e) {
+    } catch (EdnException | IllegalArgumentException | CharacterCodingException e) {
       throw new BadInput(file + " can't be read: " + e.getMessage());
     }
   }

@@ -62,7 +62,8 @@ public final class TestSummary {
   }
 
   public String headline() {
-    if (result.decisive().filter(it -> it.type() == FindingType.LOW_AVAILABILITY).isPresent()) {
+    if (result.validity() == Validity.INVALID
+        && result.decisive().filter(it -> it.type() == FindingType.LOW_AVAILABILITY).isPresent()) {
       return "Served too little";
     }
     Verdict verdict =

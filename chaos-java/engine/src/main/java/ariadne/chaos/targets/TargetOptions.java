@@ -150,8 +150,8 @@ public final class TargetOptions {
       names = "--ready",
       paramLabel = "COMMAND",
       description =
-          "A readiness check that exits with 0 if the node at $LAB_ADDRESS is available"
-              + " (default: the lab probes each node with a write and a read).")
+          "A readiness check that exits with 0 if the node at $LAB_ADDRESS is available. The lab"
+              + " waits for it before it probes the node with a write and a read.")
   private String ready;
 
   @Option(

@@ -223,15 +223,14 @@ final class ExerciseMeterTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 1", "3, 0.925"})
-  void theyAreAnOutageIfTheLeaderRejectsThreeRequests(int rejections, double share) {
+  @CsvSource({"2, 650, 1", "3, 650, 0.925", "3, 50, 1"})
+  void theyAreAnOutageWhileTheLeaderRejectsThreeRequests(
+      int rejections, int apartMillis, double share) {
     leaderGetsNoCasForAWhile();
-    callsOn(
-        "n1",
-        "cas",
-        6_000,
-        6_000 + 100 * rejections,
-        op -> op.fail("no leader", op.timeNanos() + MILLI));
+    for (int i = 0; i < rejections; i++) {
+      int millis = 5_050 + i * apartMillis;
+      callsOn("n1", "cas", millis, millis + 1, op -> op.fail("no leader", op.timeNanos() + MILLI));
+    }
 
     assertThat(measured("").possibleServedShare()).hasValue(share);
   }

@@ -2,6 +2,7 @@ package ariadne.chaos.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.FaultSpan;
 import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.InjectedFault;
@@ -16,6 +17,7 @@ import ariadne.faults.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +48,10 @@ final class HistoryChecksTest {
             11 * TestFixture.SECOND,
             "",
             "",
-            List.of());
+            List.of(),
+            Optional.of(10 * TestFixture.SECOND),
+            Optional.of(
+                List.of(FaultSpan.ofNode("n1", 10 * TestFixture.SECOND, 11 * TestFixture.SECOND))));
     List<LossWindow> windows =
         ExcusedCuts.of(Contract.of(Map.of("may-lose", "2")), List.of(cut), List.of("n1")).windows();
     return HistoryChecks.of(
@@ -145,5 +150,18 @@ final class HistoryChecksTest {
         .endsWith("final reads: n1 2 at 4.0 s; n2 none");
     assertThat(KeyEnding.lines(ops, 7L, List.of("n1", "n2"), 5 * TestFixture.SECOND))
         .endsWith("last reads during the workload: n1 2 at 4.0 s; n2 nil at 3.0 s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, VALID", "1, INVALID"})
+  void whileThePowerIsOffOnlyAReadOfALosableWriteIsExplained(long seen, Validity rest) {
+    write(1, 1);
+    write(2, 3);
+    write(9, 2);
+    read(10.5, seen);
+    read(12, 3);
+
+    assertThat(check(SequentialModel.CAS_REGISTER).withoutLosable().orElseThrow().validity())
+        .isEqualTo(rest);
   }
 }

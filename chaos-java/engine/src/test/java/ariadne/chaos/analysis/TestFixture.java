@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
@@ -458,5 +459,70 @@ public final class TestFixture {
             TestOutput.plain(new PrintStream(bytes, true, StandardCharsets.UTF_8)), isVerbose)
         .print(result);
     return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  /** A record without the observations that only Ariadne's own database allows. */
+  static RecordedTest recorded(
+      List<String> nodes,
+      long workedNanos,
+      List<Op> ops,
+      List<RecordedRequest> probes,
+      List<InjectedFault> faults,
+      RecoveryEvidence recovery,
+      long finalReadsNanos) {
+    List<FaultRecord> listed =
+        faults.stream()
+            .map(
+                it ->
+                    new FaultRecord(
+                        it.kind().label(),
+                        "one",
+                        it.description(),
+                        it.nodes(),
+                        "on paper",
+                        it.startNanos(),
+                        it.endNanos(),
+                        "",
+                        new FaultLook("F", "earth"),
+                        ""))
+            .toList();
+    TestRecord test =
+        new TestRecord(
+            START,
+            workedNanos,
+            "paper",
+            nodes,
+            listed,
+            List.of(),
+            List.of(),
+            List.of(),
+            new TimeSpan(0, 0),
+            Exercise.NOT_MEASURED);
+    return new RecordedTest(
+        test,
+        ops,
+        probes,
+        "",
+        List.of(),
+        List.of(),
+        FailoverCounts.NONE,
+        List.of(),
+        List.of(),
+        LinkEffects.UNOBSERVED,
+        LabDelays.NONE,
+        new TimeScale(0, 1000),
+        Map.of(),
+        List.of(),
+        (operations, values) -> MessageDrawing.NONE,
+        faults,
+        List.of(),
+        recovery,
+        new FinalReadPhase(finalReadsNanos, 0),
+        ReplicaChecks.NONE,
+        new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE),
+        List.of(),
+        List.of(),
+        new HostState(1, 2, 0, "", false),
+        null);
   }
 }

@@ -265,7 +265,20 @@ final class TestIncidentsTest {
   private static Exercise withOutage(long quorumNanos) {
     Silence outage = new Silence("write", 0, 15 * SECOND, quorumNanos);
     return new Exercise(
-        0, 1, false, 1, 0, 0, 0, OptionalDouble.empty(), List.of(), 0, outage, 0, Optional.empty());
+        0,
+        1,
+        false,
+        1,
+        0,
+        0,
+        0,
+        OptionalDouble.empty(),
+        List.of(),
+        0,
+        outage,
+        0,
+        Optional.empty(),
+        0);
   }
 
   @Test

@@ -27,6 +27,7 @@ import java.util.StringJoiner;
  * @param longestOutage of any kind of operation, with or without a quorum
  * @param resolutionNanos a shorter outage may have gone unnoticed; 0 if that is not known
  * @param keyOutage present if some keys were unavailable for long while others were not
+ * @param doubtfulShare by which {@code possibleServedShare} may be too low, if answers were rare
  */
 public record Exercise(
     double servedShare,
@@ -41,7 +42,8 @@ public record Exercise(
     double availableShare,
     Silence longestOutage,
     long resolutionNanos,
-    Optional<KeyOutage> keyOutage) {
+    Optional<KeyOutage> keyOutage,
+    double doubtfulShare) {
   /**
    * An outage of single keys, such as those of one shard. It does not count for {@code --served}.
    *
@@ -85,7 +87,8 @@ public record Exercise(
         servedShare,
         silences.isEmpty() ? Silence.NONE : silences.getFirst(),
         0,
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   /** One without silences. */

@@ -60,17 +60,25 @@ public record Evidence(
    * @param shareWithQuorum of the time with an undisturbed majority; empty if there was none
    * @param longestSilence a description of it; empty if none was long
    * @param requests empty in the files of earlier releases
+   * @param doubtfulShare by which the share may be too low; empty in the files of earlier releases
    */
   public record Availability(
       boolean tooLow,
       Optional<Double> shareWithQuorum,
       String longestSilence,
-      Optional<RequestTally> requests) {
+      Optional<RequestTally> requests,
+      Optional<Double> doubtfulShare) {
     /** For a part of a test, which says nothing about the availability of the whole. */
     public static final Availability UNMEASURED = new Availability(false, Optional.empty(), "");
 
     public Availability(boolean tooLow, Optional<Double> shareWithQuorum, String longestSilence) {
-      this(tooLow, shareWithQuorum, longestSilence, Optional.empty());
+      this(tooLow, shareWithQuorum, longestSilence, Optional.empty(), Optional.empty());
+    }
+
+    /** Whether the share may have reached this percentage, as far as the requests can tell. */
+    public boolean mayReach(BigDecimal percent) {
+      double doubt = doubtfulShare.orElse(0.0);
+      return doubt > 0 && 100 * (shareWithQuorum.orElseThrow() + doubt) >= percent.doubleValue();
     }
 
     /** The figure that {@code --served} judges, rounded down to one decimal. */

@@ -6,11 +6,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Finds the requests of a workload that kept failing until its end, and when that began. */
 final class FailureRuns {
-  /** Stands for all nodes, or for all keys. No node or key has this name. */
+  /** Stands for all nodes, kinds or keys. None of them has this name. */
   private static final String ALL = "*";
 
   /** So many failures in a row are no chance, on a node that serves every request. */
@@ -25,7 +26,14 @@ final class FailureRuns {
   private static final class FailureRun {
     final boolean followsFault;
     final Map<String, Integer> outsideFaults = new HashMap<>();
-    long certainNanos = Long.MAX_VALUE;
+    int failures;
+
+    /** When the failures outside faults became too many for chance. */
+    long repeatedNanos = Long.MAX_VALUE;
+
+    /** When that was also true of a subject that only one node needs to serve. */
+    long onAllNodesNanos = Long.MAX_VALUE;
+
     long lastNanos;
 
     FailureRun(boolean followsFault) {
@@ -53,17 +61,15 @@ final class FailureRuns {
     for (RunSubject subject : subjects) {
       FailureRun run = runs.computeIfAbsent(subject, it -> new FailureRun(isExplained));
       run.lastNanos = request.endNanos();
-      if (!isExplained && run.certainNanos == Long.MAX_VALUE) {
-        int failures = run.outsideFaults.merge(request.asked(), 1, Integer::sum);
-        boolean isCertain =
-            subject.node.equals(ALL)
-                ? failures >= MIN_FAILURES_OF_EACH
-                    && clientNodes.stream()
-                        .allMatch(
-                            node -> run.outsideFaults.getOrDefault(node, 0) >= MIN_FAILURES_OF_EACH)
-                    && run.outsideFaults.values().stream().mapToInt(it -> it).sum() >= MIN_FAILURES
-                : failures >= MIN_FAILURES;
-        run.certainNanos = isCertain ? request.endNanos() : Long.MAX_VALUE;
+      if (!isExplained && run.onAllNodesNanos == Long.MAX_VALUE) {
+        run.outsideFaults.merge(request.asked(), 1, Integer::sum);
+        if (++run.failures >= MIN_FAILURES) {
+          run.repeatedNanos = Math.min(run.repeatedNanos, request.endNanos());
+          if (clientNodes.stream()
+              .allMatch(node -> run.outsideFaults.getOrDefault(node, 0) >= MIN_FAILURES_OF_EACH)) {
+            run.onAllNodesNanos = request.endNanos();
+          }
+        }
       }
     }
   }
@@ -71,6 +77,7 @@ final class FailureRuns {
   private static List<RunSubject> subjects(String node, String kind, String key) {
     return List.of(
         new RunSubject(ALL, kind, ALL),
+        new RunSubject(ALL, ALL, key),
         new RunSubject(ALL, kind, key),
         new RunSubject(node, kind, ALL),
         new RunSubject(node, kind, key));
@@ -79,15 +86,21 @@ final class FailureRuns {
   /**
    * The earliest onset of this failure.
    *
-   * @param isOfEachNode whether the node's own failures count. Those of a follower do not
+   * @param isOfEachNode whether every node's failures count. Those of a follower do not
    */
   Optional<FailureOnset> onset(String node, String kind, String key, boolean isOfEachNode) {
     return subjects(node, kind, key).stream()
         .filter(subject -> isOfEachNode || subject.node.equals(ALL))
         .map(runs::get)
-        .filter(run -> run != null && run.certainNanos < Long.MAX_VALUE)
-        .min(Comparator.comparingLong(run -> run.certainNanos))
-        .map(run -> new FailureOnset(run.certainNanos, run.lastNanos, run.followsFault));
+        .filter(Objects::nonNull)
+        .map(
+            run ->
+                new FailureOnset(
+                    isOfEachNode ? run.repeatedNanos : run.onAllNodesNanos,
+                    run.lastNanos,
+                    run.followsFault))
+        .filter(onset -> onset.nanos() < Long.MAX_VALUE)
+        .min(Comparator.comparingLong(FailureOnset::nanos));
   }
 
   /** Whether the last such request to this node failed. */

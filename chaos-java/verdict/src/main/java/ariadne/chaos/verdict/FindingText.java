@@ -114,7 +114,11 @@ public record FindingText(Evidence evidence, Contract contract) {
           finding.nodes().isEmpty()
               ? quote.text()
               : contract.nodeLabel(finding.nodes().getFirst()) + " logged: " + closed(quote.text());
-      case ShareBasis share -> availability(share.percent());
+      case ShareBasis share ->
+          availability(share.percent())
+              + (finding.standing() == Standing.SUSPECTED
+                  ? " Answers were so rare that the shortfall may be chance; a higher --rate tells."
+                  : "");
       case TallyBasis(var it) ->
           format(
               "Not available: %,d of %,d requests succeeded, %.2f %%; --availability asks for %s.",

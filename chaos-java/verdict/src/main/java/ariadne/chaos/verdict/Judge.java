@@ -202,7 +202,12 @@ public final class Judge {
                     FindingType.LOW_AVAILABILITY,
                     List.of(),
                     Long.MAX_VALUE,
-                    new ShareBasis(percent)));
+                    new ShareBasis(percent)))
+        .map(
+            it ->
+                evidence.availability().mayReach(contract.minAvailablePercent().orElseThrow())
+                    ? it.suspected()
+                    : it);
   }
 
   /** What a wrong clock has broken may stay broken, so this excuse has a start and no end. */

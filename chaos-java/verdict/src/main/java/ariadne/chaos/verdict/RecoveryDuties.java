@@ -111,8 +111,8 @@ public final class RecoveryDuties {
   /** What the role of this node owes. A key without a baseline inherits that of its kind. */
   public ProbeDuty duty(String node, String kind, String key) {
     NodeRole role = roles.of(node);
-    if (isProbedOnAll(kind)
-        && kinds.containsKey(kind)
+    if (kinds.containsKey(kind)
+        && (isProbedOnAll(kind) || kinds.get(kind).wasServedAtOnceBy(roles.clientNodes()))
         && kinds.get(kind).isAnsweredByAll(role.nodes(), key)) {
       return ProbeDuty.OF_EACH_NODE;
     }
@@ -128,7 +128,9 @@ public final class RecoveryDuties {
             || baseline.observations().stream()
                 .filter(it -> roles.of(it.node()).hasClients())
                 .allMatch(NodeObservation::works);
-    if ((isProbedOnAll(kind) || (hasCommonKey && before.isUsuallyAnsweredBy(nodes)))
+    if ((isProbedOnAll(kind)
+            || (hasCommonKey
+                && (before.isUsuallyAnsweredBy(nodes) || before.wasServedAtOnceBy(nodes))))
         && !before.hasOwnedKey(nodes)) {
       return ProbeDuty.OF_EACH_NODE;
     }

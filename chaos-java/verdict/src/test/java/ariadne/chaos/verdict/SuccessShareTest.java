@@ -25,7 +25,8 @@ final class SuccessShareTest {
   void theStoredEvidenceDecides(String share, long ok, boolean tooLow, Validity expected) {
     Evidence base = new Scenario().file().evidence();
     Availability availability =
-        new Availability(tooLow, Optional.empty(), "", Optional.of(new RequestTally(ok, 100)));
+        new Availability(
+            tooLow, Optional.empty(), "", Optional.of(new RequestTally(ok, 100)), Optional.empty());
     Evidence evidence =
         new Evidence(
             base.nodes(),
