@@ -115,7 +115,7 @@ public final class NodeIncidents {
     if (failed.onset().isPresent()) {
       proof.add(
           new IncidentStep(
-              node, seen, "from here on, every " + failed.name() + " fails", Nearness.POSSIBLE));
+              node, seen, "repeated failures, with no fault active", Nearness.POSSIBLE));
     }
     long last = proof.isEmpty() ? healed : proof.getLast().nanos();
     long since =
