@@ -2,21 +2,18 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.Availability;
-import ariadne.chaos.evidence.Evidence.LoggedCrash;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
+import ariadne.chaos.incident.LoggedCrashes;
 import ariadne.chaos.incident.NodeIncidents;
 import ariadne.chaos.incident.TestIncidents;
-import ariadne.chaos.logs.LogSection;
-import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
-import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.ExcusedCuts;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
@@ -44,7 +41,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -85,7 +81,7 @@ public record JudgedTest(
             recorded.test().nodes(),
             recorded.faults(),
             recorded.runs(),
-            loggedCrashes(plan.contract(), recorded.test().nodes(), directory),
+            LoggedCrashes.find(plan.contract(), recorded.test().nodes(), directory),
             recorded.recovery(),
             checks.evidence(recorded.finalReads()),
             recorded.unsynced(),
@@ -180,20 +176,6 @@ public record JudgedTest(
         .forEach(finding -> NodeIncidents.of(finding, text, writes).ifPresent(others::add));
     TestIncidents all = ofHistory.plus(others);
     return findings.isEmpty() ? all : all.ledBy(findings.getFirst());
-  }
-
-  private static List<LoggedCrash> loggedCrashes(
-      Contract contract, List<String> nodes, Path directory) {
-    List<LoggedCrash> crashes = new ArrayList<>();
-    for (String node : nodes) {
-      Optional<Pattern> crash = contract.ofNode(node).crash();
-      if (crash.isPresent()) {
-        LogSection.whole(NodeLog.of(directory, node).file())
-            .firstMatch(crash.orElseThrow())
-            .ifPresent(line -> crashes.add(new LoggedCrash(node, line)));
-      }
-    }
-    return crashes;
   }
 
   public TestRecord test() {

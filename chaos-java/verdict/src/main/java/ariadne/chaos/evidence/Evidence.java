@@ -50,8 +50,17 @@ public record Evidence(
         Optional.empty());
   }
 
-  /** A log line that the target declares to be a crash. */
-  public record LoggedCrash(String node, String line) {}
+  /**
+   * A log line that the target declares to be a crash.
+   *
+   * @param nanos by when it had been written; empty if the lab has no record of that
+   */
+  public record LoggedCrash(String node, String line, Optional<Long> nanos) {
+
+    public LoggedCrash(String node, String line) {
+      this(node, line, Optional.empty());
+    }
+  }
 
   /**
    * How available the database was.

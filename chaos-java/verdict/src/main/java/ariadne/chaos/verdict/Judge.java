@@ -62,11 +62,24 @@ public final class Judge {
                         new HistoryBasis(check, Optional.empty()))));
     evidence.history().brokenInvariants().stream()
         .limit(1)
-        .forEach(text -> all.add(quote(FindingType.BROKEN_INVARIANT, List.of(), text)));
+        .forEach(
+            text ->
+                all.add(
+                    TestFinding.of(
+                        FindingType.BROKEN_INVARIANT,
+                        List.of(),
+                        Long.MAX_VALUE,
+                        new QuoteBasis(text))));
     evidence
         .loggedCrashes()
         .forEach(
-            crash -> all.add(quote(FindingType.LOGGED_CRASH, List.of(crash.node()), crash.line())));
+            crash ->
+                all.add(
+                    TestFinding.of(
+                        FindingType.LOGGED_CRASH,
+                        List.of(crash.node()),
+                        crash.nanos().orElse(Long.MAX_VALUE),
+                        new QuoteBasis(crash.line()))));
     availability(evidence, contract).ifPresent(all::add);
     evidence
         .availability()
@@ -125,10 +138,6 @@ public final class Judge {
         && (recovery.standing() == Standing.PROVED
             || (exit.type() != FindingType.FATAL_SIGNAL
                 && recovery.fault().stream().allMatch(exit::mayFollow)));
-  }
-
-  private static TestFinding quote(FindingType type, List<String> nodes, String text) {
-    return TestFinding.of(type, nodes, Long.MAX_VALUE, new QuoteBasis(text));
   }
 
   /**

@@ -138,4 +138,15 @@ final class JudgeTest {
     assertThat(Judge.findings(file.evidence(), file.contract()).getFirst().affectsVerdict())
         .isEqualTo(affects);
   }
+
+  @ParameterizedTest
+  @CsvSource({"9, proved", "12, suspected"})
+  void corruptionMayExplainOnlyALaterLoggedCrash(double second, String standing) {
+    Scenario test =
+        new Scenario()
+            .declaring("survives-corruption", "unknown")
+            .fault(FaultKind.CORRUPTION, "n1", 10, 11);
+
+    assertThat(test.loggedCrash("n1", second).verdict()).endsWith(standing + " logged-crash n1");
+  }
 }

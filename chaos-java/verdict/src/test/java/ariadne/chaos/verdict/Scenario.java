@@ -187,6 +187,11 @@ final class Scenario {
     return this;
   }
 
+  Scenario loggedCrash(String node, double second) {
+    crashes.add(new Evidence.LoggedCrash(node, "panic", Optional.of(nanos(second))));
+    return this;
+  }
+
   Scenario available(double share, boolean tooLow) {
     availability = new Availability(tooLow, Optional.of(share), "");
     return this;

@@ -1,0 +1,46 @@
+package ariadne.chaos.incident;
+
+import ariadne.chaos.evidence.Evidence.LoggedCrash;
+import ariadne.chaos.logs.LogSection;
+import ariadne.chaos.logs.LogTimes;
+import ariadne.chaos.logs.NodeLog;
+import ariadne.chaos.verdict.Contract;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the lines in the nodes' logs that the contract declares to be crashes. */
+public final class LoggedCrashes {
+  private LoggedCrashes() {}
+
+  /** The first one of each node in the directory of a test. */
+  public static List<LoggedCrash> find(Contract contract, List<String> nodes, Path directory)
+      throws IOException {
+    List<LoggedCrash> crashes = new ArrayList<>();
+    for (String node : nodes) {
+      Path log = NodeLog.of(directory, node).file();
+      Optional<String> line =
+          contract
+              .ofNode(node)
+              .crash()
+              .flatMap(pattern -> LogSection.whole(log).firstMatch(pattern));
+      if (line.isPresent()) {
+        crashes.add(
+            new LoggedCrash(node, line.orElseThrow(), recordedTime(node, log, line.orElseThrow())));
+      }
+    }
+    return crashes;
+  }
+
+  /** An estimate from timestamps is not good enough to rule out an excuse. */
+  private static Optional<Long> recordedTime(String node, Path log, String line)
+      throws IOException {
+    Optional<LogTimes> times = LogTimes.read(log);
+    return times.isEmpty()
+        ? Optional.empty()
+        : new TimedLog(node, log, times.orElseThrow(), TimedLog.LogTimeSource.RECORDED)
+            .timeOf(line);
+  }
+}
