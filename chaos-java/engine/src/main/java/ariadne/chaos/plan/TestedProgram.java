@@ -91,6 +91,11 @@ public record TestedProgram(
         : name;
   }
 
+  /** Stands for the program of a stored test. It can't be run. */
+  public static TestedProgram unnamed(boolean hasCostlyClients) {
+    return of("", hasCostlyClients ? ClientFactory.ofProgram("") : null, 0, FaultTiming.STANDARD);
+  }
+
   /** The readiness check of a role's nodes; empty if they have none. */
   public String ready(String role) {
     return readyByRole.getOrDefault(role, "");

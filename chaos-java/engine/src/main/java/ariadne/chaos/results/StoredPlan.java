@@ -1,6 +1,5 @@
 package ariadne.chaos.results;
 
-import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.ExternalTarget;
@@ -15,10 +14,10 @@ import ariadne.chaos.verdict.EvidenceFile.StoredKey;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultPace;
-import ariadne.faults.FaultTiming;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The options of a test that its verdict depends on. They need neither the tested programs nor any
@@ -26,6 +25,7 @@ import java.util.Map;
  *
  * @param nemeses as {@code --nemesis} takes them
  * @param operations the functions that the database turned out to support, such as {@code cas}
+ * @param builtInClient that the target's properties name. A URL is left out, as it may have secrets
  */
 public record StoredPlan(
     String workload,
@@ -47,8 +47,8 @@ public record StoredPlan(
     int startSeconds,
     int rounds,
     FaultPace pace,
-    List<String> operations) {
-
+    List<String> operations,
+    Optional<String> builtInClient) {
   /** The distinctions between targets that a verdict and its advice make. */
   public enum TargetKind {
     OWN,
@@ -85,21 +85,22 @@ public record StoredPlan(
         plan.startSeconds(),
         plan.rounds(),
         plan.pace(),
-        operations);
+        operations,
+        Optional.of(plan.target().folder().property("client", ""))
+            .filter(it -> it.matches("command|http|redis")));
   }
 
   /** A test that is judged like the original. It can't be run, since it names no program. */
   TestSpec spec() {
     Contract declared = StoredKey.contract(contract);
-    ClientFactory clients = hasCostlyClients ? ClientFactory.ofProgram("") : null;
-    TestedProgram program = TestedProgram.of("", clients, 0, FaultTiming.STANDARD);
+    TestedProgram program = TestedProgram.unnamed(hasCostlyClients);
+    TargetFolder folder = TargetFolder.NONE.with("client", builtInClient.orElse(null));
     Target tested =
         switch (target) {
           case OWN -> new OwnTarget("", declared);
           case EXTERNAL -> new ExternalTarget(program, declared);
           case MAELSTROM -> new MaelstromTarget(program, declared, List.of(), 0, 0, "", "");
-          case PROGRAM ->
-              new ShellTarget(program, declared, TargetFolder.NONE, Map.of(), Path.of(""));
+          case PROGRAM -> new ShellTarget(program, declared, folder, Map.of(), Path.of(""));
         };
     return new TestSpec(
         workload,

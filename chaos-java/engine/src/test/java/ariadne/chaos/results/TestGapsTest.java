@@ -8,6 +8,7 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultPace;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +44,8 @@ final class TestGapsTest {
                 5,
                 1,
                 FaultPace.FAILOVER,
-                List.of())
+                List.of(),
+                Optional.empty())
             .spec();
     assertThat(
             new TestGaps(plan, Set.of())
