@@ -30,12 +30,14 @@ record StoreJournal(List<JournalEntry> entries) {
    */
   static StoreJournal read(Path test, List<Op> history) throws IOException {
     List<String> lines = Files.readAllLines(test.resolve("shared/journal"));
+    StoreJournal raw = parse(lines, 0);
     if (history.stream().anyMatch(op -> op.f().matches("increment|enqueue"))) {
-      return parse(lines, parse(lines, 0).offsetByOrder(history));
+      return parse(lines, raw.offsetByOrder(history, Integer.MAX_VALUE));
     }
-    Map<String, JournalEntry> writes = parse(lines, 0).writes();
+    Map<String, JournalEntry> writes = raw.writes();
     long earliest = Long.MIN_VALUE;
-    long latest = Long.MAX_VALUE;
+    // A slow store acknowledges late. Only the first request counts, because redirects repeat some.
+    long latest = raw.offsetByOrder(history, 1);
     for (Op op : history) {
       JournalEntry write = op.f().equals("write") ? writes.get("" + op.value()) : null;
       if (write != null && op.type() == OpType.INVOKE) {
@@ -49,12 +51,13 @@ record StoreJournal(List<JournalEntry> entries) {
     return parse(lines, latest);
   }
 
-  /** Without unique values: the nth request cannot arrive before the nth invocation. */
-  private long offsetByOrder(List<Op> history) {
+  /** An upper bound of the offset: the nth request cannot arrive before the nth invocation. */
+  private long offsetByOrder(List<Op> history, int maxRequests) {
     List<JournalEntry> asked = between("asked", roundNanos() - 1, Long.MAX_VALUE);
     List<Op> invoked =
         history.stream().filter(op -> op.byClient() && op.type() == OpType.INVOKE).toList();
     return IntStream.range(0, Math.min(asked.size(), invoked.size()) / 2) // Probes come later.
+        .limit(maxRequests)
         .mapToLong(i -> asked.get(i).nanos - invoked.get(i).timeNanos())
         .min()
         .orElseThrow();
