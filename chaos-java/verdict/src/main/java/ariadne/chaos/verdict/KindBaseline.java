@@ -14,7 +14,10 @@ final class KindBaseline {
   /** A node that serves a kind may still fail one request in so many. */
   private static final int REQUESTS_PER_ERROR = 5;
 
-  /** Fewer answers may be chance, if a node has also failed a request. */
+  /** Followers and shards fail far more than one in so many of the requests to all nodes. */
+  private static final int REQUESTS_PER_RARE_ERROR = 10;
+
+  /** Fewer answers of a node may be chance, unless errors are rare. */
   private static final int MIN_ANSWERS = 5;
 
   /** One failure of a key may be a transient error. */
@@ -85,15 +88,19 @@ final class KindBaseline {
     return nodes.stream().filter(byNode::containsKey).map(node -> byNode.get(node).worst);
   }
 
-  /** Whether each of these nodes answered nearly all requests, so that none is a mere follower. */
+  /** Whether each of these nodes answered most requests, so that none is a mere follower. */
   boolean isUsuallyAnsweredBy(List<String> nodes) {
-    int minAnswers = byNode.values().stream().allMatch(it -> it.failures == 0) ? 1 : MIN_ANSWERS;
+    int answers = byNode.values().stream().mapToInt(it -> it.answers).sum();
+    int failures = byNode.values().stream().mapToInt(it -> it.failures).sum();
+    boolean areErrorsRare = failures * REQUESTS_PER_RARE_ERROR <= answers + failures;
     return nodes.stream()
         .map(node -> byNode.getOrDefault(node, NONE))
         .allMatch(
             it ->
-                it.answers >= minAnswers
-                    && it.failures * REQUESTS_PER_ERROR <= it.answers + it.failures);
+                areErrorsRare
+                    ? it.answers > it.failures
+                    : it.answers >= MIN_ANSWERS
+                        && it.failures * REQUESTS_PER_ERROR <= it.answers + it.failures);
   }
 
   boolean isAnsweredByAll(List<String> nodes, String key) {
