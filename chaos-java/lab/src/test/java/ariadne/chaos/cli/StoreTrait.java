@@ -7,7 +7,7 @@ enum StoreTrait {
   /** It restricts other traits, so it is the first to be reduced. */
   WORKLOAD("register deletes+appends failover register deletes+appends failover counter queue"),
 
-  /** A fixed or moving leader, none, or shards, which move every 1.5 s if they are rebalanced. */
+  /** A fixed or moving leader, none, or shards, which keep moving if they are rebalanced. */
   TOPOLOGY("fixed moving leaderless sharded rebalanced"),
 
   /** How a node treats a request for a key that it does not own. */

@@ -41,6 +41,7 @@ BUG, VICTIM = trait("BUG"), trait("VICTIM")
 OWN_BUG = BUG if NODE == VICTIM else None
 IS_RESTARTED = (SHARED / f"process-{NODE}").exists()
 BEAT_SECONDS, ELECTION_SECONDS = 0.05, 0.6
+MOVE_SECONDS = 1.5 + 10 * journal_protocols.LATENCY  # A shard stays for several operations.
 WORKLOAD_KEY = re.compile(r"(?:round(\d+)-)?[racq]\d+")
 READS = ("read", "count")
 JOURNALED_AS = {"delete": "write", "increment": "write", "enqueue": "write",
@@ -132,7 +133,7 @@ def leader():
 
 def owner(key):
     if TOPOLOGY in ("sharded", "rebalanced"):
-        moves = int((data.age() + 1) / 1.5) if TOPOLOGY == "rebalanced" else 0
+        moves = int((data.age() - 0.5) // MOVE_SECONDS) if TOPOLOGY == "rebalanced" else 0
         return list(PEERS)[(zlib.crc32(key.encode()) + moves) % len(PEERS)]
     return NODE if TOPOLOGY == "leaderless" else leader()
 
