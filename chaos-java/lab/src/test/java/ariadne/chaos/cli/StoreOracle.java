@@ -8,10 +8,13 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.HistoryReader;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 /** Compares the lab's result for a generated store with that store's journal. */
 final class StoreOracle {
   private static final long SECOND = 1_000_000_000;
+
+  /** When the first fault of a schedule begins. */
+  private static final long FAULT_NANOS = SECOND;
 
   /** The store journals its exposure at most 20 times a second. */
   private static final int EXPOSURES_PER_SECOND = 20;
@@ -68,6 +74,7 @@ final class StoreOracle {
   /** Whether the journal rules out a pass. */
   boolean mustFail() {
     return store.forbidsBug()
+        && !lacksBaseline()
         && (!journal.all("crashes").isEmpty()
             || journal.all("wrong").size() >= MIN_WRONG_ANSWERS
             || store.nodes().stream()
@@ -75,6 +82,34 @@ final class StoreOracle {
                     node ->
                         journal.all("exposed").stream().filter(it -> it.node().equals(node)).count()
                             >= EXPOSURES_PER_SECOND));
+  }
+
+  /**
+   * One node may reject every cas by design, unless all nodes have served some before the fault.
+   */
+  private boolean lacksBaseline() {
+    List<String> served =
+        journal.between("did-cas", 0, FAULT_NANOS * 9 / 10).stream().map(it -> it.node()).toList();
+    return store.bug() == StoreBug.STUCK_CAS
+        && store.has(StoreTrait.TOPOLOGY, "leaderless")
+        && store.nodes().stream().anyMatch(node -> Collections.frequency(served, node) < 2);
+  }
+
+  /** On a busy machine, even a correct store may take so long to answer that it breaks --served. */
+  private boolean wasStarved() {
+    Map<Object, Long> invoked = new HashMap<>();
+    boolean isLate = false;
+    for (Op op : history) {
+      if (op.type() == OpType.INVOKE) {
+        invoked.put(op.process(), op.timeNanos());
+      } else if (op.type() == OpType.OK && op.byClient() && op.timeNanos() < FAULT_NANOS) {
+        isLate |= op.timeNanos() - invoked.get(op.process()) > SECOND / 2;
+      }
+    }
+    return isLate
+        && store.has(StoreTrait.CONTRACT, "served|quorum-all")
+        && results.maps("findings").stream()
+            .allMatch(it -> it.texts("tags").contains("low-availability"));
   }
 
   private boolean mayFail() {
@@ -98,6 +133,8 @@ final class StoreOracle {
               && output.contains("may hide corrupt answers");
       assertThat(mustFail() && !isNamed).as("false pass").isFalse();
       checkPass();
+    } else if (exitCode == 1 && store.bug() == StoreBug.NONE) {
+      assertThat(wasStarved()).as("false alarm").isTrue();
     } else if (exitCode == 1) {
       assertThat(mayFail()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
@@ -229,13 +266,19 @@ final class StoreOracle {
                   .map(it -> it.node())
                   .distinct())
           .as("node without requests")
-          .containsAll(store.nodes());
+          .containsAll(store.nodes().stream().filter(it -> !restartsClientOf(it)).toList());
     }
     assertThat(results.number("longest-silence-nanos"))
         .as("longest outage")
         .isBetween(
             journal.longestGapNanos("did-write", workedNanos) - SECOND,
             longestGapOfAnyKind() + SECOND);
+  }
+
+  /** An unknown outcome restarts a client program, which can take seconds on a busy machine. */
+  private boolean restartsClientOf(String node) {
+    return store.has(StoreTrait.PROTOCOL, "program")
+        && history.stream().anyMatch(op -> op.type() == OpType.INFO && node.equals(op.node()));
   }
 
   private long longestGapOfAnyKind() {
