@@ -185,9 +185,12 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (bug == StoreBug.INFLATED_COUNT && has(StoreTrait.CONTRACT, "may-lag")) {
       cases.add("no excuse for a large count");
     }
+    // The many final reads of the failover workload would outnumber the errors.
     if (bug == StoreBug.CLIENT_DIES
-        && has(StoreTrait.ERRORS, "most")
-        && has(StoreTrait.FAULTS, "none")) {
+        && has(StoreTrait.FAULTS, "none")
+        && !has(StoreTrait.WORKLOAD, "failover")
+        && (has(StoreTrait.ERRORS, "most")
+            || (has(StoreTrait.ROUTE, "refuse") && !has(StoreTrait.TOPOLOGY, "leaderless")))) {
       cases.add("unknown with mostly errors");
     }
     return cases;

@@ -125,6 +125,9 @@ final class StoreOracle {
     assertThat(json.get("verdict"))
         .as("two verdicts")
         .isEqualTo(List.of("valid", "invalid", "unknown").get(exitCode));
+    assertThat(results.nested("verdict").text("headline").equals("Unknown"))
+        .as("wrong headline")
+        .isEqualTo(exitCode == 2);
     if (exitCode == 0) {
       // A client may also die of a connection that a fault broke, so a warning is enough there.
       boolean isNamed =
