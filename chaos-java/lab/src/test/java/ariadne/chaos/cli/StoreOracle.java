@@ -144,9 +144,13 @@ final class StoreOracle {
       checkExample();
     } else if (mustFail() && store.bug() != StoreBug.CLIENT_DIES) {
       // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
+      // If most nodes reject updates, answers are so rare that a short outage may be chance.
+      boolean isShortOutage =
+          store.bug() == StoreBug.OUTAGE && store.has(StoreTrait.ROUTE, "refuse.*");
+      String excuse = isShortOutage ? "low-availability" : "slow-recovery";
       assertThat(results.maps("findings"))
           .as("unproved bug")
-          .anyMatch(it -> it.texts("tags").contains("slow-recovery"));
+          .anyMatch(it -> it.texts("tags").contains(excuse));
     }
     assertThat(results.has("slow-latency-nanos"))
         .as("wrong latency")
