@@ -180,12 +180,12 @@ final class LogWorkload implements Workload {
     }
   }
 
-  /** Reads each log from the beginning to the end. */
   @Override
   public List<TrialOperation> updateProbes(Object key) {
     return List.of(TrialOperation.call("send", "g" + key, Edn.print(values.incrementAndGet())));
   }
 
+  /** Reads each log from the beginning to the end. */
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
     return LongStream.range(0, KEYS)

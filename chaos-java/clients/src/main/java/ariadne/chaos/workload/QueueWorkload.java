@@ -150,7 +150,6 @@ final class QueueWorkload implements Workload {
     }
   }
 
-  /** Begins to empty the queues by one node. */
   @Override
   public List<TrialOperation> updateProbes(Object key) {
     return List.of(
@@ -158,6 +157,7 @@ final class QueueWorkload implements Workload {
         TrialOperation.call("dequeue", "q" + key, null));
   }
 
+  /** Begins to empty the queues by one node. */
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
     if (deadlineNanos == Long.MAX_VALUE) {

@@ -286,10 +286,11 @@ final class RegisterWorkload implements Workload {
   }
 
   /** Some stores can compare only a value that exists, so this writes one first. */
-  private static Database.Reply writeAndSwap(Database client, String key, String old, String value)
+  static Database.Reply writeAndSwap(Database client, String key, String old, String value)
       throws InterruptedException {
-    var unused = client.put(key, old);
-    return client.cas(key, old, value);
+    Database.Reply write = client.put(key, old);
+    // A mismatch after a failed write would pass for an answer, although nothing was updated.
+    return write.isFailure() ? write : client.cas(key, old, value);
   }
 
   /** The delete of an absent key may fail. */

@@ -164,10 +164,9 @@ final class SetWorkload implements Workload {
             ? TrialOperation.call("add", name, Edn.print(element))
             : TrialOperation.of(
                 "add",
-                client -> {
-                  var unused = client.put(name, value);
-                  return client.cas(name, value, Edn.print(List.of(elements.incrementAndGet())));
-                }));
+                client ->
+                    RegisterWorkload.writeAndSwap(
+                        client, name, value, Edn.print(List.of(elements.incrementAndGet())))));
   }
 
   @Override

@@ -249,4 +249,12 @@ final class RegisterWorkloadTest {
     assertThat(ops).allMatch(op -> op.f().equals("read"));
     assertThat(!ops.isEmpty()).isEqualTo(isRead);
   }
+
+  @Test
+  void aSwapProbeFailsWithItsWrite() throws Exception {
+    Reply refusal = new Reply(ReplyStatus.FAILED, null, "read-only");
+    Database database = new ScriptedDatabase(refusal, new Reply(ReplyStatus.MISMATCH, null, ""));
+
+    assertThat(RegisterWorkload.writeAndSwap(database, "k", "1", "2")).isEqualTo(refusal);
+  }
 }

@@ -120,6 +120,8 @@ public final class Outages {
       inFlight--;
       if (request.isAnswered()) {
         splitAtPause(windowNanos, request.asked());
+        noteIfHang(request, request.endNanos()); // The split may have begun a new gap with it.
+
         close(request.endNanos(), request.asked(), true);
         answers++;
         usualNanos += request.endNanos() - Math.max(0, answeredNanos);

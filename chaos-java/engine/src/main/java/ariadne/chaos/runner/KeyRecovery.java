@@ -5,6 +5,8 @@ import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.cluster.RecoveryWatch;
 import ariadne.chaos.evidence.ProbeDuty;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.NodeTurns;
@@ -14,11 +16,14 @@ import ariadne.chaos.workload.TrialOperation;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;
+import ariadne.checker.model.SequentialModel;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /**
  * Checks after the final reads that each key is available for each kind of operation. The probes of
@@ -28,7 +33,7 @@ final class KeyRecovery {
   /** For one update of each kind on each key. */
   private static final long BUDGET_NANOS = 5_000_000_000L;
 
-  /** The same updates go to the other nodes that owe them until this much time has passed. */
+  /** The same updates then go to the other nodes that owe them, for this long. */
   private static final long OTHER_NODES_NANOS = 1_000_000_000L;
 
   /** A slow store gets this many probes beyond the budget, unless they take this long. */
@@ -36,9 +41,9 @@ final class KeyRecovery {
 
   private static final long MAX_NANOS = 20_000_000_000L;
 
-  /** Blocks until the nodes have recovered or their time is up, and returns whether they have. */
+  /** Blocks until nodes have recovered or their time is up. Returns false if one has no excuse. */
   interface RecoveryWait {
-    boolean await() throws InterruptedException;
+    boolean await(List<String> nodes) throws InterruptedException;
   }
 
   private final FinalReads reads;
@@ -59,7 +64,7 @@ final class KeyRecovery {
   KeyRecovery(FinalReads reads, RecoveryWatch watch, List<String> nodes, RecoveryWait wait) {
     this.reads = reads;
     this.watch = watch;
-    this.nodes = nodes;
+    this.nodes = new ArrayList<>(nodes);
     this.wait = wait;
     this.turns = new NodeTurns<>(nodes);
   }
@@ -67,12 +72,14 @@ final class KeyRecovery {
   /** Waits for the keys whose final reads failed, reads them again, and then updates each key. */
   void run(long workedNanos, long finalReadsNanos) throws InterruptedException {
     reads.output().status("checking that each key is still available");
-    if (reads.areRepeatable()) {
+    if (reads.areRepeatable() || reads.workload().model() == SequentialModel.COUNTER) {
       List<Op> ops = reads.recorder().ops();
       FinalKeys keys = new FinalKeys(ops, workedNanos, finalReadsNanos);
       List<Op> finalReads = reads.workload().finalReads(0, 0);
       finalReads.forEach(read -> watch.offer(probe(read)));
-      watch.countFinalReads(RequestLog.of(ops, reads.clientNodes()));
+      List<RecordedRequest> history = RequestLog.of(ops, reads.clientNodes());
+      watch.countFinalReads(history);
+      Set<String> owed = owedKeys(history);
       List<Op> unread = finalReads.stream().filter(keys::lacks).toList();
       begin();
       for (int i = 0; i < unread.size() && hasTime(BUDGET_NANOS); i++) {
@@ -80,17 +87,39 @@ final class KeyRecovery {
       }
       if (!hasRecovered()) {
         return;
-      } else if (!unread.isEmpty()) {
-        reads.repeat(nodes, keys::lacks);
+      } else if (!unread.isEmpty() || !owed.isEmpty()) {
+        // The probes show only that a node answers. The checker must see what it answers.
+        reads.repeat(
+            nodes,
+            read -> keys.lacks(read) || owed.contains(RequestLog.keyName(RequestLog.key(read))));
       }
     }
     update(updates(workedNanos, finalReadsNanos));
     var unused = hasRecovered();
   }
 
+  /** The keys whose final read failed on a node that must serve them. */
+  private Set<String> owedKeys(List<RecordedRequest> history) {
+    return history.stream()
+        .filter(
+            it ->
+                it.purpose() == RequestPurpose.FINAL_READ
+                    && !it.isAnswered()
+                    && nodes.contains(it.asked()))
+        .filter(it -> watch.duties().duty(it.asked(), it.kind(), it.key()).isOfEachNode())
+        .map(RecordedRequest::key)
+        .collect(Collectors.toSet());
+  }
+
+  /** A node with an excuse gets no further probes, and the others still do. */
   private boolean hasRecovered() throws InterruptedException {
-    return watch.health().shortfalls().stream().noneMatch(it -> nodes.contains(it.node()))
-        || wait.await();
+    if (watch.health().shortfalls().stream().noneMatch(it -> nodes.contains(it.node()))) {
+      return true;
+    } else if (!wait.await(List.copyOf(nodes))) {
+      return false;
+    }
+    watch.health().shortfalls().forEach(it -> nodes.remove(it.node()));
+    return !nodes.isEmpty();
   }
 
   private NodeProbe probe(Op read) {
@@ -143,6 +172,7 @@ final class KeyRecovery {
     keys.forEach(probes -> probes.forEach(watch::offer));
     begin();
     for (int pass = 0; pass < nodes.size(); pass++) {
+      startNanos = pass == 1 ? reads.clock().getAsLong() : startNanos;
       for (int i = 0;
           i < keys.size() && hasTime(pass == 0 ? BUDGET_NANOS : OTHER_NODES_NANOS);
           i++) {

@@ -61,6 +61,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -398,18 +399,19 @@ final class TestRunner {
 
   /** A key gets as much time to recover as a node. */
   private void probeKeys(long workedNanos) throws InterruptedException {
-    if (cluster.maxUpdatedKeys() == 0 || !mayProbe() || !health().isAcceptable()) {
+    if (!mayProbe() || !health().isAcceptable()) {
       return;
     }
     Set<String> excused =
         health().shortfalls().stream().map(Shortfall::node).collect(Collectors.toSet());
     List<String> nodes = clientNodes.stream().filter(node -> !excused.contains(node)).toList();
     KeyRecovery.RecoveryWait wait =
-        () -> {
+        awaited -> {
           output.status("waiting for the keys that are unavailable");
-          recovery = supervisor.awaitRecovery(watch, excused);
-          return mayProbe()
-              && health().shortfalls().stream().allMatch(it -> excused.contains(it.node()));
+          Set<String> others = new HashSet<>(excused);
+          clientNodes.stream().filter(node -> !awaited.contains(node)).forEach(others::add);
+          recovery = supervisor.awaitRecovery(watch, others);
+          return mayProbe() && health().isAcceptable();
         };
     if (!nodes.isEmpty()) {
       new KeyRecovery(reads(), watch, nodes, wait).run(workedNanos, finalReads.startNanos());

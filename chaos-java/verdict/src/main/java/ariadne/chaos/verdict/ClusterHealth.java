@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sorts the nodes that have not recovered by whether they can be held responsible. */
@@ -58,7 +59,7 @@ public final class ClusterHealth {
    * failure began no earlier. A key that no node serves may have had its only copy on another node.
    */
   Optional<InjectedFault> excuse(Shortfall node) {
-    return damage(node, roles.clientNodes())
+    return damage(node, lacksAnsweredKey(node) ? List.of(node.node()) : roles.clientNodes())
         .filter(fault -> onsets(node).noneMatch(it -> it.precedes(fault)))
         .findFirst();
   }
@@ -71,6 +72,19 @@ public final class ClusterHealth {
     return damage(node, roles.nodes())
         .filter(fault -> onsets(node).noneMatch(it -> it.rulesOut(fault)))
         .findFirst();
+  }
+
+  /** A key that still answers other kinds of requests has not lost its only copy. */
+  private boolean lacksAnsweredKey(Shortfall node) {
+    Set<String> keys =
+        now.stream()
+            .flatMap(it -> it.answers().stream())
+            .filter(ProbeAnswer::isDone)
+            .flatMap(it -> it.key().stream())
+            .collect(Collectors.toSet());
+    return unmet.get(node.node()).stream()
+        .flatMap(it -> it.key().stream())
+        .anyMatch(keys::contains);
   }
 
   private Stream<InjectedFault> damage(Shortfall node, List<String> keyHolders) {

@@ -198,6 +198,7 @@ public final class RecoveryDuties {
     // The node that was not asked again may own the key.
     unconfirmed.removeAll(Baseline.served(all));
     Set<String> failing = new HashSet<>();
+    Set<String> failingKeys = new HashSet<>();
     for (NodeObservation node : all) {
       baseline.unmet(node, all).stream()
           .filter(
@@ -208,14 +209,23 @@ public final class RecoveryDuties {
               Comparator.comparing(
                   it -> it.onset().map(FailureOnset::nanos).orElse(Long.MAX_VALUE)))
           .limit(mustBeConfirmed ? MAX_KEYS : Long.MAX_VALUE)
-          .forEach(it -> failing.add(it.name()));
+          .forEach(
+              it -> {
+                failing.add(it.name());
+                it.key().ifPresent(failingKeys::add);
+              });
     }
     return all.stream()
         .map(
             node ->
                 node.withAnswers(
                     node.answers().stream()
-                        .filter(it -> it.key().isEmpty() || failing.contains(it.name()))
+                        .filter(
+                            it ->
+                                it.key().isEmpty()
+                                    || failing.contains(it.name())
+                                    || (it.isDone()
+                                        && failingKeys.contains(it.key().orElseThrow())))
                         .toList()))
         .toList();
   }

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three nodes and three keys. The workload sends a cas every 10 ms, a fault holds from second 10 to
@@ -35,6 +37,7 @@ final class RecoveryDutiesTest {
   private FaultKind kind = FaultKind.KILL;
   private Contract contract = Contract.NONE;
   private int probes = 2;
+  private boolean answersReads;
 
   private static BiPredicate<String, String> only(String... nodes) {
     return (node, key) -> List.of(nodes).contains(node);
@@ -75,6 +78,21 @@ final class RecoveryDutiesTest {
         IntStream.range(0, 9 * probes)
             .mapToObj(i -> cas(RequestPurpose.RECOVERY, i, 20 + i / 100.0, serves))
             .toList();
+    if (answersReads) {
+      long nanos = Scenario.nanos(25);
+      RecordedRequest read =
+          new RecordedRequest(
+              RequestPurpose.FINAL_READ,
+              "read",
+              "1",
+              "n1",
+              "n1",
+              nanos,
+              nanos,
+              ReplyOutcome.DONE,
+              "");
+      late = Stream.concat(late.stream(), Stream.of(read)).toList();
+    }
     RecoveryEvidence observed =
         new RecoveryEvidence(nodes, Scenario.nanos(20), nodes, List.of(), List.of());
     return duties.health(duties.evidence(observed, late).last());
@@ -144,5 +162,14 @@ final class RecoveryDutiesTest {
 
     assertThat(thenProbe(only("n1", "n2")).isAcceptable()).isTrue();
     assertThat(thenProbe(only("n1", "n3")).isAcceptable()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void corruptionOfAnotherNodeExcusesOnlyAKeyThatAnswersNothing(boolean isReadable) {
+    kind = FaultKind.CORRUPTION;
+    answersReads = isReadable;
+
+    assertThat(workUntil(20, ALL).thenProbe(LACKS_KEY).isAcceptable()).isEqualTo(!isReadable);
   }
 }
