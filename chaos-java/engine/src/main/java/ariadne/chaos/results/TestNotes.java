@@ -298,9 +298,12 @@ record TestNotes(JudgedTest result, TestSummary summary) {
             .map(
                 it ->
                     String.format(
-                        "not every node must accept a %s: %s failed that probe before the faults"
+                        "not every node must accept %s %s: %s failed that probe before the faults"
                             + " (%s)",
-                        it.getKey(), String.join(", ", it.getValue()), examples.get(it.getKey())));
+                        it.getKey().matches("[aeio].*") ? "an" : "a",
+                        it.getKey(),
+                        String.join(", ", it.getValue()),
+                        examples.get(it.getKey())));
     Stream<String> local =
         result.recorded().replicas().copies().stream()
             .filter(

@@ -470,22 +470,7 @@ public final class TestFixture {
       List<InjectedFault> faults,
       RecoveryEvidence recovery,
       long finalReadsNanos) {
-    List<FaultRecord> listed =
-        faults.stream()
-            .map(
-                it ->
-                    new FaultRecord(
-                        it.kind().label(),
-                        "one",
-                        it.description(),
-                        it.nodes(),
-                        "on paper",
-                        it.startNanos(),
-                        it.endNanos(),
-                        "",
-                        new FaultLook("F", "earth"),
-                        ""))
-            .toList();
+    List<FaultRecord> listed = faults.stream().map(TestFixture::listed).toList();
     TestRecord test =
         new TestRecord(
             START,
@@ -524,5 +509,19 @@ public final class TestFixture {
         List.of(),
         new HostState(1, 2, 0, "", false),
         null);
+  }
+
+  private static FaultRecord listed(InjectedFault it) {
+    return new FaultRecord(
+        it.kind().label(),
+        "one",
+        it.description(),
+        it.nodes(),
+        "on paper",
+        it.startNanos(),
+        it.endNanos(),
+        "",
+        new FaultLook("F", "earth"),
+        "");
   }
 }

@@ -60,26 +60,7 @@ public final class Judge {
                         List.of(),
                         check.failedNanos(),
                         new HistoryBasis(check, Optional.empty()))));
-    evidence.history().brokenInvariants().stream()
-        .limit(1)
-        .forEach(
-            text ->
-                all.add(
-                    TestFinding.of(
-                        FindingType.BROKEN_INVARIANT,
-                        List.of(),
-                        Long.MAX_VALUE,
-                        new QuoteBasis(text))));
-    evidence
-        .loggedCrashes()
-        .forEach(
-            crash ->
-                all.add(
-                    TestFinding.of(
-                        FindingType.LOGGED_CRASH,
-                        List.of(crash.node()),
-                        crash.nanos().orElse(Long.MAX_VALUE),
-                        new QuoteBasis(crash.line()))));
+    all.addAll(quotes(evidence));
     availability(evidence, contract).ifPresent(all::add);
     evidence
         .availability()
@@ -263,5 +244,25 @@ public final class Judge {
         .filter(it -> !it.survivesCorruption())
         .findFirst()
         .map(it -> it.declared(ContractKey.SURVIVES_CORRUPTION));
+  }
+
+  /** The findings that a sentence of the checker or a line of a log proves. */
+  private static List<TestFinding> quotes(Evidence evidence) {
+    List<TestFinding> all = new ArrayList<>();
+    for (String text : evidence.history().brokenInvariants().stream().limit(1).toList()) {
+      all.add(
+          TestFinding.of(
+              FindingType.BROKEN_INVARIANT, List.of(), Long.MAX_VALUE, new QuoteBasis(text)));
+    }
+    for (Evidence.LoggedCrash crash : evidence.loggedCrashes()) {
+      long nanos = crash.nanos().orElse(Long.MAX_VALUE);
+      all.add(
+          TestFinding.of(
+              FindingType.LOGGED_CRASH,
+              List.of(crash.node()),
+              nanos,
+              new QuoteBasis(crash.line())));
+    }
+    return all;
   }
 }

@@ -215,19 +215,20 @@ public final class RecoveryDuties {
                 it.key().ifPresent(failingKeys::add);
               });
     }
-    return all.stream()
-        .map(
-            node ->
-                node.withAnswers(
-                    node.answers().stream()
-                        .filter(
-                            it ->
-                                it.key().isEmpty()
-                                    || failing.contains(it.name())
-                                    || (it.isDone()
-                                        && failingKeys.contains(it.key().orElseThrow())))
-                        .toList()))
-        .toList();
+    return all.stream().map(node -> withOnly(node, failing, failingKeys)).toList();
+  }
+
+  /** Keeps the probes of the node, the failing requests, and the answers for their keys. */
+  private static NodeObservation withOnly(
+      NodeObservation node, Set<String> names, Set<String> keys) {
+    return node.withAnswers(
+        node.answers().stream()
+            .filter(
+                it ->
+                    it.key().isEmpty()
+                        || names.contains(it.name())
+                        || (it.isDone() && keys.contains(it.key().orElseThrow())))
+            .toList());
   }
 
   private Collection<LastRequest> lastRequests(
