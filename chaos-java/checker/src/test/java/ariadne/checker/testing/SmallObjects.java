@@ -1,5 +1,7 @@
 package ariadne.checker.testing;
 
+import ariadne.checker.testing.SmallObject.Done;
+import ariadne.checker.testing.SmallObject.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -99,8 +101,10 @@ public final class SmallObjects {
       if (done.result() != null) {
         return elements.contains(done.result());
       }
-      return elements.isEmpty()
-          || lost(elements) > 0 && neverReceived(state, all) <= lost(elements);
+      // After one dequeue without an answer, any such dequeue may take what is hidden now.
+      long unanswered =
+          all.stream().filter(it -> !it.answered() && it.request().f().equals("dequeue")).count();
+      return elements.isEmpty() || (lost(elements) > 0 && neverReceived(state, all) <= unanswered);
     }
 
     static long lost(List<?> elements) {
