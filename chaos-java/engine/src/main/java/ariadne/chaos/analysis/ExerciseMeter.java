@@ -145,6 +145,15 @@ final class ExerciseMeter {
         windows.clear(window(Math.max(0, outage.endNanos() - margin)), windows());
       }
       certain.or(windows);
+      outage
+          .confirmed()
+          .ifPresent(
+              span -> {
+                BitSet confirmed = windowsOf(outage);
+                confirmed.clear(0, nearestWindow(span.startNanos()));
+                confirmed.clear(nearestWindow(span.endNanos()), windows() + 1);
+                certain.or(confirmed);
+              });
     }
     return certain;
   }

@@ -2,6 +2,7 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ public final class Outages {
 
   private static final int MIN_GAPS = 15;
 
+  /** A node that gives so many answers in a row is a leader, and not one of several shards. */
+  private static final int MIN_LEADER_ANSWERS = 10;
+
   /** An outage of this many mean gaps has enough rejections in 94 of 100 cases. */
   private static final int GAPS_PER_VISIBLE_OUTAGE = 6;
 
@@ -52,9 +56,16 @@ public final class Outages {
    * @param kind of the operations, as a noun
    * @param answeredNanos when that kind was last answered before; negative if it never was
    * @param isAnswered whether an answer ended it
+   * @param confirmed when a leader failed that answered both before and after it, which no routing
+   *     explains
    */
   public record Outage(
-      String kind, long answeredNanos, long startNanos, long endNanos, boolean isAnswered) {
+      String kind,
+      long answeredNanos,
+      long startNanos,
+      long endNanos,
+      boolean isAnswered,
+      Optional<TimeSpan> confirmed) {
     public long lengthNanos() {
       return endNanos - startNanos;
     }
@@ -72,13 +83,18 @@ public final class Outages {
   private final List<Outage> ended = new ArrayList<>();
 
   /** The longest gap that is too short to cost a window. */
-  private Outage longestBrief = new Outage(ANY_OPERATION, -1, 0, 0, true);
+  private Outage longestBrief = new Outage(ANY_OPERATION, -1, 0, 0, true, Optional.empty());
 
   /** Follows the gaps of one kind of operation. */
   private final class GapMeter {
     final String kind;
 
     int answers;
+
+    /** The node that answered last, and how often in a row. */
+    String lastAnswerer = "";
+
+    int answersOfLast;
 
     /** The time until the last answer, without the outages. */
     long usualNanos;
@@ -96,10 +112,8 @@ public final class Outages {
     int rejections;
     boolean hasHung;
 
-    /** From the first to the last failure of a serving node in this gap. */
-    long failingFromNanos = Long.MAX_VALUE;
-
-    long failingToNanos = -1;
+    /** By serving node: from its first to its last failure in this gap. */
+    final Map<String, TimeSpan> failing = new HashMap<>();
 
     /** By node: the failures before any node had answered their kind. */
     final Map<String, Integer> earlyFailures = new HashMap<>();
@@ -124,6 +138,8 @@ public final class Outages {
 
         close(request.endNanos(), request.asked(), true);
         answers++;
+        answersOfLast = request.asked().equals(lastAnswerer) ? answersOfLast + 1 : 1;
+        lastAnswerer = request.asked();
         usualNanos += request.endNanos() - Math.max(0, answeredNanos);
         answeredNanos = request.endNanos();
         sinceNanos = inFlight > 0 ? answeredNanos : -1;
@@ -134,20 +150,28 @@ public final class Outages {
             Integer::sum);
       } else if (servers.isExpected(kindOf(request), request)) {
         rejections++;
-        noteFailure(request.startNanos(), request.endNanos());
+        noteFailure(request, request.endNanos());
       }
       lastEndNanos = request.endNanos();
     }
 
-    void noteFailure(long fromNanos, long toNanos) {
-      failingFromNanos = Math.min(failingFromNanos, fromNanos);
-      failingToNanos = Math.max(failingToNanos, toNanos);
+    void noteFailure(RecordedRequest request, long nanos) {
+      failing.merge(
+          request.asked(),
+          new TimeSpan(Math.min(nanos, Math.max(sinceNanos, request.startNanos())), nanos),
+          (first, last) -> new TimeSpan(Math.min(first.startNanos(), last.startNanos()), nanos));
+    }
+
+    private Optional<TimeSpan> confirmedBy(String answerer) {
+      return Optional.ofNullable(failing.get(answerer))
+          .filter(it -> answerer.equals(lastAnswerer) && answersOfLast >= MIN_LEADER_ANSWERS)
+          .filter(it -> rejections >= MIN_REJECTIONS || hasHung);
     }
 
     void noteIfHang(RecordedRequest request, long nanos) {
       if (isHang(request, nanos)) {
         hasHung = true;
-        noteFailure(request.startNanos(), nanos);
+        noteFailure(request, nanos);
       }
     }
 
@@ -168,7 +192,8 @@ public final class Outages {
     private void close(long nanos, String answerer, boolean isAnswered) {
       if (!isLate(sinceNanos, nanos)) {
         if (nanos - sinceNanos > longestBrief.lengthNanos()) {
-          longestBrief = new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered);
+          longestBrief =
+              new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered, Optional.empty());
         }
       } else {
         outage(nanos, answerer, isAnswered)
@@ -178,8 +203,7 @@ public final class Outages {
                   usualNanos -= it.lengthNanos();
                 });
       }
-      failingFromNanos = Long.MAX_VALUE;
-      failingToNanos = -1;
+      failing.clear();
       rejections = 0;
       hasHung = false;
       earlyFailures.clear();
@@ -203,7 +227,8 @@ public final class Outages {
           || earlyFailures.getOrDefault(answerer, 0) >= MIN_EARLY_FAILURES
           || (answers >= MIN_GAPS
               && nanos - sinceNanos > Math.max(windowNanos, meanGaps(UNUSUAL_GAPS)))) {
-        return Optional.of(new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered));
+        return Optional.of(
+            new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered, confirmedBy(answerer)));
       }
       OptionalLong hungNanos =
           log.open().stream()
@@ -215,12 +240,22 @@ public final class Outages {
               .mapToLong(RecordedRequest::startNanos)
               .min();
       long from =
-          Math.max(sinceNanos, Math.min(failingFromNanos, hungNanos.orElse(Long.MAX_VALUE)));
-      long to = hungNanos.isPresent() ? nanos : Math.min(nanos, failingToNanos);
+          Math.max(
+              sinceNanos,
+              failing.values().stream()
+                  .mapToLong(TimeSpan::startNanos)
+                  .reduce(hungNanos.orElse(Long.MAX_VALUE), Math::min));
+      long to =
+          hungNanos.isPresent()
+              ? nanos
+              : Math.min(
+                  nanos, failing.values().stream().mapToLong(TimeSpan::endNanos).max().orElse(-1));
       if (rejections < MIN_REJECTIONS && !hasHung && hungNanos.isEmpty()) {
         return Optional.empty();
       }
-      return Optional.of(new Outage(kind, answeredNanos, from, to, isAnswered && to == nanos));
+      return Optional.of(
+          new Outage(
+              kind, answeredNanos, from, to, isAnswered && to == nanos, confirmedBy(answerer)));
     }
 
     /** A node that hangs blocks its clients, so that they send no request of any other kind. */

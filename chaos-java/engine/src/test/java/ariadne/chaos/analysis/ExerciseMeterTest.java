@@ -417,4 +417,16 @@ final class ExerciseMeterTest {
     ops.add(op);
     ops.add(op.ok(untilMillis * MILLI));
   }
+
+  @ParameterizedTest
+  @CsvSource({"n1, false", "n2, true"})
+  void anOutageOfRareAnswersIsCertainIfTheSameLeaderEndsIt(String next, boolean isDoubtful) {
+    for (int millis = 0; millis < 20_000; millis += 250) {
+      boolean fails = millis >= 8_000 && millis <= 12_000;
+      casOn(millis > 12_000 ? next : "n1", 1, millis, millis + 1, !fails);
+    }
+
+    assertThat(measured("").possibleServedShare().orElseThrow()).isLessThan(0.85);
+    assertThat(measured("").doubtfulShare() > 0.05).isEqualTo(isDoubtful);
+  }
 }
