@@ -112,7 +112,7 @@ public final class ShrinkCommand implements Subcommand {
   static Path shown(Path path) throws IOException {
     Path real = path.toRealPath();
     Path here = Path.of("").toRealPath();
-    return real.startsWith(here) ? here.relativize(real) : real;
+    return real.startsWith(here) && !real.equals(here) ? here.relativize(real) : real;
   }
 
   /** A line for each test, with a dot every few seconds until it has ended. */

@@ -128,7 +128,6 @@ final class PageHead {
             + "; a quorum existed for "
             + ReportFormatter.duration(longest.majorityNanos()));
     silences.stream().skip(1).forEach(silence -> text.add("no " + silence.detail()));
-    text.add("nothing succeeded for " + ReportFormatter.duration(unavailable.lengthNanos()));
     tile(tiles, ReportFormatter.duration(longest.lengthNanos()), "", html(text.toString()));
   }
 
