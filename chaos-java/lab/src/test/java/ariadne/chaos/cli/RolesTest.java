@@ -189,6 +189,15 @@ final class RolesTest {
   void aRoleThatHangsSilentlyIsRestartedAfterTheNodesThatWaitForIt() throws IOException {
     program("start", "rm -f $LAB_SHARED/hangs; exec sleep 600");
     program("start.web-ui", "mkdir $LAB_DATA/ran || touch $LAB_SHARED/hangs; exec sleep 600");
+    program(
+        "start.db",
+        "while [ -e $LAB_SHARED/hangs ]; do sleep 0.5; done\n"
+            + ScheduledRun.CORRECT_STORE
+            + ScheduledRun.NODE_OPTIONS
+            + " & store=$!\n"
+            + "while sleep 0.5; do\n"
+            + "  if [ -e $LAB_SHARED/hangs ]; then kill -STOP $store; else kill -CONT $store; fi\n"
+            + "done");
     program("ready.db", "[ ! -e $LAB_SHARED/hangs ]");
     program("ready.web-ui", "true");
     declare("needs-restart.worker=kill\nport.web-ui=none");
