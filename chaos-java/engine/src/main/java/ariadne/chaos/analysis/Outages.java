@@ -32,7 +32,7 @@ public final class Outages {
 
   private static final int MIN_REJECTIONS = 3;
 
-  /** Of the node that ends the first gap. It may be a shard that was asked for other keys. */
+  /** The failures of its answerer that make the first gap an outage. A shard fails some anyway. */
   private static final int MIN_EARLY_FAILURES = 6;
 
   /** With random arrivals, one gap in a million is this many times as long as the mean. */

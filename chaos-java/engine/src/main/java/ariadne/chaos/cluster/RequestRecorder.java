@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /** Records the requests that do not enter the history. Any thread may use it. */
 public final class RequestRecorder {
-  /** Of the requests that no rule reads. Further ones are left out. */
+  /** The limit on stored requests that no rule reads. Further ones are left out. */
   private static final int MAX_UNJUDGED = 100_000;
 
   private static final int MAX_ERROR_CHARS = 1_000;

@@ -99,7 +99,7 @@ final class NemesisRecorder implements NemesisListener {
   /** The starts of the faults that last. */
   private final List<NemesisEvent> active = new ArrayList<>();
 
-  /** Those of them that can change nothing, and why. */
+  /** The faults that can change nothing, each with the reason. */
   private final Map<NemesisEvent, String> notReal = new HashMap<>();
 
   private final Map<NemesisEvent, List<FaultLeak>> leaks = new HashMap<>();

@@ -64,7 +64,7 @@ final class Worker implements Runnable, AutoCloseable {
 
   private boolean readsLocally;
 
-  /** Of the current operation, which may consist of several requests. */
+  /** The outcome of the current operation, which may consist of several requests. */
   private ReplyOutcome outcome;
 
   /**

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A choice in a generated store or in the options of its test. The first value is the simplest. */
 enum StoreTrait {
-  /** It restricts other traits, so it is the first to be reduced. */
+  /** The workload restricts other traits, so it is the first to be reduced. */
   WORKLOAD("register deletes+appends failover register deletes+appends failover counter queue"),
 
   /** A fixed or moving leader, none, or shards, which keep moving if they are rebalanced. */
