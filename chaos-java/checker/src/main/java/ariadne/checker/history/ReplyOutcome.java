@@ -4,8 +4,8 @@ import ariadne.checker.edn.Keyword;
 import java.util.Locale;
 
 /**
- * What came of a request, from worst to best. The client sets it; the text of an error plays no
- * part. It says nothing about whether an update took effect.
+ * What came of a request, from worst to best. The client sets it, and no later step reads the text
+ * of an error. It says nothing about whether an update took effect.
  */
 public enum ReplyOutcome {
   /** The client did not start in time, which says nothing about the node. */

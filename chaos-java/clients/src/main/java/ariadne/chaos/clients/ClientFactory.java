@@ -1,6 +1,7 @@
 package ariadne.chaos.clients;
 
 import ariadne.chaos.tested.TestedStore;
+import ariadne.chaos.workload.ClientTimeouts;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
@@ -52,15 +53,17 @@ public interface ClientFactory {
   /** The same with variables that only the clients get. */
   static ClientFactory ofProgram(String command, Map<String, String> variables) {
     return site ->
-        new ProgramDatabase(
-                command,
-                site.environmentWith(variables),
-                site.directory().resolve("client.log"),
-                site.node(),
-                site.answerMillis())
-            .withNodeNames(site.nodeNames())
-            .withReadyMillis(site.readyMillis())
-            .started();
+        new ClientTimeouts(
+            new ProgramDatabase(
+                    command,
+                    site.environmentWith(variables),
+                    site.directory().resolve("client.log"),
+                    site.node(),
+                    site.answerMillis())
+                .withNodeNames(site.nodeNames())
+                .withReadyMillis(site.readyMillis())
+                .started(),
+            System::nanoTime);
   }
 
   static ClientFactory ofRedis() {

@@ -2,6 +2,7 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientSite;
+import ariadne.chaos.workload.ClientTimeouts;
 import ariadne.chaos.workload.Database;
 import java.util.OptionalInt;
 
@@ -24,7 +25,8 @@ final class HttpClients implements ClientFactory {
 
   @Override
   public Database connect(ClientSite site) {
-    return new HttpDatabase(api, calibration, pool, site);
+    Database client = new HttpDatabase(api, calibration, pool, site);
+    return api.hasCommands() ? new ClientTimeouts(client, System::nanoTime) : client;
   }
 
   @Override
