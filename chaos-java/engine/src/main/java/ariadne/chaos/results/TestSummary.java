@@ -6,11 +6,13 @@ import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
+import ariadne.chaos.logs.LogTrace;
 import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.IncidentTimeline.LoggedTrace;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.ReportVerdict.VerdictBrief;
@@ -28,6 +30,8 @@ import ariadne.checker.CheckResult;
 import ariadne.checker.Checker;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.ResultText;
+import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
@@ -87,18 +91,20 @@ public final class TestSummary {
     List<RunNote> notes = new ArrayList<>(new EvidenceNotes(result, this).notes(timeline));
     notes.addAll(new TestNotes(result, this).ofTest(earlier));
     boolean isPartial = result.validity() == Validity.VALID && errors().areMajority();
+    List<String> lead = new ArrayList<>(noSuccess(timeline));
+    lead.addAll(leadLines());
     ReportVerdict verdict =
         new ReportVerdict(
             isPartial ? VerdictKind.PARTIAL : VerdictKind.valueOf(result.validity().name()),
             headline(),
             body(),
             List.of(),
-            new VerdictBrief(leadLines(), notes, nextCommand()));
+            new VerdictBrief(lead, notes, nextCommand()));
     return new RunResult(
         "test",
         result.directory(),
         verdict,
-        headline() + ". " + sentence(),
+        headline() + ". " + (String.join(" ", lead) + " " + body()).strip(),
         reason(),
         result.findings().stream().map(this::stored).toList(),
         coverage(),
@@ -160,6 +166,28 @@ public final class TestSummary {
   /** The lead of the verdict, if it is about this finding. */
   Optional<FailureLead> lead(TestFinding finding) {
     return lead.filter(it -> finding.equals(result.findings().getFirst()));
+  }
+
+  /** If no operation succeeded, that comes first, with a trace that may be the reason. */
+  private List<String> noSuccess(IncidentTimeline timeline) {
+    if (counts.total() == 0 || !hasNoAnswer()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("No operation succeeded: 0 of %s.".formatted(ReportFormatter.count(counts.total())));
+    timeline.traces().stream()
+        .min(
+            Comparator.comparing((LoggedTrace it) -> LogTrace.isOfConnection(it.message()))
+                .thenComparing(LoggedTrace::nanos))
+        .ifPresent(
+            it -> lines.add("A thread may have died, with a stack trace on " + it.sentence()));
+    return lines;
+  }
+
+  private boolean hasNoAnswer() {
+    return result.recorded().ops().stream()
+        .filter(op -> op.byClient() && op.type() != OpType.INVOKE)
+        .noneMatch(op -> op.outcome() == ReplyOutcome.DONE);
   }
 
   private List<String> leadLines() {

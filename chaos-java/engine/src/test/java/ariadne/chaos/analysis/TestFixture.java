@@ -201,6 +201,12 @@ public final class TestFixture {
     return run;
   }
 
+  /** A run whose only operation timed out. */
+  public static TestFixture unanswered() {
+    Op write = write(0, 1, 1);
+    return new TestFixture().with(write, write.info("timed out", 3 * SECOND)).thatServedTooLittle();
+  }
+
   /** A stale read. */
   public static TestFixture stale() {
     TestFixture run = new TestFixture();

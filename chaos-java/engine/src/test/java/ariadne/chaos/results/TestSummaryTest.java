@@ -8,6 +8,8 @@ import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.IncidentTimeline;
+import ariadne.chaos.report.IncidentTimeline.LoggedTrace;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.terminal.TestOutput;
@@ -41,6 +43,26 @@ final class TestSummaryTest {
     assertThat(summary.headline()).isEqualTo("Linearizable");
     assertThat(summary.sentence())
         .isEqualTo("3 operations succeeded on three nodes, under 3 faults.");
+  }
+
+  @Test
+  void aTestWithoutAnySuccessSaysThatFirstAndQuotesATrace() {
+    IncidentTimeline timeline =
+        new IncidentTimeline(
+            List.of(),
+            "",
+            List.of(),
+            List.of(),
+            List.of(
+                new LoggedTrace("n1", "Connection refused", "", 1, 1, "", false),
+                new LoggedTrace("n3", "KeyError: 7", "kv.py:12", 1, 2, "", false)),
+            List.of());
+
+    assertThat(summary(TestFixture.unanswered()).result(List.of(), timeline).sentence())
+        .startsWith("Unknown. No operation succeeded: 0 of 1.")
+        .contains("n3 at 0.000 s, in kv.py:12: KeyError: 7");
+    assertThat(summary(TestFixture.valid()).result(List.of(), timeline).sentence())
+        .doesNotContain("No operation", "KeyError");
   }
 
   @Test

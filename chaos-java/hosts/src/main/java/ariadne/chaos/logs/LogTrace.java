@@ -66,6 +66,10 @@ public final class LogTrace {
 
   /** Whether it is about a broken connection, as is normal under faults. */
   public boolean isOfConnection() {
+    return isOfConnection(message);
+  }
+
+  public static boolean isOfConnection(String message) {
     return LogEntry.isOfConnection(message) || message.contains("timed out");
   }
 }

@@ -353,6 +353,9 @@ public record FindingText(Evidence evidence, Contract contract) {
                     " It was waiting for a CPU, at a load of %.1f on %d cores.",
                     host.load(), host.cores())
                 : format(" It was still busy, with %.0f %% of a core.", 100 * activity.cpuShare());
+    if (evidence.availability().requests().filter(it -> it.ok() == 0).isPresent()) {
+      return doing; // More time to recover would not help a database that never worked.
+    }
     return doing
         + " A longer --start-seconds gives it more time."
         + " If it waits for an operator, give the target a program named recover.";
