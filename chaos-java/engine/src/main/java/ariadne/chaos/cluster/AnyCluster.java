@@ -10,6 +10,8 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
+import ariadne.chaos.plan.SlowPlan;
+import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
@@ -53,7 +55,6 @@ public final class AnyCluster implements ClusterUnderTest {
   private final TestedProgram program;
   private final List<String> clientNodes;
   private final AdaptiveTimeout timeout;
-  private final int concurrency;
   private final ClusterListener eventListener;
   private final Map<Long, Database> firstClients = new ConcurrentHashMap<>();
   private final Set<String> remarks = ConcurrentHashMap.newKeySet();
@@ -61,6 +62,7 @@ public final class AnyCluster implements ClusterUnderTest {
       Thread.ofPlatform().daemon().name("who leads").unstarted(this::observeLeaders);
 
   private ServingCheck check;
+  private int concurrency;
   private long startMillis;
   private volatile Map<String, String> nodeNames = Map.of();
 
@@ -274,10 +276,16 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   @Override
-  public Optional<TimeScale> measure(List<NodeProbe> probes) throws InterruptedException {
+  public StoreCapacity measure(List<NodeProbe> probes) throws InterruptedException {
     try (ServingCheck finished = check) {
-      return Optional.of(finished.measure(probes));
+      return finished.measure(probes, Math.max(1, concurrency));
     }
+  }
+
+  @Override
+  public Optional<TimeScale> adaptTo(SlowPlan plan) {
+    concurrency = Math.min(concurrency, plan.clients());
+    return Optional.of(timeout.settle(plan.capacity().aloneNanos(), plan.latencyNanos()));
   }
 
   @Override

@@ -1,6 +1,8 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.plan.SlowPlan;
+import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TimeScale;
@@ -41,7 +43,7 @@ public interface ClusterUnderTest extends AutoCloseable {
     return OwnTarget.OPERATIONS.contains(operation.function());
   }
 
-  /** The last step before the first round: it may start clients, and wait for a leader. */
+  /** The last step before the first round: it may start the clients, and wait for a leader. */
   default void prepareClients() throws InterruptedException {}
 
   /**
@@ -63,8 +65,13 @@ public interface ClusterUnderTest extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Measures the latency of these probes, and adapts the timeout. Empty if it can't. Blocks. */
-  default Optional<TimeScale> measure(List<NodeProbe> probes) throws InterruptedException {
+  /** Measures the latency of these probes, alone and under load. Blocks. */
+  default StoreCapacity measure(List<NodeProbe> probes) throws InterruptedException {
+    return StoreCapacity.unlimited(0);
+  }
+
+  /** Adapts the timeout and the number of clients to the measurement. Empty if it can't. */
+  default Optional<TimeScale> adaptTo(SlowPlan plan) {
     return Optional.empty();
   }
 

@@ -11,6 +11,7 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +53,9 @@ public final class DatabaseTrial {
   private Integer startSeconds;
   private int problems;
   private String lastLine = "";
+  private long deadlineNanos;
+  private boolean hasTimeoutGrown;
+  private ReplyOutcome lastOutcome;
 
   /**
    * @param directory gets the logs and data of the nodes
@@ -120,14 +124,14 @@ public final class DatabaseTrial {
       start(lab, patience);
       cluster.startingWithin(startSeconds(patience));
       cluster.setUp(patience.setUpSeconds());
-      return askOperations(
-          lab, cluster, System.nanoTime() + patience.answerSeconds() * 1_000_000_000L);
+      deadlineNanos = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
+      return askOperations(lab, cluster, patience);
     } catch (LabException e) {
       return e.getMessage();
     }
   }
 
-  private String askOperations(Lab lab, AnyCluster cluster, long deadline)
+  private String askOperations(Lab lab, AnyCluster cluster, Patience patience)
       throws InterruptedException {
     List<String> asked = lab.roles().clientNodes();
     ReplicationCheck replication =
@@ -147,24 +151,19 @@ public final class DatabaseTrial {
                         clients.computeIfAbsent(node, cluster::connect),
                         cluster.timeout()),
                 failures -> {
-                  // The nodes may need some time at first, and another shard may own the key.
-                  boolean mayRetry =
-                      usable.isEmpty()
-                          ? exit(lab).isEmpty() && System.nanoTime() - deadline <= 0
-                          : failures < asked.size();
+                  boolean mayRetry = mayRetry(lab, failures, patience);
                   if (mayRetry) {
                     clients.values().forEach(Database::close);
                     clients.clear();
-                    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                    pause(cluster.timeout());
                   }
                   return mayRetry;
                 });
         if (!isAnswered && usable.isEmpty()) {
-          return exit(lab).orElse("no operation succeeds; see " + directory);
+          String advice = lastOutcome == ReplyOutcome.NO_ANSWER ? StartAdvice.NO_ANSWER : "";
+          return exit(lab).orElse("no operation succeeds" + advice + "; see " + directory);
         } else if (usable.contains(operation)) {
-          replication
-              .after(operation, cluster.timeout().millis())
-              .ifPresent(text -> output.warn(text));
+          replication.after(operation, cluster.timeout()).ifPresent(text -> output.warn(text));
         }
       }
     } finally {
@@ -172,6 +171,26 @@ public final class DatabaseTrial {
     }
     exit(lab).ifPresent(text -> output.warn(text));
     return "";
+  }
+
+  /**
+   * The nodes may need some time at first, and another shard may own the key. A timeout that has
+   * just grown gets its attempt, unless a cluster will follow this single node.
+   */
+  private boolean mayRetry(Lab lab, int failures, Patience patience) {
+    if (!usable.isEmpty()) {
+      return hasTimeoutGrown || failures < lab.roles().clientNodes().size();
+    }
+    return exit(lab).isEmpty()
+        && (System.nanoTime() - deadlineNanos <= 0
+            || (hasTimeoutGrown && patience.equals(TOGETHER)));
+  }
+
+  /** Lets a slow database finish the abandoned requests, so that the next one does not queue. */
+  private void pause(AdaptiveTimeout timeout) throws InterruptedException {
+    long backlogNanos = hasTimeoutGrown ? timeout.backlogNanos() : 0;
+    deadlineNanos += backlogNanos;
+    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS + backlogNanos / 1_000_000);
   }
 
   private void start(Lab lab, Patience patience) {
@@ -215,7 +234,8 @@ public final class DatabaseTrial {
     try {
       long sentNanos = System.nanoTime();
       reply = operation.ask(client);
-      timeout.afterTrial(reply.isFailure(), System.nanoTime() - sentNanos);
+      hasTimeoutGrown = timeout.afterTrial(reply.isFailure(), System.nanoTime() - sentNanos);
+      lastOutcome = reply.outcome();
     } catch (BadInput e) {
       client.close(); // Its other answers would be taken for those of the next operations.
       problems++;

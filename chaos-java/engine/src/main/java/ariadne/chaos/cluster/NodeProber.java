@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeEffort;
+import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.SentRequest;
 import ariadne.checker.history.ReplyOutcome;
@@ -22,7 +23,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -40,7 +40,7 @@ public final class NodeProber implements AutoCloseable {
   private final Lab lab;
   private final Function<String, List<NodeProbe>> probes;
   private final Function<String, Database> connector;
-  private final LongSupplier clock;
+  private final TestClock clock;
   private final RequestRecorder requests;
 
   /** Some clients take seconds to start. */
@@ -55,6 +55,11 @@ public final class NodeProber implements AutoCloseable {
   /** Whether a node gets its other probes only once it has passed its readiness check. */
   private volatile boolean awaitsReadiness = true;
 
+  private int maxRequests = Integer.MAX_VALUE;
+
+  /** The time that a slow database gets to finish a probe that has timed out. */
+  private long drainNanos;
+
   private record EffortSample(long nanos, NodeEffort effort) {}
 
   /**
@@ -65,13 +70,20 @@ public final class NodeProber implements AutoCloseable {
       Lab lab,
       Function<String, List<NodeProbe>> probes,
       Function<String, Database> connector,
-      LongSupplier clock,
+      TestClock clock,
       RequestRecorder requests) {
     this.lab = lab;
     this.probes = probes;
     this.connector = connector;
     this.clock = clock;
     this.requests = requests;
+  }
+
+  /** Limits the probes in flight, and pauses after each that a slow database has not answered. */
+  NodeProber pacedBy(int maxInFlight, TimeScale scale) {
+    maxRequests = maxInFlight;
+    drainNanos = scale.latencyNanos();
+    return this;
   }
 
   /** One observation of each node, in the order of the nodes. */
@@ -87,7 +99,7 @@ public final class NodeProber implements AutoCloseable {
             .<Callable<NodeObservation>>map(
                 node -> () -> observe(node, purpose, ofKeys.getOrDefault(node, List.of())))
             .toList();
-    try (var threads = Executors.newCachedThreadPool()) {
+    try (var threads = Executors.newFixedThreadPool(Math.min(tasks.size(), maxRequests))) {
       List<NodeObservation> observations = new ArrayList<>();
       for (Future<NodeObservation> task : threads.invokeAll(tasks)) {
         observations.add(task.get());
@@ -207,6 +219,9 @@ public final class NodeProber implements AutoCloseable {
             clock.getAsLong() - sentNanos.get(),
             outcome,
             error));
+    if (outcome == ReplyOutcome.NO_ANSWER && drainNanos > 0) {
+      clock.waitUntil(clock.getAsLong() + drainNanos);
+    }
     return new ProbeAnswer(probe.kind(), outcome, error);
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -42,23 +43,28 @@ final class ReplicationCheck {
    * If this is the first read that a node has answered, repeats it on all nodes. Blocks until they
    * show the write or the time is up.
    *
-   * @param answerMillis the timeout of an operation, which has grown if the database is slow
+   * @param timeout has seen that read, and has grown if the database is slow
    * @return a warning about the nodes that answered without it
    */
-  Optional<String> after(TrialOperation operation, long answerMillis) {
+  Optional<String> after(TrialOperation operation, AdaptiveTimeout timeout) {
     if (hasRun || nodes.size() == 1 || !READS.contains(operation.function())) {
       return Optional.empty();
     }
     hasRun = true;
     long timeoutSeconds =
-        Math.max(Math.max(TIMEOUT_SECONDS, answerMillis / 1000), (long) Math.ceil(mayLagSeconds));
+        Math.max(
+            Math.max(TIMEOUT_SECONDS, timeout.millis() / 1000), (long) Math.ceil(mayLagSeconds));
     Set<String> showing = new ConcurrentSkipListSet<>();
     Set<String> lacking = new ConcurrentSkipListSet<>();
-    ParallelTasks.forEach(
-        nodes,
+    Consumer<String> check =
         node ->
             shows(node, operation, timeoutSeconds)
-                .ifPresent(shows -> (shows ? showing : lacking).add(node)));
+                .ifPresent(shows -> (shows ? showing : lacking).add(node));
+    if (timeout.wasLastTrialSlow()) {
+      nodes.forEach(check); // The nodes may share one queue.
+    } else {
+      ParallelTasks.forEach(nodes, check);
+    }
     return showing.isEmpty() || lacking.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -1,8 +1,10 @@
 package ariadne.chaos.cluster;
 
+import ariadne.chaos.cluster.LoadRamp.TimedOutcome;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.lab.ParallelTasks;
+import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
@@ -10,7 +12,9 @@ import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.DeleteTrial;
 import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.TrialOperation;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +56,9 @@ final class ServingCheck implements AutoCloseable {
   private final List<TrialOperation> served = new ArrayList<>();
   private final NodeTurns<String> turns;
 
+  /** The time spent waiting for abandoned trials. It counts towards no deadline. */
+  private long drainedNanos;
+
   /** Whether the user knows what the lab waits for. */
   private boolean isTold;
 
@@ -86,7 +93,7 @@ final class ServingCheck implements AutoCloseable {
    * @throws LabException if no node serves the first one in time, or one is answered wrongly
    */
   boolean has(TrialOperation operation) throws InterruptedException {
-    long since = clockNanos.getAsLong();
+    long since = clockNanos.getAsLong() - drainedNanos;
     AtomicBoolean isSupported = new AtomicBoolean();
     turns.untilAnswered(
         node -> {
@@ -106,9 +113,10 @@ final class ServingCheck implements AutoCloseable {
     Database.Reply reply = operation.ask(client);
     boolean hasGrown = timeout.afterTrial(reply.isFailure(), clockNanos.getAsLong() - sentNanos);
     long deadline =
-        served.isEmpty()
-            ? deadlineNanos
-            : since + Math.max(LATER_NANOS, 2_000_000 * timeout.millis());
+        drainedNanos
+            + (served.isEmpty()
+                ? deadlineNanos
+                : since + Math.max(LATER_NANOS, 2_000_000 * timeout.millis()));
     String missing = operation.missing(reply);
     boolean isGivenUp =
         reply.status() == ReplyStatus.UNSUPPORTED
@@ -134,24 +142,83 @@ final class ServingCheck implements AutoCloseable {
               "no node is available for " + operation.function() + ": " + problem));
       return Optional.of(true);
     }
-    await(name, since, deadline, problem + remedy(name, operation));
+    await(name, since, deadline, problem + remedy(name, operation), reply.outcome());
     if (hasGrown) {
       close();
+      drainedNanos += timeout.backlogNanos();
+      pauseFor(timeout.backlogNanos());
     }
     return Optional.empty();
   }
 
-  /** Measures the slowest probe on the node that served last, and sets the timeout by it. */
-  TimeScale measure(List<NodeProbe> probes) throws InterruptedException {
-    long slowest = 0;
-    for (NodeProbe probe : timeout.sawSlowTrial() ? probes : List.<NodeProbe>of()) {
-      slowest = Math.max(slowest, latencyNanos(probe));
+  /** Lets a slow database finish abandoned requests, so that the next one does not queue. */
+  private void pauseFor(long nanos) throws InterruptedException {
+    long untilNanos = clockNanos.getAsLong() + nanos;
+    while (clockNanos.getAsLong() - untilNanos < 0) {
+      pause.run();
     }
-    return timeout.settle(slowest);
+  }
+
+  /**
+   * Measures the slowest probe on the node that served last, and then under a growing load.
+   *
+   * @param plannedClients the highest load to try
+   */
+  StoreCapacity measure(List<NodeProbe> probes, int plannedClients) throws InterruptedException {
+    long relevantNanos = LoadRamp.relevantNanos(timeout.millisFor(0) * 1_000_000, plannedClients);
+    if (probes.isEmpty() || !timeout.sawTrialOf(relevantNanos)) {
+      return StoreCapacity.unlimited(0);
+    }
+    List<Long> latencies = new ArrayList<>();
+    for (NodeProbe probe : probes) {
+      latencies.add(latencyNanos(probe, relevantNanos));
+    }
+    long aloneNanos = Collections.max(latencies);
+    NodeProbe slowest = probes.get(latencies.indexOf(aloneNanos));
+    close();
+    timeout.settle(aloneNanos, nodes.size() * aloneNanos); // All nodes may share one queue.
+    return new LoadRamp(
+            nodes,
+            aloneNanos,
+            timeout.millisFor(aloneNanos) * 1_000_000,
+            asked -> {
+              List<TimedOutcome> burst = burst(slowest, asked);
+              pauseFor(
+                  aloneNanos
+                      * burst.stream()
+                          .filter(it -> it.outcome() == ReplyOutcome.NO_ANSWER)
+                          .count());
+              return burst;
+            })
+        .measure(plannedClients);
+  }
+
+  /** Opens all clients first, because some take long to start. */
+  private List<TimedOutcome> burst(NodeProbe probe, List<String> asked) {
+    List<Database> opened = Collections.synchronizedList(new ArrayList<>());
+    List<TimedOutcome> outcomes = Collections.synchronizedList(new ArrayList<>());
+    try {
+      ParallelTasks.forEach(asked, node -> opened.add(connector.apply(node)));
+      ParallelTasks.forEach(opened, client -> outcomes.add(timed(probe, client)));
+    } finally {
+      opened.forEach(Database::close);
+    }
+    return outcomes;
+  }
+
+  private TimedOutcome timed(NodeProbe probe, Database client) {
+    long sentNanos = clockNanos.getAsLong();
+    ReplyOutcome outcome = ReplyOutcome.NOT_SENT;
+    try {
+      outcome = probe.request().send(client.node(), () -> client).outcome();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return new TimedOutcome(client.node(), outcome, clockNanos.getAsLong() - sentNanos);
   }
 
   /** The best of a few tries, because a busy machine can delay any one; 0 if none succeeds. */
-  private long latencyNanos(NodeProbe probe) throws InterruptedException {
+  private long latencyNanos(NodeProbe probe, long relevantNanos) throws InterruptedException {
     List<Long> latencies = new ArrayList<>();
     NodeTurns.NodeAttempt<String> measurement =
         node -> {
@@ -161,7 +228,7 @@ final class ServingCheck implements AutoCloseable {
               && latencies.add(clockNanos.getAsLong() - sentNanos);
         };
     for (int i = 0; i < MEASUREMENTS; i++) {
-      if (!turns.onAnyNode(measurement) || latencies.getLast() < TimeScale.SLOW_NANOS) {
+      if (!turns.onAnyNode(measurement) || latencies.getLast() < relevantNanos) {
         break;
       }
     }
@@ -201,7 +268,7 @@ final class ServingCheck implements AutoCloseable {
         + (missing.isEmpty() ? "" : "; expected: " + missing);
   }
 
-  private void await(String name, long since, long deadline, String problem)
+  private void await(String name, long since, long deadline, String problem, ReplyOutcome outcome)
       throws InterruptedException {
     long now = clockNanos.getAsLong();
     Optional<String> exited =
@@ -214,6 +281,8 @@ final class ServingCheck implements AutoCloseable {
               + " exited before it became available; "
               + problem
               + lab.logExcerpt(exited.get()).quoted("; it logged "));
+    } else if (now - deadline > 0 && outcome == ReplyOutcome.NO_ANSWER) {
+      throw new LabException(problem + StartAdvice.NO_ANSWER + "; see " + lab.logFile(name));
     } else if (now - deadline > 0) {
       throw new LabException(
           problem

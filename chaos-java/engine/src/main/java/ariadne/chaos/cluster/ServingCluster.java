@@ -5,6 +5,8 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.SlowPlan;
+import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
@@ -34,13 +36,14 @@ public final class ServingCluster {
   /** Of a program that does not start. */
   private static final int MAX_LOG_LINES = 10;
 
-  private final TestSpec plan;
   private final Lab lab;
   private final ClusterUnderTest cluster;
   private final RequestRecorder requests;
   private final TestOutput output;
   private final Set<TrialOperation> served = new LinkedHashSet<>();
   private final Set<TrialOperation> refused = new HashSet<>();
+  private TestSpec plan;
+  private StoreCapacity capacity = StoreCapacity.unlimited(0);
   private List<String> workloads = List.of();
   private List<NodeProbe> probes = List.of();
   private List<NodeObservation> probed = List.of();
@@ -116,7 +119,7 @@ public final class ServingCluster {
       (cluster.has(operation) ? served : refused).add(operation);
       // Other clusters are not sent the trial operations.
       if (cluster instanceof AnyCluster any && served.contains(operation)) {
-        replication.after(operation, any.timeout().millis()).ifPresent(text -> output.warn(text));
+        replication.after(operation, any.timeout()).ifPresent(text -> output.warn(text));
       }
     }
     return served.contains(operation);
@@ -201,6 +204,16 @@ public final class ServingCluster {
     return hasLocalReads;
   }
 
+  /** The test to run, which {@link #start} has scaled if the database is slow. */
+  public TestSpec plan() {
+    return plan;
+  }
+
+  /** The most requests that the lab's own checks may have in flight. */
+  public int maxRequests() {
+    return capacity.maxClients().orElse(Integer.MAX_VALUE);
+  }
+
   public TimeScale timeScale() {
     return scale;
   }
@@ -241,13 +254,17 @@ public final class ServingCluster {
 
   private void calibrate(TestClock clock, long deadlineNanos) throws InterruptedException {
     probes = cluster.probes(List.copyOf(served));
-    scale = cluster.measure(probes).orElse(new TimeScale(0, plan.program().answerMillis()));
+    capacity = cluster.measure(probes);
+    SlowPlan slow = new SlowPlan(plan, capacity);
+    scale = cluster.adaptTo(slow).orElse(new TimeScale(0, plan.program().answerMillis()));
+    plan = slow.scaled();
     if (scale.isSlow()) {
-      output.report(NoteKind.ASSUMPTION.note("slow", slowRemark()));
+      output.report(NoteKind.ASSUMPTION.note("slow", slowRemark(slow.plan())));
     }
     prober =
         new NodeProber(
-            lab, this::probesOf, node -> cluster.open(spareProcess(node)), clock, requests);
+                lab, this::probesOf, node -> cluster.open(spareProcess(node)), clock, requests)
+            .pacedBy(maxRequests(), scale);
     if (cluster.baselineSource() == BaselineSource.PROBES) {
       try {
         probed =
@@ -272,13 +289,29 @@ public final class ServingCluster {
         .toList();
   }
 
-  private String slowRemark() {
-    return ("an operation takes %s without faults, so the lab uses longer windows. The timeout"
-            + " is %s. Outages of less than ten operations may go unnoticed. --time-limit and"
-            + " --fault-seconds should span many operations. If requests queue, lower"
-            + " --concurrency")
+  private String slowRemark(TestSpec asked) {
+    String queue =
+        capacity.maxClients().isEmpty()
+            ? ""
+            : " It takes %s with %s."
+                .formatted(
+                    ReportFormatter.time(capacity.loadedNanos(), 1),
+                    ReportFormatter.counted(capacity.maxClients().getAsInt(), "client"));
+    String advice =
+        (plan.concurrency() > maxRequests() ? "; lower --concurrency" : "")
+            + (plan.timeLimitSeconds() * 1_000_000_000L < scale.window(0, 8)
+                ? "; raise --time-limit"
+                : "");
+    return ("an operation takes %s without faults, so the lab uses longer windows.%s The test has"
+            + " %s for %d s%s, and a timeout of %s%s. Outages of less than ten operations may go"
+            + " unnoticed")
         .formatted(
-            ReportFormatter.time(scale.latencyNanos(), 1),
-            ReportFormatter.time(scale.answerMillis() * 1_000_000, 1));
+            ReportFormatter.time(capacity.aloneNanos(), 1),
+            queue,
+            ReportFormatter.counted(plan.concurrency(), "client"),
+            plan.timeLimitSeconds(),
+            plan.faultTiming().equals(asked.faultTiming()) ? "" : ", slower faults",
+            ReportFormatter.time(scale.answerMillis() * 1_000_000, 1),
+            advice);
   }
 }

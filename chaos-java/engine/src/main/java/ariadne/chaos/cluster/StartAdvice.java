@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 
 /** What {@code try} and {@code test} tell a user whose nodes do not start as they should. */
 record StartAdvice(Lab lab, TestedProgram program) {
+  /** The end of a message about a request that timed out. */
+  static final String NO_ANSWER =
+      "; the database did not answer in time. If it is only slow, raise --answer-seconds and any"
+          + " timeout of the client itself";
+
   boolean hasExited(String node) {
     return !lab.isRunning(node) && !lab.runs(node).isEmpty();
   }

@@ -15,6 +15,7 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
 import ariadne.faults.NodeRoles;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ public record TestSpec(
     int startSeconds,
     int rounds,
     FaultPace pace,
-    StopGoal stopGoal) {
+    StopGoal stopGoal,
+    TestTempo tempo) {
   /** The default of {@code store}. */
   public static final Path DEFAULT_STORE = Path.of("store");
 
@@ -187,6 +189,11 @@ public record TestSpec(
         nodes, sparesMajority, choices(), hasRoles() ? roles().all() : List.of());
   }
 
+  /** The duration of random faults, and the time between them. */
+  public FaultTiming faultTiming() {
+    return tempo.timing().orElse(program().timing());
+  }
+
   /** Whether the reactions of the cluster time the faults. A replay has them in a file instead. */
   public boolean pacesFailovers() {
     return pace == FaultPace.FAILOVER && schedule.isEmpty() && !choices().isEmpty();
@@ -252,7 +259,7 @@ public record TestSpec(
     Set<String> overridden = target.folder().properties().keySet();
     List<String> words = new ArrayList<>(option("--workload", workload));
     words.addAll(targetOptions);
-    boolean hasOtherDefaults = pace == FaultPace.FAILOVER;
+    boolean hasOtherDefaults = pace == FaultPace.FAILOVER || tempo.isScaled();
     addIf(
         nodes != DEFAULT_NODES
             || hasOtherDefaults
@@ -275,6 +282,18 @@ public record TestSpec(
         startSeconds == DEFAULT_START_SECONDS && !overridden.contains("start-seconds");
     addIf(!isUsual, words, "--start-seconds", startSeconds);
     addIf(pace != FaultPace.impliedBy(seed), words, "--pace", pace.name().toLowerCase(Locale.ROOT));
+    FaultTiming timing = faultTiming();
+    FaultTiming usual = FaultTiming.ofActive(timing.activeMinMillis(), timing.activeMaxMillis());
+    addIf(
+        !usual.equals(program().timing()) && tempo.timing().isPresent(),
+        words,
+        "--fault-seconds",
+        timing.activeMinMillis() / 1000 + "-" + timing.activeMaxMillis() / 1000);
+    addIf(
+        !usual.equals(timing) && tempo.timing().isPresent(),
+        words,
+        "--fault-interval",
+        timing.waitMinMillis() / 1000 + "-" + timing.waitMaxMillis() / 1000);
     return words;
   }
 
@@ -330,6 +349,7 @@ public record TestSpec(
     public FaultPace pace = pace();
     public StopGoal stopGoal = stopGoal();
     public IsolationLevel level = level();
+    TestTempo tempo = tempo();
     private List<String> targetOptions = targetOptions();
   }
 
@@ -356,7 +376,8 @@ public record TestSpec(
         it.startSeconds,
         it.rounds,
         it.pace,
-        it.stopGoal);
+        it.stopGoal,
+        it.tempo);
   }
 
   /**

@@ -8,6 +8,7 @@ import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.Target.ShellTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.EvidenceFile.StoredKey;
@@ -121,6 +122,7 @@ public record StoredPlan(
         startSeconds,
         rounds,
         pace,
-        StopGoal.NONE);
+        StopGoal.NONE,
+        TestTempo.FIXED);
   }
 }

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -141,12 +142,13 @@ record FinalReads(
   }
 
   /**
-   * Uses no more clients than the node had in the workload, unless each read is slow. After a
+   * Uses no more clients than the node had in the workload, unless slow reads do not queue. After a
    * failure, a single client does the rest, in case the load was the cause.
    */
   private void readInLanes(String node, int pass) throws InterruptedException {
     boolean isSlow = serving.timeScale().isSlow();
-    int lanes = isSlow ? MAX_LANES : Math.min(MAX_LANES, plan.concurrency() / plan.clientNodes());
+    int clients = isSlow ? serving.maxRequests() : plan.concurrency();
+    int lanes = Math.min(MAX_LANES, clients / plan.clientNodes());
     Set<Object> answered = Collections.synchronizedSet(new HashSet<>());
     if (lanes > 1
         && workload.model().hasRegistersOrSets()
@@ -165,13 +167,18 @@ record FinalReads(
     void run(T subject) throws InterruptedException;
   }
 
-  private static <T> void inParallel(List<T> subjects, ReadTask<T> task)
-      throws InterruptedException {
+  private <T> void inParallel(List<T> subjects, ReadTask<T> task) throws InterruptedException {
     List<Callable<Void>> readers = new ArrayList<>();
+    Semaphore permits = new Semaphore(serving.maxRequests());
     for (T subject : subjects) {
       readers.add(
           () -> {
-            task.run(subject);
+            permits.acquire();
+            try {
+              task.run(subject);
+            } finally {
+              permits.release();
+            }
             return null;
           });
     }
@@ -194,9 +201,17 @@ record FinalReads(
   private long readLossesAgain(List<String> nodes, long startNanos) throws InterruptedException {
     LostWrites first = LostWrites.of(recorder.ops(), startNanos);
     List<Object> keys = LostWrites.keysToReread(recorder.ops(), startNanos);
-    for (int i = 0; i < REREAD_SECONDS.size() && !keys.isEmpty(); i++) {
+    // Slow reads may take longer than all pauses together.
+    long untilNanos =
+        serving.timeScale().isSlow()
+            ? clock.getAsLong()
+                + TimeUnit.SECONDS.toNanos(REREAD_SECONDS.stream().reduce(0, Integer::sum))
+            : Long.MAX_VALUE;
+    long passNanos = clock.getAsLong();
+    for (int i = 0; i < REREAD_SECONDS.size() && !keys.isEmpty() && passNanos < untilNanos; i++) {
       output.status("acknowledged writes are missing; reading them again");
       clock.waitUntil(clock.getAsLong() + TimeUnit.SECONDS.toNanos(REREAD_SECONDS.get(i)));
+      passNanos = clock.getAsLong();
       int pass = i + 1;
       List<Object> missing = keys;
       inParallel(nodes, node -> reader(node, pass).readAgain(missing));

@@ -168,7 +168,7 @@ final class NemesisRecorder implements NemesisListener {
     return new FailoverPacer(
         plan.seed(),
         plan.limits(),
-        plan.program().timing(),
+        plan.faultTiming(),
         nodes,
         plan.timeLimitSeconds() * 1000L,
         (from, to) -> stalls.between(from * 1_000_000, to * 1_000_000).totalNanos() / 1_000_000);
@@ -196,7 +196,7 @@ final class NemesisRecorder implements NemesisListener {
             plan.choices().stream()
                 .map(choice -> plan.sparesMajority() ? choice.sparingMajority() : choice)
                 .toList(),
-            plan.program().timing(),
+            plan.faultTiming(),
             plan.contract().roles(nodes),
             durationMillis)
         : written(plan.schedule(), durationMillis, nodes);

@@ -72,7 +72,7 @@ final class RoundEvents {
                 kind == FaultKind.LAG || kind == FaultKind.MEMBERSHIP
                     ? ofSnapshots
                     : rareTexts(lab))
-        .draw(plan.program().timing(), plan.timeLimitSeconds() * 1000L);
+        .draw(plan.faultTiming(), plan.timeLimitSeconds() * 1000L);
   }
 
   private static List<String> rareTexts(Lab lab) {

@@ -74,9 +74,9 @@ final class TestRounds implements ClusterListener {
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, requests, output);
       serving.start(clock);
-      TestSpec next = plan;
+      TestSpec next = serving.plan();
       RoundRuns runs = new RoundRuns(lab);
-      NodeOperator operator = new NodeOperator(plan, lab, serving, this);
+      NodeOperator operator = new NodeOperator(next, lab, serving, this);
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = now.newWorkload(serving.operations()::contains);

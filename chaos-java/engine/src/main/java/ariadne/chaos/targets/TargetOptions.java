@@ -54,7 +54,6 @@ import picocli.CommandLine.Spec;
 public final class TargetOptions {
   private static final String PYTHONPATH = "PYTHONPATH";
   private static final Pattern FILE_NAME = Pattern.compile("(?:\\S*/)?([\\w.-]+)");
-  private static final Pattern SECONDS = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");
 
   /** A command may resolve its target several times. */
   private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
@@ -514,14 +513,13 @@ public final class TargetOptions {
 
   private FaultTiming timing() {
     String text = faultSeconds == null ? folder.property("fault-seconds", "2-5") : faultSeconds;
-    Matcher matcher = SECONDS.matcher(text);
-    require(matcher.matches(), "--fault-seconds " + text + ": a number, or a range such as 2-5");
-    long min = Long.parseLong(matcher.group(1)) * 1000;
-    long max = matcher.group(2) == null ? min : Long.parseLong(matcher.group(2)) * 1000;
-    require(
-        min > 0 && max >= min,
-        "--fault-seconds " + text + ": MIN must be at least 1, and at most MAX");
-    return FaultTiming.ofActive(min, max);
+    MillisRange range = MillisRange.parse("--fault-seconds", text);
+    return FaultTiming.ofActive(range.min(), range.max());
+  }
+
+  /** Whether an option or the target's properties set the duration of faults. */
+  public boolean hasFaultSeconds() {
+    return faultSeconds != null || folder.properties().containsKey("fault-seconds");
   }
 
   private Map<String, String> environment(Path cache) {

@@ -11,6 +11,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
@@ -175,7 +176,8 @@ public final class TestFixture {
         TestSpec.DEFAULT_START_SECONDS,
         1,
         FaultPace.SPACED,
-        StopGoal.NONE);
+        StopGoal.NONE,
+        TestTempo.FIXED);
   }
 
   /** A valid run: three writes, one of them indeterminate, and two reads, one of them failed. */

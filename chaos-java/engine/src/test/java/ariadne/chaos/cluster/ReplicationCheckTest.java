@@ -23,7 +23,7 @@ final class ReplicationCheckTest {
             node -> new Replica(node, clock, node.equals("n1") ? 0 : delaySeconds),
             clock,
             mayLagSeconds)
-        .after(read, 1_500);
+        .after(read, new AdaptiveTimeout(1_500, true, 3));
   }
 
   private record Replica(String node, TestClock clock, long delaySeconds) implements Database {

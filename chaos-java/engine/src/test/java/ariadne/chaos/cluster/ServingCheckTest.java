@@ -10,10 +10,13 @@ import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.DeleteTrial;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +25,7 @@ final class ServingCheckTest {
   private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
   private final List<String> events = new ArrayList<>();
-  private final List<String> asked = new ArrayList<>();
+  private final List<String> asked = new CopyOnWriteArrayList<>();
   private final RecordingLab lab = new RecordingLab(3);
   private long nowNanos;
   private AdaptiveTimeout timeout = new AdaptiveTimeout(1_500, true, 3);
@@ -51,14 +54,18 @@ final class ServingCheckTest {
     nowNanos += Math.min(millis, timeout.millis()) * 1_000_000;
     return millis < timeout.millis()
         ? ok(function.equals("read") ? "1" : null)
-        : not(Database.ReplyStatus.INDETERMINATE, "no answer");
+        : Reply.unanswered(Database.ReplyStatus.INDETERMINATE, "no answer", ReplyOutcome.NO_ANSWER);
   }
 
   private TimeScale measured(BiFunction<String, String, Database.Reply> nodes)
       throws InterruptedException {
     ServingCheck check = check(nodes);
     assertThat(workload("register", check)).isTrue();
-    return check.measure(NodeProbe.writeAndRead(Workloads.named("register", 1).trials()));
+    long nanos =
+        check
+            .measure(NodeProbe.writeAndRead(Workloads.named("register", 1).trials()), 20)
+            .aloneNanos();
+    return timeout.settle(nanos, nanos);
   }
 
   @Test
@@ -78,6 +85,31 @@ final class ServingCheckTest {
     assertThat(measured((node, f) -> after(node.equals("n3") ? 1 : 100_000, f)))
         .isEqualTo(new TimeScale(0, 1_500));
     assertThat(nowNanos).isLessThan(3_500_000_000L);
+  }
+
+  /** The nodes share one queue, and also execute the requests whose clients have left. */
+  @Test
+  void aLongerTrialDoesNotQueueBehindTheAbandonedOnes() {
+    List<Long> waitsMillis = new ArrayList<>();
+    AtomicLong freeMillis = new AtomicLong();
+    ServingCheck check =
+        check(
+            (node, function) -> {
+              long waitMillis = Math.max(0, freeMillis.get() - nowNanos / 1_000_000);
+              waitsMillis.add(waitMillis);
+              freeMillis.set(nowNanos / 1_000_000 + waitMillis + 4_000);
+              return after(waitMillis + 4_000, function);
+            });
+
+    assertThat(workload("register", check)).isTrue();
+    assertThat(waitsMillis.subList(3, waitsMillis.size())).containsOnly(0L);
+  }
+
+  @Test
+  void aSilentDatabaseIsNotBlamedOnTheRequests() {
+    assertThatThrownBy(() -> workload("register", check((node, f) -> after(100_000, f))))
+        .hasMessageContaining("raise --answer-seconds")
+        .hasMessageNotContaining("are the requests");
   }
 
   @Test

@@ -13,6 +13,7 @@ import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.results.ProbeFile;
 import ariadne.chaos.results.RunResult;
@@ -71,7 +72,8 @@ final class EachNodeIsJudgedTest {
             startSeconds,
             rounds,
             pace,
-            StopGoal.NONE);
+            StopGoal.NONE,
+            TestTempo.FIXED);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

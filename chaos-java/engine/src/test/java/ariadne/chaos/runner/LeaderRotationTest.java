@@ -15,6 +15,7 @@ import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
@@ -109,7 +110,8 @@ final class LeaderRotationTest {
             TestSpec.DEFAULT_START_SECONDS,
             1,
             FaultPace.FAILOVER,
-            StopGoal.NONE);
+            StopGoal.NONE,
+            TestTempo.FIXED);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
@@ -210,7 +211,14 @@ final class LabLauncher {
 
   /** The form in which a test crosses to another process. */
   static List<String> arguments(TestSpec test) {
-    return Stream.concat(Stream.of("test"), test.arguments().stream()).toList();
+    List<String> words = new ArrayList<>(List.of("test"));
+    words.addAll(test.arguments());
+    words.add(
+        test.tempo().scalable().stream()
+            .sorted()
+            .map(Enum::name)
+            .collect(Collectors.joining(",", "--scalable=", "")));
+    return words;
   }
 
   /**

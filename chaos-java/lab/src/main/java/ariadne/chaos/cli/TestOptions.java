@@ -13,8 +13,11 @@ import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.plan.TestTempo;
+import ariadne.chaos.plan.TestTempo.ScalableSetting;
 import ariadne.chaos.ssh.Inventory;
 import ariadne.chaos.targets.MaelstromOptions;
+import ariadne.chaos.targets.MillisRange;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
@@ -25,14 +28,19 @@ import ariadne.command.BadInput;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
+import ariadne.faults.FaultTiming;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,7 +58,8 @@ public final class TestOptions {
       Set.of(
           ("--target --workload --nodes --time-limit --rate --concurrency --nemesis --schedule"
                   + " --spare-majority --seed --store --start-seconds --rounds --pace --budget"
-                  + " --junit-xml --fetch-only --verbose --fail-fast --stop-at")
+                  + " --junit-xml --fetch-only --verbose --fail-fast --stop-at --fault-interval"
+                  + " --scalable")
               .split(" "));
 
   @Spec private CommandSpec spec;
@@ -102,7 +111,9 @@ public final class TestOptions {
       names = "--time-limit",
       paramLabel = "SECONDS",
       defaultValue = "" + TestSpec.DEFAULT_SECONDS,
-      description = "Duration of the workload (default: ${DEFAULT-VALUE}).")
+      description =
+          "Duration of the workload (default: ${DEFAULT-VALUE}; longer for a slow database,"
+              + " unless --seed or --schedule is given).")
   private int seconds;
 
   @Option(
@@ -146,14 +157,18 @@ public final class TestOptions {
       names = "--rate",
       paramLabel = "PER_SECOND",
       defaultValue = "" + TestSpec.DEFAULT_RATE,
-      description = "Total operations per second of all clients (default: ${DEFAULT-VALUE}).")
+      description =
+          "Total operations per second of all clients (default: ${DEFAULT-VALUE}; lower for a slow"
+              + " database).")
   double rate;
 
   @Option(
       names = "--concurrency",
       paramLabel = "N",
       defaultValue = "" + TestSpec.DEFAULT_CONCURRENCY,
-      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of concurrent clients (default: ${DEFAULT-VALUE}; fewer for a slow database"
+              + " whose requests queue).")
   int concurrency;
 
   @Option(
@@ -230,6 +245,12 @@ public final class TestOptions {
   String availability;
 
   @Option(
+      names = "--crash",
+      paramLabel = "REGEX",
+      description = "A line in a node's log that proves a crash, such as Traceback.")
+  private String crash;
+
+  @Option(
       names = "--append-order",
       description =
           "Check that reads return appends to a value in their order (default: a conflicting order"
@@ -259,6 +280,18 @@ public final class TestOptions {
   /** For the tests that other commands start; see {@link StopGoal}. */
   @Option(names = "--stop-at", hidden = true)
   private List<String> stopAt = new ArrayList<>();
+
+  @Option(
+      names = "--fault-interval",
+      paramLabel = "MIN-MAX",
+      description =
+          "Seconds between two random faults of one kind (default: 3-7; longer with a long"
+              + " --fault-seconds, or for a slow database).")
+  private String faultInterval;
+
+  /** For the tests that other commands start: their arguments name settings that nobody chose. */
+  @Option(names = "--scalable", hidden = true)
+  private String scalable;
 
   @Mixin LevelOption level = new LevelOption();
   @Mixin private ContractOptions declarations = new ContractOptions();
@@ -366,7 +399,11 @@ public final class TestOptions {
   }
 
   boolean isGiven(String option) {
-    return chosen.contains(option) || spec.commandLine().getParseResult().hasMatchedOption(option);
+    return chosen.contains(option) || isArgument(option);
+  }
+
+  private boolean isArgument(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
   /**
@@ -378,14 +415,7 @@ public final class TestOptions {
     require(schedule == null || !isGiven("--nemesis"), "--schedule FILE replaces --nemesis");
     TestSpec.TestHosts hosts = new TestSpec.TestHosts(lab, inventory, expectRestarts);
     level.parse(SequentialModel.LIST_APPEND); // A client may depend on it.
-    UnaryOperator<Contract> overrides =
-        declared ->
-            ContractOptions.with(
-                declarations.over(
-                    appendOrder ? declared.with(ContractKey.APPEND_ORDER, "yes") : declared,
-                    served),
-                ContractKey.AVAILABILITY,
-                availability);
+    UnaryOperator<Contract> overrides = this::overridden;
     Target tested =
         maelstrom.isGiven()
             ? target.resolve(maelstrom, overrides)
@@ -423,6 +453,13 @@ public final class TestOptions {
     }
   }
 
+  private Contract overridden(Contract declared) {
+    Contract contract = appendOrder ? declared.with(ContractKey.APPEND_ORDER, "yes") : declared;
+    contract = declarations.over(contract, served);
+    contract = ContractOptions.with(contract, ContractKey.CRASH, crash);
+    return ContractOptions.with(contract, ContractKey.AVAILABILITY, availability);
+  }
+
   private TestSpec build(TestSpec.TestHosts hosts, Target tested) {
     long first = seed == null ? newSeed() : seed;
     FaultPace paced = pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace);
@@ -446,7 +483,44 @@ public final class TestOptions {
         startSeconds,
         rounds,
         paced,
-        failFast ? StopGoal.ANY : new StopGoal(stopAt));
+        failFast ? StopGoal.ANY : new StopGoal(stopAt),
+        new TestTempo(scalable(tested), timing(tested), false));
+  }
+
+  private Optional<FaultTiming> timing(Target tested) {
+    FaultTiming usual = tested.program().timing();
+    return Optional.ofNullable(faultInterval)
+        .map(text -> MillisRange.parse("--fault-interval", text))
+        .map(
+            it ->
+                new FaultTiming(
+                    it.min(), it.max(), usual.activeMinMillis(), usual.activeMaxMillis()));
+  }
+
+  /** The settings that may follow a slow database. A seed or a schedule keeps its faults. */
+  private Set<ScalableSetting> scalable(Target tested) {
+    if (scalable != null) {
+      return Stream.of(ScalableSetting.values())
+          .filter(it -> scalable.contains(it.name()))
+          .collect(Collectors.toSet());
+    }
+    boolean hasNewFaults = seed == null && schedule == null;
+    Map<ScalableSetting, Boolean> isOpen =
+        Map.of(
+            ScalableSetting.CONCURRENCY,
+            !isArgument("--concurrency"),
+            ScalableSetting.RATE,
+            !isArgument("--rate"),
+            ScalableSetting.START_SECONDS,
+            !isArgument("--start-seconds")
+                && tested.folder().property("start-seconds", "").isEmpty(),
+            ScalableSetting.TIME_LIMIT,
+            hasNewFaults && !isGiven("--time-limit"),
+            ScalableSetting.FAULT_SECONDS,
+            hasNewFaults && !target.hasFaultSeconds(),
+            ScalableSetting.FAULT_INTERVAL,
+            hasNewFaults && faultInterval == null);
+    return isOpen.keySet().stream().filter(isOpen::get).collect(Collectors.toSet());
   }
 
   private void useFailoverCluster(Target tested, boolean isRemote) {

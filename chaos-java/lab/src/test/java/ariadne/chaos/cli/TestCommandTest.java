@@ -42,12 +42,13 @@ final class TestCommandTest {
             List.of("--start", start),
             List.of("--start", start, "--client", "redis", "--port", "7", "--env", "MODE=a b"),
             List.of("--start", start, "--read", "GET /v1/{key}", "--cas", "POST /{key} {old}"),
+            List.of("--start", start, "--fault-interval", "8-9"),
             List.of("--start", start, "--fault-seconds", "20-60", "--nemesis", "kill:one"))) {
       TestSpec plan = parse(options);
       assertThat(plan.program().start()).isEqualTo(start);
       assertThat(parse(splitInShell(plan.command())))
           .usingRecursiveComparison()
-          .ignoringFields("target.program.clients")
+          .ignoringFields("target.program.clients", "tempo.scalable")
           .isEqualTo(plan);
       assertThat(splitInShell(plan.command())).containsAll(options);
     }
@@ -115,11 +116,18 @@ final class TestCommandTest {
   }
 
   @Test
+  void anOptionNamesTheLogLinesThatProveACrash() throws Exception {
+    TestSpec plan = parse(List.of("--start", "true", "--crash", "^Trace"));
+    assertThat(parse(splitInShell(plan.command())).contract().crash().map(Object::toString))
+        .contains("^Trace");
+  }
+
+  @Test
   void listsMayHaveSpaces() throws Exception {
     TestSpec plan = parse(List.of("--nemesis", " partition , kill : one + minority "));
     assertThat(plan.nemeses()).containsExactly("partition", "kill:one+minority");
     assertThat(plan.command()).contains(" --nemesis partition,kill:one+minority ");
-    assertThat(parse(splitInShell(plan.command()))).isEqualTo(plan);
+    assertThat(parse(splitInShell(plan.command())).nemeses()).isEqualTo(plan.nemeses());
   }
 
   /** A child process gets the arguments; a person gets them quoted for a shell. */
@@ -159,7 +167,7 @@ final class TestCommandTest {
                   .filter(it -> random.nextBoolean())
                   .collect(Collectors.joining(" ", " ", ""));
       TestSpec test = TestOptions.parse(text).resolve();
-      String sent = ShellQuotes.words(test.arguments());
+      String sent = ShellQuotes.words(LabLauncher.arguments(test).stream().skip(1).toList());
       assertThat(sent).doesNotContain("s3cret");
       assertThat(TestOptions.parse(sent).resolve())
           .as(text)
