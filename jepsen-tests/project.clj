@@ -1,4 +1,4 @@
-;; Ariadne's client, checker and report come from the build in this clone, which site.yml deploys.
+;; Ariadne's client, checker and report come from this clone, which is built if it has changed.
 (require '[clojure.java.io :as io]
          '[clojure.java.shell :as shell]
          '[clojure.string :as str])
@@ -24,8 +24,8 @@
                 ["chaos-java/databases/target/lib"
                  #"(ariadne-(checker|faults|report|verdict|hosts|engine)|commons-io|d3)-.*"]]]
     (when (some (comp empty? jars) places)
-      (leiningen.core.main/warn "building Ariadne ...")
-      (run-program "node-java/archive/deployable"))
+      (leiningen.core.main/warn "building Ariadne ..."))
+    (run-program "ariadne" "--build" "chaos-java/databases")
     (vec (mapcat jars places))))
 
 (def java-21

@@ -3,7 +3,7 @@
 ariadne_cluster: ariadne
 
 # What is deployed: the version of the parent pom, and an archive. The role builds the default
-# archive if it is missing or older than the sources.
+# archive, with only the node, if it is missing or the node's sources have changed.
 ariadne_source: "{{ playbook_dir }}/.."
 ariadne_version: >-
   {{ lookup('file', ariadne_source ~ '/pom.xml')

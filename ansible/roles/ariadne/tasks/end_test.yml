@@ -1,11 +1,10 @@
 ---
 # A running test holds the lock. The queue, rules and node of such a test are not leftovers.
 - name: Remove the leftovers of a test, after waiting for one that still runs
-  ansible.builtin.command:
-    cmd: >-
-      flock --wait {{ ariadne_test_wait_seconds | int * ariadne_timeout_scale | int }}
-      --conflict-exit-code 75 /run/systemd/system bash -s
-    stdin: "{{ lookup('ansible.builtin.file', 'end-test') }}"
+  ansible.builtin.raw: >-
+    flock --wait {{ ariadne_test_wait_seconds | int * ariadne_timeout_scale | int }}
+    --conflict-exit-code 75 /run/systemd/system
+    bash -c {{ lookup('ansible.builtin.file', 'end-test') | quote }}
   register: end_test
   changed_when: end_test.stdout | length > 0
   failed_when: end_test.rc not in [0, 75]

@@ -1,21 +1,14 @@
 ---
 # A data directory is formatted only once, when the cluster is created. In a running cluster, a node
 # with an empty directory would vote as if it had never promised anything.
-- name: Look for the marker of a formatted node
-  ansible.builtin.stat:
-    path: /var/lib/ariadne/formatted
-  register: format_mark
-
 - name: List the nodes that were formatted before
   ansible.builtin.set_fact:
     format_others: >-
-      {{ ansible_play_hosts_all | map('extract', hostvars)
-      | selectattr('format_mark.stat.exists', 'defined') | selectattr('format_mark.stat.exists')
-      | map(attribute='inventory_hostname') }}
+      {{ ariadne_machines | selectattr('formatted') | map(attribute='name') }}
 
 - name: Refuse an empty node in an existing cluster
   ansible.builtin.assert:
-    that: format_mark.stat.exists or format_others | length == 0 or ariadne_rejoin == 'auto'
+    that: ariadne_machine.formatted or format_others | length == 0 or ariadne_rejoin == 'auto'
     fail_msg: >-
       {{ inventory_hostname }} was never formatted, but {{ format_others | join(', ') }} were: an
       empty member would forget what it promised. To add it as a new member, set
@@ -25,7 +18,8 @@
 
 - name: Refuse to create an incomplete cluster
   ansible.builtin.assert:
-    that: format_mark.stat.exists or groups['nodes'] | difference(ansible_play_hosts) | length == 0
+    that: >-
+      ariadne_machine.formatted or groups['nodes'] | difference(ansible_play_hosts) | length == 0
     fail_msg: >-
       a new cluster must be created on all nodes at once; not reached in this run:
       {{ groups['nodes'] | difference(ansible_play_hosts) | join(', ') }}
@@ -46,6 +40,7 @@
   ansible.builtin.stat:
     path: /var/lib/ariadne/restore.chain
   register: format_backup
+  when: restore_verified is defined or ariadne_machine.restoring
 
 - name: Require the same backup on all nodes, or none
   ansible.builtin.assert:
@@ -60,9 +55,10 @@
   ansible.builtin.command:
     cmd: >-
       /opt/ariadne/current/bin/ariadne-node format --config /etc/ariadne/node.properties
-      {{ '--restore /var/lib/ariadne/restore.chain' if format_backup.stat.exists else '' }}
+      {{ '--restore /var/lib/ariadne/restore.chain' if format_backup.stat is defined else '' }}
       {{ '--allow-state-mismatch'
-      if format_backup.stat.exists and ariadne_allow_state_mismatch | default(false) | bool else '' }}
+      if format_backup.stat is defined and ariadne_allow_state_mismatch | default(false) | bool
+      else '' }}
     # An interrupted format leaves a directory without this file, and can be repeated.
     creates: /var/lib/ariadne/data/identity.properties
   environment:
@@ -70,7 +66,7 @@
   become: true
   become_user: ariadne
   # A node that rejoins formats its directory itself, with the id that the other nodes give it.
-  when: not format_mark.stat.exists and format_others | length == 0
+  when: not ariadne_machine.formatted and format_others | length == 0
 
 - name: Write the marker of a formatted node
   ansible.builtin.file:
@@ -91,10 +87,10 @@
     removes: "{{ ariadne_backup_directory }}/*.chain"
   become: true
   become_user: ariadne
-  when: format_backup.stat.exists
+  when: format_backup.stat is defined
 
 - name: Remove the copy of the backup
   ansible.builtin.file:
     path: /var/lib/ariadne/restore.chain
     state: absent
-  when: format_backup.stat.exists
+  when: format_backup.stat is defined

@@ -1,19 +1,23 @@
 ---
 # Provides `status --check` on this machine. Releases before 0.4.0 lack the option, but a newer
 # release can check their nodes. It is only unpacked here, so the running node is not affected.
+- name: Inspect the machine
+  ansible.builtin.import_tasks: inspect.yml
+
 - name: Build the default archive
   ansible.builtin.import_tasks: build.yml
   when: ariadne_archive == ariadne_built_archive
 
 - name: Unpack the release to deploy
-  ansible.builtin.import_tasks: unpack.yml
+  ansible.builtin.import_tasks: release.yml
   vars:
     release_archive: "{{ ariadne_archive }}"
     release_directory: /opt/ariadne
+    release_action: unpack
 
 - name: Read the options of its status command
   ansible.builtin.command:
-    cmd: /opt/ariadne/{{ release_name }}/bin/ariadne-node status --help
+    cmd: /opt/ariadne/{{ ariadne_release }}/bin/ariadne-node status --help
   register: health_check_help
   changed_when: false
 
@@ -24,13 +28,14 @@
       ansible.builtin.include_tasks: build.yml
 
     - name: Unpack the default archive
-      ansible.builtin.include_tasks: unpack.yml
+      ansible.builtin.include_tasks: release.yml
       vars:
         release_archive: "{{ ariadne_built_archive }}"
         release_directory: /opt/ariadne
+        release_action: unpack
 
 - name: Name the health check
   ansible.builtin.set_fact:
     ariadne_health_check: >-
-      {{ ariadne_scaled }} /opt/ariadne/{{ release_name }}/bin/ariadne-node status --check
+      {{ ariadne_scaled }} /opt/ariadne/{{ ariadne_release }}/bin/ariadne-node status --check
       --output json --cluster-file /etc/ariadne/cluster.properties

@@ -1,4 +1,7 @@
 ---
+- name: Inspect the machine
+  ansible.builtin.import_tasks: inspect.yml
+
 - name: Check the settings
   ansible.builtin.import_tasks: settings.yml
 
@@ -14,87 +17,69 @@
     - inventory_hostname == ansible_play_hosts_all[0]
     - ariadne_archive == ariadne_built_archive
 
-- name: Install the packages for the node and for fault injection
-  ansible.builtin.include_tasks: packages.yml
+# Some machines have all packages, but no network.
+- name: Install the missing packages
+  ansible.builtin.apt:
+    name: "{{ ariadne_machine.missing_packages }}"
+    update_cache: true
+    install_recommends: false
+  when: ariadne_machine.missing_packages | length > 0
 
-- name: Create the group
-  ansible.builtin.group:
-    name: ariadne
-    system: true
-
-- name: Create the user
-  ansible.builtin.user:
-    name: ariadne
-    group: ariadne
-    system: true
-    home: /var/lib/ariadne
-    create_home: false
-    shell: /usr/sbin/nologin
-
-- name: Create the directories
-  ansible.builtin.file:
-    path: "{{ item.path }}"
-    state: directory
-    owner: "{{ item.owner }}"
-    group: ariadne
-    mode: "{{ item.mode }}"
-  loop:
-    - {path: /opt/ariadne, owner: root, mode: "0755"}
-    - {path: /etc/ariadne, owner: root, mode: "0755"}
-    - {path: /var/lib/ariadne, owner: ariadne, mode: "0750"}
-    - {path: /var/log/ariadne, owner: ariadne, mode: "0755"}
-  loop_control:
-    label: "{{ item.path }}"
+- name: Create the user and the directories
+  ansible.builtin.raw: bash -c {{ lookup('ansible.builtin.file', 'prepare') | quote }}
+  changed_when: true
+  when: not ariadne_machine.prepared
 
 - name: Install the node
-  ansible.builtin.include_tasks: release.yml
+  ansible.builtin.import_tasks: release.yml
   vars:
     release_archive: "{{ ariadne_archive }}"
     release_directory: /opt/ariadne
+    release_action: activate
 
 - name: Install the mutants
   ansible.builtin.include_tasks: release.yml
   vars:
     release_archive: "{{ ariadne_mutants_archive }}"
     release_directory: /opt/ariadne-mutants
+    release_action: activate
   when: ariadne_mutant | length > 0
 
 - name: Remove the mutants
   ansible.builtin.file:
     path: /opt/ariadne-mutants
     state: absent
-  when: ariadne_mutant | length == 0
+  when: ariadne_mutant | length == 0 and ariadne_machine.mutants
 
 - name: Install the certificates
   ansible.builtin.include_tasks: tls.yml
   when: ariadne_tls | bool
 
-- name: Write the node and client config files
+- name: Write the config files and the systemd unit
   ansible.builtin.template:
-    src: "{{ item }}.j2"
-    dest: "/etc/ariadne/{{ item }}"
+    src: "{{ item.key | basename }}.j2"
+    dest: "{{ item.key }}"
     owner: root
-    group: ariadne
+    group: "{{ item.value }}"
     mode: "0644"
-  loop: [node.properties, cluster.properties]
+  with_dict:
+    /etc/ariadne/node.properties: ariadne
+    /etc/ariadne/cluster.properties: ariadne
+    /etc/systemd/system/ariadne.service: root
+  when: >-
+    item.key ~ ' 644 root:' ~ item.value ~ ' '
+    ~ lookup('ansible.builtin.template', item.key | basename ~ '.j2') | hash('sha1')
+    not in ariadne_machine.files
+  register: config_files
   notify: Restart the node
-
-- name: Write the systemd unit
-  ansible.builtin.template:
-    src: ariadne.service.j2
-    dest: /etc/systemd/system/ariadne.service
-    owner: root
-    group: root
-    mode: "0644"
-  notify:
-    - Reload the unit files
-    - Restart the node
 
 - name: Install the secret of the cluster
   ansible.builtin.include_tasks: secret.yml
+  when: not ariadne_machine.secret
 
 - name: Format the data directories of a new cluster
   ansible.builtin.include_tasks: format.yml
+  when: not ariadne_machine.formatted or ariadne_machine.restoring
 
 - name: Restart the node now if something changed
   ansible.builtin.meta: flush_handlers
@@ -105,9 +90,11 @@
     enabled: true
     state: started
     daemon_reload: true
+  when: not ariadne_machine.started and node_restart is not defined
 
 - name: Schedule the backups
-  ansible.builtin.import_tasks: backup.yml
+  ansible.builtin.include_tasks: backup.yml
+  when: ariadne_backup_calendar | length > 0 or ariadne_machine.backup_timer
 
 # Otherwise replacing the next machine could destroy the last copy of old blocks.
 - name: Wait until a replaced node has copied the history
@@ -121,5 +108,5 @@
   # Older releases lack the option, and copy nothing.
   failed_when: history_wait.rc != 0 and 'unknown option' not in history_wait.stderr | lower
   when:
-    - not format_mark.stat.exists
+    - not ariadne_machine.formatted
     - format_others | length > 0

@@ -6,17 +6,9 @@
     fail_msg: "ARIADNE_TIMEOUT_SCALE={{ ariadne_timeout_scale }}: must be an integer from 1 to 99"
     quiet: true
 
-- name: Check whether the node uses TLS now
-  ansible.builtin.command:
-    cmd: grep -qs ^tls.cert= /etc/ariadne/node.properties
-  register: settings_tls
-  check_mode: false
-  changed_when: false
-  failed_when: false
-
 - name: Refuse to switch TLS one node at a time
   ansible.builtin.assert:
-    that: (settings_tls.rc == 0) == (ariadne_tls | bool)
+    that: ariadne_machine.tls == (ariadne_tls | bool)
     fail_msg: nodes with and without TLS can't connect; use site.yml to change ariadne_tls
     quiet: true
   when: ariadne_one_at_a_time | bool
@@ -28,7 +20,7 @@
       the nodes use TLS, but {{ ariadne_tls_directory }}/ca.pem is missing; copy that directory from
       the machine that deployed them, or create a new CA there with make-certificate
     quiet: true
-  when: settings_tls.rc == 0 and ariadne_tls | bool
+  when: ariadne_machine.tls and ariadne_tls | bool
 
 - name: Warn of an etcd port without a retention
   ansible.builtin.debug:

@@ -17,9 +17,35 @@ ariadne_packages:
   - gcc
   - libc6-dev
 
-# Where node-java/archive/deployable writes the release.
+# The role runs its scripts with "raw", because a module's Python costs five times as much. Without
+# a terminal, their errors stay out of their output.
+ansible_ssh_use_tty: false  # noqa: var-naming[no-role-prefix]
+
+# The output of files/inspect on this machine, and on all that the play has reached.
+ariadne_machine: "{{ inspected.stdout_lines | last | from_json }}"
+ariadne_machines: >-
+  {{ ansible_play_hosts_all | map('extract', hostvars, ['inspected', 'stdout_lines'])
+  | select('defined') | map('last') | map('from_json') }}
+ariadne_secret_holders: "{{ ariadne_machines | selectattr('secret') | map(attribute='name') }}"
+
+# Where node-java/archive/deployable writes the release, and what it must build for all machines.
+ariadne_kind: "{{ 'etcd' if ariadne_etcd_port | string else 'node' }}"
 ariadne_built_archive: >-
-  {{ ariadne_source }}/node-java/node/target/ariadne-node-{{ ariadne_version }}.tar.gz
+  {{ ariadne_source }}/node-java/{{ ariadne_kind }}/target/ariadne-{{
+  ariadne_kind }}-{{ ariadne_version }}.tar.gz
+ariadne_kinds: >-
+  node {% for node in groups['nodes'] %}
+  {{ 'etcd' if hostvars[node].ariadne_etcd_port | default(ariadne_etcd_port) | string else '' }}
+  {{ 'mutants' if hostvars[node].ariadne_mutant | default(ariadne_mutant) else '' }}
+  {% endfor %}
+
+# The directory of the archive that tasks/release.yml has inspected last.
+ariadne_release: "{{ ariadne_version }}-{{ release_stat.stat.checksum[:8] }}"
+# The commit of an archive that the role has built. "-dirty" means that the tree has changes.
+ariadne_commit: >-
+  {{ lookup('ansible.builtin.pipe', 'git -C ' ~ (ariadne_source | quote)
+  ~ ' describe --always --abbrev=12 --exclude="*" --dirty 2>/dev/null || true')
+  if ariadne_archive == ariadne_built_archive else '' }}
 
 # An inventory may give a list or a comma-separated text.
 ariadne_administrator_names: >-

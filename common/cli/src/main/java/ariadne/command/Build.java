@@ -26,10 +26,17 @@ import java.util.stream.Stream;
  *
  * @param home the clone
  * @param modules their folders; that of the reports stands for the checker as a page
- * @param needsMaven false if the jars are up to date, and only class archives are not
+ * @param products what to build
  * @param isTerminal whether somebody sees the progress
  */
-record Build(Path home, List<String> modules, boolean needsMaven, boolean isTerminal) {
+record Build(Path home, List<String> modules, BuildProducts products, boolean isTerminal) {
+  /** The jars of the modules, the class archives of up-to-date jars, or both. */
+  enum BuildProducts {
+    JARS,
+    CLASSES,
+    BOTH
+  }
+
   private static final int BAD_INPUT = 254;
   private static final int FAILED = 255;
 
@@ -45,11 +52,17 @@ record Build(Path home, List<String> modules, boolean needsMaven, boolean isTerm
 
   private static final Pattern FETCHED = Pattern.compile("\\(([0-9.]+) ([kM])B at ");
 
-  /** Takes the clone, {@code --classes} to write only class archives, and the modules. */
+  /** Takes the clone, {@code --classes} or {@code --jars} to build only those, and the modules. */
   public static void main(String[] args) throws InterruptedException {
-    boolean needsMaven = !args[1].equals("--classes");
-    List<String> modules = List.of(args).subList(needsMaven ? 1 : 2, args.length);
-    Build build = new Build(Path.of(args[0]), modules, needsMaven, Boolean.getBoolean("terminal"));
+    BuildProducts products =
+        switch (args[1]) {
+          case "--classes" -> BuildProducts.CLASSES;
+          case "--jars" -> BuildProducts.JARS;
+          default -> BuildProducts.BOTH;
+        };
+    List<String> modules =
+        List.of(args).subList(products == BuildProducts.BOTH ? 1 : 2, args.length);
+    Build build = new Build(Path.of(args[0]), modules, products, Boolean.getBoolean("terminal"));
     try {
       System.exit(build.run());
     } catch (FileSystemException e) { // In a clone of somebody else, too.
@@ -72,7 +85,7 @@ record Build(Path home, List<String> modules, boolean needsMaven, boolean isTerm
         file.lock();
         return WAITED;
       }
-      if (needsMaven) {
+      if (products != BuildProducts.CLASSES) {
         renewFiles(home);
         int code = runMaven(target.resolve(name + ".log"));
         if (code != 0 || modules.contains(PAGE)) {
@@ -81,7 +94,7 @@ record Build(Path home, List<String> modules, boolean needsMaven, boolean isTerm
         Files.deleteIfExists(home.resolve(PAGE).resolve(CHECKER)); // It may be an older one.
       }
       writeClasses(NODE, "write-class-archive");
-      if (modules.equals(List.of("node-java/etcd"))) {
+      if (modules.equals(List.of("node-java/etcd")) && products != BuildProducts.JARS) {
         System.err.println("caching classes for faster starts (once per build, about 15 s) ...");
         writeClasses("node-java/etcd", "write-etcd-class-archive");
       }
@@ -187,7 +200,7 @@ record Build(Path home, List<String> modules, boolean needsMaven, boolean isTerm
   private void writeClasses(String module, String command)
       throws IOException, InterruptedException {
     File classes = home.resolve(module).resolve("target/classes.jsa").toFile();
-    if (!classes.getParentFile().exists()) {
+    if (products == BuildProducts.JARS || !classes.getParentFile().exists()) {
       return; // This command needs none.
     }
     try (Stream<Path> files = Files.walk(home.resolve(module).resolve("target"), 2)) {

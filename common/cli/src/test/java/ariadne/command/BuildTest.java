@@ -91,7 +91,8 @@ class BuildTest {
       create(home.resolve(module + "/target/classes.jsa"), 1000);
       create(home.resolve(module + "/target/lib/ariadne-cli.jar"), 2000);
     }
-    assertThat(new Build(home, List.of("node-java/etcd"), false, false).run()).isZero();
+    List<String> modules = List.of("node-java/etcd");
+    assertThat(new Build(home, modules, Build.BuildProducts.CLASSES, false).run()).isZero();
     assertThat(home.resolve("ariadne.calls"))
         .hasContent("write-class-archive\nwrite-etcd-class-archive");
     assertThat(home.resolve("target/build.log")).doesNotExist();
