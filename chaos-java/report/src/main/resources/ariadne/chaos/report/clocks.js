@@ -1,5 +1,5 @@
-// A lane for each node with a clock offset. Each has its own scale, since a jump of a minute would
-// hide the drift of another clock.
+// A lane for each node with a clock offset. All lanes share a scale, so that noise does not look
+// like a jump. A label gives each lane's largest offset.
 (() => {
   const lane = 46;
   const minMillis = 1;
@@ -7,13 +7,13 @@
   const skewed = Data.clocks.filter(c => maxOffset(c) >= minMillis);
   const correct = Data.clocks.filter(c => maxOffset(c) < minMillis);
   if (!skewed.length) return;
+  const extent = d3.extent([0, ...skewed.flatMap(c => d3.extent(c.samples, s => s.millis))]);
 
   function draw(g, x, size, clip) {
     const inner = g.append("g").attr("clip-path", clip);
     skewed.forEach((clock, i) => {
       const top = size.top + 8 + i * lane;
-      const reach = d3.extent([0, ...clock.samples.map(s => s.millis)]);
-      const y = d3.scaleLinear(reach, [top + lane - 10, top]);
+      const y = d3.scaleLinear(extent, [top + lane - 10, top]);
       Axes.values(g, y, [0], size.range, () => "");
       g.append("text").attr("class", "ink").attr("text-anchor", "end")
         .attr("x", size.range[0] - 7).attr("y", top + (lane - 10) / 2 + 4).text(clock.node);
@@ -39,8 +39,11 @@
     if (reach < minMillis) return;
     const top = seen.findLast(s => Math.abs(s.millis) >= reach * 0.98);
     const end = x(top.time) > x.range()[1] - 70;
+    const [bottom, ceiling] = y.range();
+    const baseline = y(top.millis) + (top.millis > 0 ? 10 : -2);
     g.append("text").attr("class", "halo ink").attr("text-anchor", end ? "end" : "start")
-      .attr("x", x(top.time) + (end ? -5 : 5)).attr("y", y(top.millis) + (top.millis > 0 ? 10 : -2))
+      .attr("x", x(top.time) + (end ? -5 : 5))
+      .attr("y", Math.max(ceiling + 10, Math.min(bottom - 2, baseline)))
       .text(Format.offset(top.millis));
   }
 
@@ -66,7 +69,7 @@
     id: "clocks",
     hasLanes: true,
     title: "Clock offsets",
-    note: "each node on its own scale" + (skewed[0].sparse ? "; measured only at the dots" : ""),
+    note: "all nodes on one scale" + (skewed[0].sparse ? "; measured only at the dots" : ""),
     label: "Offset of each node's clock over time. "
       + skewed.map(c => `${c.node} up to ${Format.latency(maxOffset(c))}`).join(", "),
     height: () => Bands.top + 12 + skewed.length * lane + 22,

@@ -66,7 +66,7 @@ const Counterexample = (() => {
     const left = 20 + 8 * Math.max(...found.operations.map(o => o.client.length));
     const scale = timeScale(found.operations, [narrow ? 4 : left, width - (open ? 60 : 14)]);
     const { times, x, range } = scale;
-    const rows = lanes(found.operations, x, narrow);
+    const rows = lanes(found, x, width, narrow);
     const y = o => rows.findIndex(row => row.includes(o)) * rowHeight + 34;
     const during = Data.faults.some(f => f.end >= times[0] && f.start <= times[times.length - 1]);
     const top = during ? Bands.top : 0;
@@ -97,13 +97,18 @@ const Counterexample = (() => {
   const size = (svg, width, height) =>
     Svg.set(svg, { height, viewBox: `0 0 ${width} ${height}` });
 
-  // A lane for each process, or for each operation if texts of one process would overlap.
-  function lanes(all, x, narrow) {
-    const operations = byStart(all);
+  // A lane for each process, or for each operation if texts of one process would overlap. An arrow
+  // within a lane leaves no room for its label.
+  function lanes(found, x, width, narrow) {
+    const operations = byStart(found.operations);
     const processes = [...new Set(operations.map(o => o.process))]
       .map(process => operations.filter(o => o.process === process));
-    const crowded = processes.some(own => own.slice(1).some((b, i) =>
-      x(b.start) - x(own[i].start) < (own[i].text.length + own[i].node.length + 14) * 7.5));
+    const length = o => (o.text.length + o.node.length + (o.outcome ? 22 : 14)) * 7.5;
+    const left = o => Math.min(x(o.start), width - length(o));
+    const process = i => found.operations[i].process;
+    const crowded = found.arrows.some(({ from, to }) => process(from) === process(to))
+      || processes.some(own =>
+        own.slice(1).some((b, i) => left(b) - left(own[i]) < length(own[i])));
     return narrow || crowded ? operations.map(o => [o]) : processes;
   }
 

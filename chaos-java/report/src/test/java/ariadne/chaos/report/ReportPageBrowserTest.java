@@ -27,6 +27,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReportPageBrowserTest {
   private static final int TIMEOUT_SECONDS = 60;
 
+  /**
+   * Functions for a page's script: the boxes of the counterexample's labels, and their overlaps.
+   */
+  private static final String OVERLAPS =
+      """
+      const labels = () => [...document
+        .querySelectorAll("#counterexample text:not(.pill-text), #counterexample .pill")]
+        .map(e => e.getBoundingClientRect());
+      const overlaps = boxes => boxes.flatMap((a, i) => boxes.slice(i + 1)
+        .filter(b => a.left < b.right - 1 && b.left < a.right - 1
+          && a.top < b.bottom - 3 && b.top < a.bottom - 3)).length;
+      """;
+
   @TempDir Path directory;
 
   @BeforeEach
@@ -214,6 +227,42 @@ final class ReportPageBrowserTest {
             "data-arrows=\"1\"");
   }
 
+  @Test
+  void labelsDoNotOverlapWhicheverProcessesRanTheOperations() throws Exception {
+    String script =
+        """
+        document.querySelector("main").style.width = "1100px";
+        const covered = [];
+        for (const processes of ["111", "112", "121", "122", "123"]) {
+          for (const at of [[0, 1, 2, 3, 4, 5], [0, 9, 10, 80, 81, 84], [0, 7, 13, 14, 15, 16]]) {
+            Data.counterexample.operations.forEach((o, i) => Object.assign(o,
+              { process: processes[i], start: at[2 * i], end: at[2 * i + 1] }));
+            Counterexample.draw();
+            if (overlaps(labels())) covered.push(processes + " at " + at);
+          }
+        }
+        document.body.dataset.covered = covered.join("; ") || "none";
+        """;
+    String page = ReportPage.of(SampleReports.run(VerdictKind.INVALID));
+    assertThat(body(domOf(withScript(page, OVERLAPS + script)))).contains("data-covered=\"none\"");
+  }
+
+  @Test
+  void allClocksShareAScale() throws Exception {
+    String script =
+        """
+        const skewed = Data.clocks.filter(c => c.samples.some(s => Math.abs(s.millis) >= 1));
+        const lines = [...document.querySelectorAll("#chart-clocks .offset")];
+        const scales = skewed.flatMap(c => c.segments).flatMap((segment, i) => {
+          const [low, high] = d3.extent(segment, s => s.millis);
+          return high > low + 1 ? [lines[i].getBBox().height / (high - low)] : [];
+        });
+        document.body.dataset.shared = scales.length > 2 && d3.max(scales) < 1.2 * d3.min(scales);
+        """;
+    String page = ReportPage.of(SampleReports.run(VerdictKind.VALID));
+    assertThat(body(domOf(withScript(page, script)))).contains("data-shared=\"true\"");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {360, 1100})
   void longValuesDoNotOverlapInTheCounterexample(int width) throws Exception {
@@ -227,21 +276,18 @@ final class ReportPageBrowserTest {
                         data + "write 8\"",
                         data + "cas " + "5".repeat(60) + " to " + "8 ".repeat(30) + "\"")
                     .replace(data + "read 5\"", data + "read of " + "5".repeat(60) + "\""),
-                """
+                OVERLAPS
+                    + """
                 document.querySelector("main").style.width = "%dpx";
                 Counterexample.draw();
-                const labels = "#counterexample text, #counterexample .pill";
-                const boxes = [...document.querySelectorAll(labels)]
-                  .filter(e => !e.matches(".pill-text")).map(e => e.getBoundingClientRect());
+                const boxes = labels();
                 const svg = document.querySelector("#counterexample svg").getBoundingClientRect();
                 document.body.dataset.labels = boxes.length;
-                document.body.dataset.covered = boxes.flatMap((a, i) => boxes.slice(i + 1)
-                  .filter(b => a.left < b.right - 1 && b.left < a.right - 1
-                    && a.top < b.bottom - 3 && b.top < a.bottom - 3)).length;
+                document.body.dataset.covered = overlaps(boxes);
                 document.body.dataset.cut = boxes
                   .filter(b => b.left < svg.left - 1 || b.right > svg.right + 1).length;
                 """
-                    .formatted(width)));
+                        .formatted(width)));
     assertThat(body(dom))
         .contains("data-covered=\"0\"", "data-cut=\"0\"")
         .containsPattern("data-labels=\"\\d+\"")
