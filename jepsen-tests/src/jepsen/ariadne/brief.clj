@@ -81,14 +81,18 @@
   (when (true? (:valid? results))
     (let [tested (set (map :kind (coverage/windows ops)))
           untested (map name (sort (remove tested faults/kinds)))
-          requested (set (keys (:by-fault (:coverage results))))]
-      [["not tested" (str (str/join (map #(str % "; ") (scenarios/untested test requested ops)))
+          requested (set (keys (:by-fault (:coverage results))))
+          idle (coverage/without-successes (:coverage results))
+          gaps (concat (map #(str % " (no operation succeeded meanwhile)") idle)
+                       (scenarios/untested test requested ops))
+          partitioned? (and (tested :partition) (not-any? #{"partition"} idle))]
+      [["not tested" (str (str/join (map #(str % "; ") gaps))
                           (when (seq untested) (str "--nemesis " (str/join "," untested) "; "))
                           (when (:cluster-file test) "the nodes' logs and exits; ")
                           "power cuts; I/O errors")]
        ["next" (cond (:cluster-file test)          "lein run test, on deployed nodes"
                      (not (requested :partition))  "repeat the command with partition in --nemesis"
-                     (not (tested :partition))     "repeat the command with a longer --time-limit"
+                     (not partitioned?)            "repeat the command with a longer --time-limit"
                      (not= :failover (:pace test)) "repeat the command with --pace failover"
                      :else                         "../ariadne crash-test --nodes 3")]])))
 

@@ -4,6 +4,7 @@
             [clojure.string :as str]
             [clojure.tools.logging :refer [warn]]
             [jepsen.ariadne.chains :as chains]
+            [jepsen.ariadne.checkout :as checkout]
             [jepsen.ariadne.coverage :as coverage]
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.exits :as exits]
@@ -180,11 +181,18 @@
                 (into [""]))
        (catch Throwable e (warn e "can't summarize the verdict"))))
 
+(defn warning-lines
+  "The warning of a node that was not deployed from this checkout. The command is never wrapped."
+  [tested]
+  (when-let [[sentence command] (checkout/warning tested)]
+    [(wrapped sentence) command ""]))
+
 (defn conclusion
   "The verdict for people. `directory` has the results of the test, and `page` is the report's file
   or the exception that prevented it. Paths are never wrapped."
   [{:keys [tested] :as test} ops results directory page]
-  (str/join "\n" (concat (map wrapped (concat [(str "Tested: " (deployment/describe tested))]
+  (str/join "\n" (concat (warning-lines tested)
+                         (map wrapped (concat [(str "Tested: " (deployment/describe tested))]
                                               (coverage/lines results)
                                               ["" "Verdicts, side by side:"]
                                               (summary results)

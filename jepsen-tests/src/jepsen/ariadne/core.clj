@@ -144,6 +144,7 @@
                (binding [*out* *err*]
                  (run! println errors))
                (System/exit 254))
+             (run! println (ariadne/warning-lines tested))
              (run (assoc-in parsed [:options :tested] tested))))))
 
 (defn- with-output

@@ -190,8 +190,20 @@
     (cond-> {:valid? true, :nodes (count nodes), :heights heights, :complete? complete?}
       why (assoc :valid? :unknown, :why why))))
 
-(defn- fault-line [[kind {:keys [ok ok-per-fault unobserved], :or {unobserved 0}}]]
-  (str "  under " ({:jump "clock jumps", :drift "clock drift"} kind (name kind)) ": "
+(defn- counts-by-name [{:keys [by-fault by-clock-fault]}]
+  (for [[kind counts] (concat by-clock-fault (cond-> by-fault by-clock-fault (dissoc :clock)))]
+    [({:jump "clock jumps", :drift "clock drift"} kind (name kind)) counts]))
+
+(defn without-successes
+  "The names of the faults that had an effect, but under which no operation succeeded. `coverage` is
+  the result of `successes`."
+  [coverage]
+  (for [[fault {:keys [ok ok-per-fault]}] (counts-by-name coverage)
+        :when (and (seq ok-per-fault) (zero? ok))]
+    fault))
+
+(defn- fault-line [[fault {:keys [ok ok-per-fault unobserved], :or {unobserved 0}}]]
+  (str "  under " fault ": "
        (cond (seq ok-per-fault)
              (str ok ", in " (count (filter pos? ok-per-fault)) " of " (count ok-per-fault)
                   " faults"
@@ -211,7 +223,6 @@
   [{:keys [coverage snapshots], compared :chains}]
   (concat (when (:by-fault coverage)
             (cons (str "Successful operations: " (:ok coverage))
-                  (map fault-line (concat (:by-clock-fault coverage)
-                                          (dissoc (:by-fault coverage) :clock)))))
+                  (map fault-line (counts-by-name coverage))))
           (when (:heights compared) (chain-lines compared))
           (when (:transfers snapshots) [(str "Snapshot transfers: " (:transfers snapshots))])))

@@ -65,13 +65,14 @@
        "\nExecStart=\nExecStart=" (str/replace (start-line unit) deployed-config config) "\n"))
 
 (defn tested
-  "What runs on a machine: :version, :sha256 of the archive, :commit and :mutant, if known. `unit`
-  is the text of the unit file, `release` that of release.properties."
+  "What runs on a machine: :version, :sha256 of the archive, :commit, the fingerprint of its
+  :sources, and :mutant, if known. `unit` is the text of the unit file, `release` that of
+  release.properties."
   [unit release]
   (let [properties (database/properties release)
         mutant (second (re-find #" --mutant (\S+)" (or (start-line unit) "")))]
     (into (cond-> {} mutant (assoc :mutant mutant))
-          (for [k ["version" "sha256" "commit"] :when (not (str/blank? (properties k)))]
+          (for [k ["version" "sha256" "commit" "sources"] :when (not (str/blank? (properties k)))]
             [(keyword k) (properties k)]))))
 
 (defn describe

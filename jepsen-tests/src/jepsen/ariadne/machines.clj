@@ -1,9 +1,9 @@
 (ns jepsen.ariadne.machines
   "Reserves the machines for a test, and restores their deployment however the test ends."
   (:require
-   [clojure.java.io :as io]
    [clojure.string :as str]
    [clojure.tools.logging :refer [info]]
+   [jepsen.ariadne.checkout :as checkout]
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.remote :as remote]
    [jepsen.ariadne.terminal :as terminal]
@@ -16,8 +16,7 @@
 
 (def ^:private end-test-script
   "site.yml runs the same script."
-  (slurp (io/file (.resolve (.toURI (io/resource "jepsen/ariadne/machines.clj"))
-                            "../../../../ansible/roles/ariadne/files/end-test"))))
+  (slurp (checkout/file "ansible/roles/ariadne/files/end-test")))
 
 (def ^:private restore-timeout-millis (timeouts/scaled 60000))
 (def ^:private max-saved-log-bytes "The restoration must not wait for a huge log." 4000000)

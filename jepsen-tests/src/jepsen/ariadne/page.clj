@@ -4,10 +4,12 @@
    [clojure.java.io :as io]
    [clojure.string :as str]
    [jepsen.ariadne.brief :as brief]
+   [jepsen.ariadne.checkout :as checkout]
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page-faults :as page-faults]
+   [jepsen.ariadne.states :as states]
    [jepsen.ariadne.statuses :as statuses]
    [jepsen.ariadne.timeline :as timeline])
   (:import
@@ -38,7 +40,7 @@
                     (ReportVerdict. (kind valid?) (str title ": " (word valid?))
                                     (explanation results part)))
                   (ReportVerdict$VerdictBrief.
-                    (vec (brief/failure history results))
+                    (into (vec (checkout/warning (:tested test))) (brief/failure history results))
                     (for [[label text] (brief/limits test history results)]
                       (.note NoteKind/NOT_TESTED label text))
                     "")))
@@ -106,9 +108,9 @@
   (let [file (io/file directory "index.html")
         ops (filter (comp integer? :process) history)
         counts (frequencies (map :type ops))
-        samples (statuses/stored directory)
+        observed (states/observed history (statuses/stored directory))
         record #(test-record directory test % ops)
-        facts (page-faults/node-facts history samples)]
+        facts (page-faults/node-facts history observed)]
     (ReportPage/write
       (.toPath file)
       (ReportData. (TestTitle. (:name test) (name (:workload test)) (:concurrency test)
@@ -126,6 +128,6 @@
                    facts
                    (phases test ops))
       (timeline/build directory (record (page-faults/timeline-records history))
-                      facts samples results
+                      facts observed results
                       (some-> (brief/failure-lead history results) .namedFaults)))
     file))

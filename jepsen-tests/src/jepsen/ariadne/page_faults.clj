@@ -4,10 +4,9 @@
   (:require
    [jepsen.ariadne.brief :as brief]
    [jepsen.ariadne.coverage :as coverage]
-   [jepsen.ariadne.exits :as exits]
    [jepsen.ariadne.fault-text :as text]
    [jepsen.ariadne.faults :as faults]
-   [jepsen.ariadne.statuses :as statuses])
+   [jepsen.ariadne.states :as states])
   (:import
    (ariadne.chaos.report FaultLook FaultRecord Leadership NodeFacts NodeFacts$Downtime NodeFacts$MeasuredOffset ReportFormatter)))
 
@@ -19,13 +18,9 @@
 
 (def ^:private no-fault "As the lab draws a downtime without a fault." (FaultLook. "!" "pink"))
 
-(defn- stopped-nodes [{:keys [op]}]
-  (when (and (:downtime? (faults/started-by op)) (:effect op))
-    (sort (faults/ask :nodes op))))
-
 (defn- fault-record [{:keys [kind op observed?] :as fault} from to remark]
   (FaultRecord. (name kind) (faults/ask :shape op) (str (faults/ask :target op) remark)
-                (vec (stopped-nodes fault)) "" from to (if observed? "" "no effect was observed")
+                (vec (states/stopped-nodes fault)) "" from to (if observed? "" "no effect was observed")
                 (look op) (text/effect op) (brief/lanes fault)))
 
 (defn records
@@ -48,10 +43,10 @@
 (defn- offsets
   "The nemesis's clock readings. For a node that it could not read after a reset, the next sample
   shows when the skew was over."
-  [history samples-by-node]
+  [history states-by-node]
   (->> (for [[_ {:keys [f value time clock-offsets]}] (coverage/nemesis-calls history)
              node (when (= :reset-clock f) (remove (set (keys clock-offsets)) value))
-             sample (take 1 (filter #(and (:offset %) (< time (:time %))) (samples-by-node node)))]
+             sample (take 1 (filter #(and (:offset %) (< time (:time %))) (states-by-node node)))]
          (NodeFacts$MeasuredOffset. node (:time sample) (:offset sample)))
        (concat (for [op (coverage/plotted history)
                      [node seconds] (:clock-offsets op)]
@@ -59,53 +54,13 @@
        distinct
        (sort-by #(.timeNanos %))))
 
-(defn- of-faults
-  "A kill or a pause may take effect as soon as it is requested."
-  [history samples-by-node]
-  (for [{:keys [kind op requested end] :as fault} (coverage/windows history)
-        node (stopped-nodes fault)]
-    {:node node, :start requested, :end (statuses/down-until (samples-by-node node) end)
-     :cause (name kind), :look (look op)}))
-
-(defn- covered? [downtimes node nanos]
-  (some #(and (= node (:node %)) (<= (:start %) nanos (:end %))) downtimes))
-
-(defn- of-exits
-  "The exits outside the `known` downtimes. The suite also kills a node to corrupt or replace it."
-  [history samples-by-node known]
-  (let [windows (reverse (coverage/windows history))]
-    (for [{:keys [node time killed? fault] :as exit} (exits/all history)
-          :when (not (and killed? (covered? known node time)))
-          :let [{:keys [kind op]} (or fault
-                                      (first (filter #(and killed?
-                                                           (#{:damage :membership} (:kind %))
-                                                           (<= (:requested %) time)
-                                                           (some #{node} (brief/lanes %)))
-                                                     windows)))]]
-      {:node node, :start (max 0 time), :end (statuses/down-until (samples-by-node node) time)
-       :cause (if op (name kind) (exits/ending exit)), :look (if op (look op) no-fault)})))
-
-(defn- of-silences
-  "The other times in which a node did not answer."
-  [samples-by-node known]
-  (for [[node samples] samples-by-node
-        :let [silent? #(not (or (:up? %) (covered? known node (:time %))))]
-        [series later] (partition-all 2 1 (partition-by silent? samples))
-        :when (silent? (first series))]
-    {:node node, :start (:time (first series)), :end (:time (or (first later) (last series)))
-     :cause "no answer", :look no-fault}))
-
-(defn- downtimes [history samples-by-node]
-  (let [ordered (of-faults history samples-by-node)
-        known (concat ordered (of-exits history samples-by-node ordered))]
-    (for [{:keys [node start end cause look]} (concat known (of-silences samples-by-node known))]
-      (NodeFacts$Downtime. node start end cause look))))
-
 (defn node-facts
   "When each node was down or led, and the measured offsets of its clock."
-  [history samples-by-node]
+  [history states-by-node]
   (NodeFacts. [] []
-              (vec (downtimes history samples-by-node))
-              (vec (offsets history samples-by-node))
-              (vec (for [{:keys [node start end ballot]} (statuses/leaderships samples-by-node)]
+              (vec (for [{:keys [node start end cause]} (states/downtimes states-by-node)]
+                     (NodeFacts$Downtime. node start end (:name cause)
+                                          (if-let [op (:op cause)] (look op) no-fault))))
+              (vec (offsets history states-by-node))
+              (vec (for [{:keys [node start end ballot]} (states/leaderships states-by-node)]
                      (Leadership. node start end ballot)))))

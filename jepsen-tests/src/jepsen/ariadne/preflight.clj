@@ -2,6 +2,7 @@
   "Checks all machines before a test changes anything: can the test work, and which version will
   it test?"
   (:require [clojure.string :as str]
+            [jepsen.ariadne.checkout :as checkout]
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]
@@ -67,7 +68,7 @@
 
 (defn check!
   "Returns [errors, tested version] for the options of a test."
-  [{:keys [nodes machines ssh nemesis cluster-file client-file] :as options}]
+  [{:keys [nodes machines ssh nemesis cluster-file client-file inventory] :as options}]
   (let [here (errors-here options installed?)]
     (cond (seq here)    [here nil]
           (:dummy? ssh) [nil {:cluster-file cluster-file}]
@@ -87,4 +88,4 @@
                (conj (str "the nodes run different builds: "
                           (str/join "; " (map deployment/describe tested))
                           "; deploy again: cd ../ansible && ansible-playbook site.yml")))
-             (first tested)]))))
+             (checkout/compared (first tested) inventory)]))))

@@ -4,7 +4,7 @@
    [clojure.java.io :as io]
    [clojure.string :as str]
    [jepsen.ariadne.exits :as exits]
-   [jepsen.ariadne.statuses :as statuses])
+   [jepsen.ariadne.states :as states])
   (:import
    (ariadne.chaos.incident Incident Incident$IncidentStep Incident$Nearness NodeIncidents OwnTimestamp TestIncidents TimelineBuilder)
    (ariadne.chaos.report NodeFacts$MeasuredOffset ReportFormatter)
@@ -23,9 +23,9 @@
                   (line-seq in))))
         start)))
 
-(defn- clock-offsets [facts samples-by-node]
+(defn- clock-offsets [facts states-by-node]
   (into (vec (.clockReadings facts))
-        (for [{:keys [node time offset]} (mapcat val samples-by-node) :when offset]
+        (for [{:keys [node time offset]} (mapcat val states-by-node) :when offset]
           (NodeFacts$MeasuredOffset. node time offset))))
 
 (defn- logged-incidents
@@ -45,10 +45,10 @@
 
 (defn- with-roles
   "Opens the first incident with a row for each role that the nodes had then."
-  [incidents samples-by-node]
+  [incidents states-by-node]
   (if-let [[opening & others] (seq (.all incidents))]
     (let [nanos (max 0 (.startNanos (.window opening)))
-          steps (for [[role nodes] (statuses/roles samples-by-node nanos)]
+          steps (for [[role nodes] (states/roles states-by-node nanos)]
                   (Incident$IncidentStep. nodes nanos (str "role: " role)
                                           Incident$Nearness/BACKGROUND))
           extended (Incident. (.kind opening) (.sentence opening) (.nodes opening) (.onset opening)
@@ -59,9 +59,9 @@
 (defn build
   "The timeline of a test with this TestRecord and these NodeFacts. `named` are the faults that the
   verdict names."
-  [directory record facts samples-by-node results named]
+  [directory record facts states-by-node results named]
   (let [builder (TimelineBuilder. (.toPath (io/file directory)) record facts
-                                  (clock-offsets facts samples-by-node))
+                                  (clock-offsets facts states-by-node))
         {:keys [incidents]} (meta (:ariadne results))
         failures (.plus (if incidents (.showing incidents (.example incidents)) TestIncidents/NONE)
                         (into (vec (logged-incidents builder results)) (exit-incidents results)))
@@ -69,5 +69,5 @@
                   [(Incident/untimed "A checker rejected the test." (.workedNanos record))])]
     (.build builder
             (-> (.plus failures (into (vec untimed) (NodeIncidents/outagesOfJepsen record)))
-                (with-roles samples-by-node))
+                (with-roles states-by-node))
             (vec named))))

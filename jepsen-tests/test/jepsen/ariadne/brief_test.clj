@@ -67,6 +67,17 @@
            (last (brief/limits {:pace :failover} ops passed))))
     (is (nil? (brief/limits {} ops {:valid? :unknown})))))
 
+(deftest a-fault-under-which-nothing-succeeded-was-not-tested
+  (let [none {:ok 0, :ok-per-fault [0]}
+        one {:ok 1, :ok-per-fault [0 1]}
+        coverage {:by-fault {:partition none, :kill one, :clock one}
+                  :by-clock-fault {:jump none, :drift one}}
+        [[_ untested] [_ advice]]
+        (brief/limits {} (after (cut {"n3" #{"n1"}} 0)) {:valid? true, :coverage coverage})]
+    (is (= ["clock jumps" "partition"]
+           (map second (re-seq #"(\w[\w ]*) \(no operation succeeded" untested))))
+    (is (= "repeat the command with a longer --time-limit" advice))))
+
 (deftest only-a-test-without-ssh-is-sent-to-deployed-nodes
   (are [advice test kind]
        (= ["next" advice] (last (brief/limits test (after [:kill {"n1" :killed}])

@@ -1,5 +1,5 @@
 (ns jepsen.ariadne.checker-test
-  (:require [clojure.test :refer [deftest is testing]]
+  (:require [clojure.test :refer [are deftest is testing]]
             [jepsen.ariadne.checker :as ariadne]
             [jepsen.ariadne.core :as core]
             [jepsen.ariadne.set :as sets]
@@ -128,6 +128,11 @@
                                         conclusion)
                                       {:name "t", :start-time "now"} (history) {}))))
       (is (.endsWith ^String @conclusion ending)))))
+
+(deftest the-conclusion-opens-with-the-warning-of-an-undeployed-edit
+  (are [opening tested] (re-find opening (ariadne/conclusion {:tested tested} [] {} "" ""))
+    #"(?s)^Warning: .*: site.yml\n\nTested: " {:checkout :different, :deploy "site.yml"}
+    #"^Tested: "                              {:checkout :same}))
 
 (deftest the-exit-code-follows-the-verdict
   (is (= [0 1 2] (map #(core/exit-code {:results {:valid? %}}) [true false :unknown]))))

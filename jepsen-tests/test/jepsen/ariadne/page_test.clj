@@ -11,6 +11,7 @@
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page :as page]
    [jepsen.ariadne.page-faults :as page-faults]
+   [jepsen.ariadne.states :as states]
    [jepsen.ariadne.statuses :as statuses])
   (:import
    (java.nio.file Files)
@@ -48,6 +49,9 @@
                                  {:checker :ariadne, :title "Ours", :valid? (:valid? ours)}
                                  other-verdicts)))
       (finally (run! io/delete-file (reverse (file-seq directory)))))))
+
+(defn- node-facts [ops polls]
+  (page-faults/node-facts ops (states/observed ops polls)))
 
 (defn- missing
   "The first of these texts that does not follow the others in `html`."
@@ -97,6 +101,11 @@
       (is (nil? (missing (page-of (apply histories/serial calls) true {:valid? true})
                          "\"allPoints\":2"))))))
 
+(deftest the-warning-of-an-undeployed-edit-follows-the-headline
+  (with-redefs [test-map (update test-map :tested assoc :checkout :different, :deploy "a && b")]
+    (is (nil? (missing (page-of (apply history writes) true {:valid? true})
+                       "<h1>Valid</h1>" "does NOT cover" "a &amp;&amp; b" "Jepsen tested")))))
+
 (deftest an-empty-history-has-a-page
   (is (nil? (missing (page-of [] :unknown {:valid? true}) "<h1>Unknown</h1>"))))
 
@@ -125,20 +134,20 @@
           ["n1, n2 cannot hear n3" "" "n1 dropped 4 packets"]]
          (for [fault (page-faults/records faults)]
            [(.target fault) (.notReal fault) (.measured fault)])))
-  (is (= ["n1"] (map #(.node %) (.downtimes (page-faults/node-facts faults {})))))
+  (is (= ["n1"] (map #(.node %) (.downtimes (node-facts faults {})))))
   (is (nil? (missing (page-of faults true {:valid? true})
                      "1 kill, 1 partition; 1 more had no" "\"millis\":[2]"))))
 
 (deftest a-node-is-down-until-it-answers-and-leads-while-it-says-so
-  (let [facts #(page-faults/node-facts
+  (let [facts #(node-facts
                  faults {"n1" (for [[seconds up? ballot] %]
-                                {:time (* seconds 1000000000), :up? up?, :ballot ballot})})
+                                {:time (long (* seconds 1e9)), :up? up?, :ballot ballot})})
         seconds (partial map #(vector (/ (.startNanos %) 1e9) (/ (.endNanos %) 1e9)))
-        restarted (facts [[0 true "a"] [1 true "a"] [3 false] [9 true] [10 true "b"]])]
-    (is (= [[0.0 9.0]] (seconds (.downtimes restarted))))
-    (is (= [[0.0 1.0] [10.0 10.0]] (seconds (.leaderships restarted))))
-    (is (= [[0.0 20.0]] (seconds (.downtimes (facts [[0 true] [3 false] [20 false]])))))
-    (is (= [[0.0 2.0]] (seconds (.downtimes (facts [])))))))
+        restarted (facts [[0 true "a"] [1/2 true "a"] [3 false] [9 true] [10 true "b"]])]
+    (is (= [[1.0 9.0]] (seconds (.downtimes restarted))))
+    (is (= [[0.0 0.5] [10.0 10.0]] (seconds (.leaderships restarted))))
+    (is (= [[1.0 20.0]] (seconds (.downtimes (facts [[0 true] [3 false] [20 false]])))))
+    (is (= [[1.0 2.0]] (seconds (.downtimes (facts [])))))))
 
 (deftest a-request-that-outlasts-the-workload-is-an-outage-only-until-its-end
   (let [ops (update (vec (history [:ok :write [7 1]] [:info :write [7 2]])) 3 update :time * 9)]
@@ -146,9 +155,10 @@
 
 (deftest a-sample-ends-the-skew-of-a-node-that-missed-the-reading-after-a-reset
   (is (= [-9000 1]
-         (->> {"n1" [{:time 2000000000, :offset -9001} {:time 4000000000}
-                     {:time 5000000000, :offset 1}]}
-              (page-faults/node-facts
+         (->> {"n1" (map #(assoc % :up? true)
+                         [{:time 2000000000, :offset -9001} {:time 4000000000}
+                          {:time 5000000000, :offset 1}])}
+              (node-facts
                 (history [:nemesis :bump-clock {"n1" -9000} {:clock-offsets {"n1" -9.0}}]
                          [:nemesis :reset-clock ["n1"]]))
               .clockReadings
@@ -170,7 +180,7 @@
 (deftest every-downtime-is-drawn-with-its-cause
   (let [samples {"n1" (for [[seconds up?] [[0 true] [2 false] [4 true] [6 false] [8 true]]]
                         {:time (* seconds 1000000000), :up? up?})}
-        downtimes #(for [down (.downtimes (page-faults/node-facts (apply history %&) samples))]
+        downtimes #(for [down (.downtimes (node-facts (apply history %&) samples))]
                      [(/ (.startNanos down) 1e9) (/ (.endNanos down) 1e9) (.cause down)])]
     (is (= [[2.0 4.0 "no answer"] [6.0 8.0 "no answer"]] (downtimes)))
     (is (= [[1.0 4.0 "was ended by SIGKILL"] [6.0 8.0 "no answer"]] (downtimes (exit 1 "KILL"))))

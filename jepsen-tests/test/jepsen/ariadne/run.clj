@@ -5,8 +5,9 @@
             [clojure.string :as str]
             [clojure.test :as test]))
 
-(def without-jepsen '[anomalies brief conversions coverage database deployment effects exits
-                      grudge inventory logs operations own-checker page scenarios targets timeouts])
+(def without-jepsen '[anomalies brief checkout conversions coverage database deployment effects
+                      exits grudge inventory logs operations own-checker page scenarios states
+                      targets timeouts])
 
 (def with-jepsen
   "All other tests in this folder, so that a new one cannot be forgotten."

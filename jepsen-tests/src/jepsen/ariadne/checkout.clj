@@ -1,0 +1,44 @@
+(ns jepsen.ariadne.checkout
+  "Compares the deployed node with the sources in this clone. Needs no Jepsen."
+  (:require
+   [clojure.java.io :as io]
+   [clojure.java.shell :as shell]
+   [clojure.string :as str]))
+
+(defn file
+  "A file of this clone, by its path from the root."
+  [path]
+  (io/file (.resolve (.toURI (io/resource "jepsen/ariadne/checkout.clj"))
+                     (str "../../../../" path))))
+
+(defn fingerprint
+  "KIND:HASH for the sources of an archive, or nil if there is no such kind."
+  [kind]
+  (let [{:keys [exit out]} (shell/sh (str (file "node-java/archive/fingerprint")) kind)]
+    (when (zero? exit) (str/trim out))))
+
+(defn deploy-command
+  "The command that deploys this clone to the machines of an inventory; nil is the default one."
+  [inventory mutant]
+  (str "cd ../ansible && ansible-playbook site.yml"
+       (when inventory (str " -i '" (.getCanonicalPath (io/file inventory)) "'"))
+       (when mutant (str " -e ariadne_mutant=" mutant))))
+
+(defn compared
+  "Adds :checkout to the result of deployment/tested: :same, :different, or :unknown for an archive
+  without a fingerprint. Unless it is the same, :deploy is the command that makes it so."
+  [{:keys [sources mutant] :as tested} inventory]
+  (let [ours (some-> sources (str/split #":") first fingerprint)
+        checkout (cond (nil? ours) :unknown, (= ours sources) :same, :else :different)]
+    (cond-> (assoc tested :checkout checkout)
+      (not= :same checkout) (assoc :deploy (deploy-command inventory mutant)))))
+
+(defn warning
+  "A sentence and a command if the test is not known to cover this clone's node; otherwise nil."
+  [{:keys [checkout deploy]}]
+  (when deploy
+    [(if (= :different checkout)
+       "Warning: this test does NOT cover the node in this checkout. The deployed one differs."
+       (str "Warning: the deployed node may differ from the one in this checkout. Its archive does"
+            " not name its sources."))
+     (str "To deploy the checkout: " deploy)]))
