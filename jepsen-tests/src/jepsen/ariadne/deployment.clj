@@ -75,6 +75,11 @@
           (for [k ["version" "sha256" "commit" "sources"] :when (not (str/blank? (properties k)))]
             [(keyword k) (properties k)]))))
 
+(defn builds
+  "The different builds among results of `tested`. Several commits may give the same archive."
+  [all-tested]
+  (map first (vals (group-by #(dissoc % :commit) all-tested))))
+
 (defn describe
   "What was tested, in one line."
   [{:keys [version sha256 commit mutant cluster-file]}]

@@ -77,7 +77,7 @@
                             (c/with-ssh ssh
                               (util/real-pmap (fn [node] (c/on node (inspect node nemesis)))
                                               nodes)))
-                tested (distinct (map :tested inspected))
+                tested (deployment/builds (map :tested inspected))
                 tls-problem (when (some #((database/properties (:config %)) "tls.cert") inspected)
                               (database/tls-problem client-file))]
             [(cond-> (vec (mapcat #(errors-on-machine %1 nodes %2) nodes inspected))

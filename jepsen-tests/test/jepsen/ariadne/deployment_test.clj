@@ -55,6 +55,10 @@
     (is (= {} (deployment/tested "" nil)))
     (is (= "Ariadne of unknown version" (deployment/describe {})))))
 
+(deftest one-archive-is-one-build-whichever-commit-deployed-it
+  (is (= 1 (count (deployment/builds [{:sha256 "a", :commit "1"} {:sha256 "a", :commit "2"}]))))
+  (is (= 2 (count (deployment/builds [{:sha256 "a", :commit "1"} {:sha256 "b", :commit "1"}])))))
+
 (defn- signalled
   "What happens if systemctl sees these process ids in turn, and its kill does this."
   [pids kill]
