@@ -5,9 +5,10 @@
   listen: Restart the node
 
 - name: Restart the node
-  ansible.builtin.systemd:
-    name: ariadne
-    enabled: true
-    state: restarted
-    daemon_reload: "{{ config_files.changed or not ariadne_machine.started }}"
+  ansible.builtin.raw: >-
+    {% if config_files.changed or not ariadne_machine.started %}
+    systemctl enable --quiet --no-reload ariadne && systemctl daemon-reload &&
+    {% endif %}
+    systemctl restart ariadne
+  changed_when: true
   register: node_restart

@@ -63,20 +63,16 @@
     creates: /var/lib/ariadne/data/identity.properties
   environment:
     ARIADNE_HEAP: "{{ ariadne_heap }}"
+    ARIADNE_JAVA_OPTIONS: "{{ ariadne_java_options }}"
   become: true
   become_user: ariadne
   # A node that rejoins formats its directory itself, with the id that the other nodes give it.
   when: not ariadne_machine.formatted and format_others | length == 0
 
 - name: Write the marker of a formatted node
-  ansible.builtin.file:
-    path: /var/lib/ariadne/formatted
-    state: touch
-    owner: root
-    group: ariadne
-    mode: "0644"
-    access_time: preserve
-    modification_time: preserve
+  ansible.builtin.raw: install -g ariadne -m 644 /dev/null /var/lib/ariadne/formatted
+  changed_when: true
+  when: not ariadne_machine.formatted
 
 # The backups of the old cluster stay, because rotation deletes only those of the current one.
 - name: Accept the restored cluster for the next backup
