@@ -234,7 +234,7 @@ final class ReportPageBrowserTest {
         document.querySelector("main").style.width = "1100px";
         const covered = [];
         for (const processes of ["111", "112", "121", "122", "123"]) {
-          for (const at of [[0, 1, 2, 3, 4, 5], [0, 9, 10, 80, 81, 84], [0, 7, 13, 14, 15, 16]]) {
+          for (const at of [[0, 1, 2, 3, 4, 5], [0, 0.1, 0.62, 1.94, 1.967, 2.02]]) {
             Data.counterexample.operations.forEach((o, i) => Object.assign(o,
               { process: processes[i], start: at[2 * i], end: at[2 * i + 1] }));
             Counterexample.draw();
