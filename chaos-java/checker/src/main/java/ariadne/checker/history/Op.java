@@ -47,6 +47,7 @@ public record Op(
   private static final Keyword INITIAL = Keyword.of("initial");
   private static final Keyword RAW = Keyword.of("raw");
   private static final Keyword ANSWERED_BY = Keyword.of("answered-by");
+  private static final Keyword ANSWER_ROW = Keyword.of("answer");
   private static final Keyword DOUBT = Keyword.of("doubt");
   private static final Keyword OUTCOME = Keyword.of("outcome");
   private static final Keyword ORDERED = Keyword.of("ordered?");
@@ -264,6 +265,45 @@ public record Op(
     return extra.get(DOUBT) instanceof String assumption
         ? Optional.of(assumption)
         : Optional.empty();
+  }
+
+  /** A copy of a completion whose answer has this row in its test's table of answers. */
+  public Op withAnswerRow(int row) {
+    return withExtra(ANSWER_ROW, (long) row);
+  }
+
+  /** The row of {@link #withAnswerRow}. */
+  public Optional<Integer> answerRow() {
+    return extra.get(ANSWER_ROW) instanceof Long row
+        ? Optional.of(row.intValue())
+        : Optional.empty();
+  }
+
+  /** A copy of a completion whose answer has turned out to be an error. It keeps its marks. */
+  public Op asError(Op invocation, Object reason) {
+    Map<Keyword, Object> marks = new LinkedHashMap<>(extra);
+    marks.keySet().removeAll(List.of(IS_EXECUTED, OUTCOME));
+    return new Op(
+        index,
+        OpType.FAIL,
+        process,
+        f,
+        key,
+        invocation.value,
+        timeNanos,
+        position,
+        node,
+        id,
+        null,
+        reason,
+        marks);
+  }
+
+  /**
+   * Whether this completion is a success, or an indeterminate update whose effect a read showed.
+   */
+  public boolean isServed() {
+    return type == OpType.OK || (type == OpType.INFO && outcome() == ReplyOutcome.DONE);
   }
 
   /** A copy of a completion that says why it has no answer. */

@@ -1,15 +1,18 @@
 package ariadne.chaos.clients;
 
 import ariadne.chaos.tested.TestedStore;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.ClientTimeouts;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
+import ariadne.chaos.workload.RedisAnswers;
 import ariadne.chaos.workload.RedisDatabase;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** Creates the clients of one test, and holds what they share, such as a calibration. */
 public interface ClientFactory {
@@ -33,6 +36,19 @@ public interface ClientFactory {
 
   /** Downloads what the clients need. It is called while the network can still be reached. */
   default void fetch() throws IOException, InterruptedException {}
+
+  /**
+   * Learns how requests fail. It is called before the nodes start, and may block for a few
+   * timeouts.
+   *
+   * @param site of a node that does not listen
+   */
+  default void calibrateFailures(Supplier<ClientSite> site) throws InterruptedException {}
+
+  /** The answers that the clients had to interpret so far. */
+  default AnswerRules answers() {
+    return AnswerRules.NONE;
+  }
 
   /** The nodes have started with empty data. */
   default void beginCluster() {}
@@ -67,40 +83,46 @@ public interface ClientFactory {
   }
 
   static ClientFactory ofRedis() {
-    return of(
-        RedisDatabase.ANSWER_MILLIS,
-        true,
-        site ->
-            new RedisDatabase(
+    RedisAnswers answers = new RedisAnswers();
+    return new ClientFactory() {
+      @Override
+      public Database connect(ClientSite site) {
+        return new RedisDatabase(
                 site.node(),
                 site.address(),
                 site.answerMillis(),
                 site.nodeAddresses(),
-                site.nodeNames()));
-  }
-
-  static ClientFactory ofJava(TestedStore store) {
-    return of(
-        JavaDatabase.ANSWER_MILLIS,
-        false,
-        site -> new JavaDatabase(store, site.node(), site.address(), site.answerMillis()));
-  }
-
-  private static ClientFactory of(long answerMillis, boolean isLightweight, ClientFactory clients) {
-    return new ClientFactory() {
-      @Override
-      public Database connect(ClientSite site) {
-        return clients.connect(site);
+                site.nodeNames())
+            .sharing(answers);
       }
 
       @Override
       public long answerMillis() {
-        return answerMillis;
+        return RedisDatabase.ANSWER_MILLIS;
       }
 
       @Override
       public boolean isLightweight() {
-        return isLightweight;
+        return true;
+      }
+
+      @Override
+      public AnswerRules answers() {
+        return answers.rules();
+      }
+    };
+  }
+
+  static ClientFactory ofJava(TestedStore store) {
+    return new ClientFactory() {
+      @Override
+      public Database connect(ClientSite site) {
+        return new JavaDatabase(store, site.node(), site.address(), site.answerMillis());
+      }
+
+      @Override
+      public long answerMillis() {
+        return JavaDatabase.ANSWER_MILLIS;
       }
     };
   }

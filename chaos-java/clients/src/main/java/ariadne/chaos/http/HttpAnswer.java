@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A complete answer, and the values of the request that it answers.
@@ -50,11 +51,23 @@ record HttpAnswer(
         .map(Object::toString);
   }
 
+  /** The texts of the body, without the names of JSON fields and without the key. */
+  String texts() {
+    return leaves(body).values().stream()
+        .filter(String.class::isInstance)
+        .map(text -> text.toString().replace(request.key(), ""))
+        .collect(Collectors.joining(" "));
+  }
+
+  String shownStatus() {
+    return isOfCommand ? CommandStatus.shown(status) : "HTTP " + status;
+  }
+
   /** On one line, for people. */
   String shown() {
     String start = Secrets.mask(body.substring(0, Math.min(body.length(), 20 * SHOWN_CHARS)));
-    String outcome = isOfCommand ? CommandStatus.shown(status) : "HTTP " + status;
-    String line = SPACES.matcher(outcome + " " + start).replaceAll(" ").strip();
+
+    String line = SPACES.matcher(shownStatus() + " " + start).replaceAll(" ").strip();
     return line.length() <= SHOWN_CHARS ? line : line.substring(0, SHOWN_CHARS) + "...";
   }
 

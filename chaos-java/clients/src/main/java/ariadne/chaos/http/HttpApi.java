@@ -81,6 +81,13 @@ record HttpApi(
         && (success != null ? hasSuccessMark(answer) : successes.fits(answer));
   }
 
+  /** Whether the status of a read says that the key is absent. */
+  boolean saysAbsent(HttpAnswer answer) {
+    return !isError(answer)
+        && HttpStatus.answersRead(answer.status())
+        && !HttpStatus.hasValue(answer.status());
+  }
+
   /** Whether an answer resembles the samples, and neither pattern tells it from them. */
   boolean isLike(HttpAnswer answer, AnswerShape shape) {
     return shape.fits(answer)

@@ -3,6 +3,7 @@ package ariadne.chaos.http;
 import ariadne.chaos.workload.AppendedElements;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.NodeTurns;
+import ariadne.chaos.workload.StoredValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
  */
 final class HttpCalibration {
   /** Enough to tell a field that always differs from one with two or three values. */
-  private static final int SAMPLES = 4;
+  static final int SAMPLES = 4;
 
   /** How often an answer must make no sense before the lab gives up. */
   private static final int MAX_PUZZLES = 3;
@@ -36,15 +37,32 @@ final class HttpCalibration {
   private static final long READ_BACK_MILLIS = 50;
 
   /**
-   * @param absent the answer for a key that nobody wrote; null if the status says that
+   * @param absent the answer for a key that nobody wrote
    * @param doubt why a body may be no value in spite of its status; null if nothing suggests that
    * @param present a read that returned a written value
    */
   record KeyAnswers(
       AnswerShape written, ValuePlace place, AnswerShape absent, String doubt, HttpAnswer present) {
-    /** Some tools exit with 0 after a failure, and print nothing, or only to standard error. */
-    boolean mayHaveValue(HttpAnswer read) {
-      return !read.isOfCommand() || (read.status() == present.status() && !read.body().isBlank());
+    /** Some tools exit with 0 after a failure, and print only to standard error. */
+    boolean isSuccess(HttpAnswer read) {
+      return read.isOfCommand() ? read.status() == present.status() : read.isSuccess();
+    }
+
+    /** The value of a successful read. A command that prints nothing has returned none. */
+    Optional<String> valueOf(HttpAnswer read) {
+      return place
+          .in(read)
+          .filter(it -> isSuccess(read) && !(read.isOfCommand() && read.body().isBlank()));
+    }
+
+    boolean shows(HttpAnswer read, String value) {
+      return valueOf(read).equals(Optional.of(value));
+    }
+
+    /** Whether a read got the calibrated answer for an absent key. A 200 is no 204. */
+    boolean isAbsent(HttpApi api, HttpAnswer read) {
+      return api.isLike(read, absent)
+          && api.saysAbsent(read) == api.saysAbsent(absent.samples().getLast());
     }
   }
 
@@ -83,9 +101,6 @@ final class HttpCalibration {
 
   /** The last read that returned a written value. */
   private HttpAnswer present;
-
-  /** Whether a request without a condition has been answered like a mismatch. */
-  private volatile boolean isMismatchAmbiguous;
 
   /**
    * A read with a successful status whose body was a text, but no value; null if there was none.
@@ -186,21 +201,6 @@ final class HttpCalibration {
       throws NoHttpAnswer, InterruptedException {
     var unused = keys(node, remarks);
     return localReads.get(node, () -> learnLocalReads(node));
-  }
-
-  /** Notes the error of a request without a condition, which cannot be a mismatch. */
-  void noteError(HttpAnswer answer, Consumer<String> remarks) {
-    if (cas != null && !isMismatchAmbiguous && api.isLike(answer, cas.mismatch())) {
-      isMismatchAmbiguous = true;
-      remarks.accept(
-          ("the store refuses other requests with the answer of a mismatch (%s), so mismatches"
-                  + " are not checked")
-              .formatted(answer.shown()));
-    }
-  }
-
-  boolean isMismatchAmbiguous() {
-    return isMismatchAmbiguous;
   }
 
   /** Tries each node in turn, because a shard may refuse the keys of other shards. */
@@ -311,9 +311,8 @@ final class HttpCalibration {
       absentReads.add(
           onAnyNode(nodes, newKey("absent"), (owner, key) -> confirmAbsence(owner, key, value)));
     }
-    boolean isByStatus = absentReads.stream().allMatch(this::saysAbsent);
-    AnswerShape absent = isByStatus ? null : new AnswerShape(absentReads);
-    if (absent != null && absent.fits(present)) {
+    AnswerShape absent = new AnswerShape(absentReads);
+    if (!absentReads.stream().allMatch(api::saysAbsent) && absent.fits(present)) {
       absentReads.clear();
       throw puzzle(
           present,
@@ -351,7 +350,7 @@ final class HttpCalibration {
           false);
     } else if (!mayMeanAbsent(read) || place.in(read).equals(Optional.of(value))) {
       throw notYet(read);
-    } else if (!saysAbsent(read)) {
+    } else if (!api.saysAbsent(read)) {
       if (!isStored(node, requireSuccess(node.write(key, value)))) {
         noteMessage(read);
         throw notYet(read);
@@ -362,24 +361,13 @@ final class HttpCalibration {
 
   private void noteMessage(HttpAnswer read) {
     String body = read.body().strip();
-    if (read.isSuccess() && !body.matches("|null") && !AnswerShape.isValue(body)) {
+    if (read.isSuccess() && !body.matches("|null") && !StoredValues.isValue(body)) {
       message = read;
     }
   }
 
   private boolean isAbsent(HttpAnswer read) {
-    return isAbsent(keys.value, read);
-  }
-
-  /** Whether a read found no key. */
-  boolean isAbsent(KeyAnswers known, HttpAnswer read) {
-    return saysAbsent(read) || (known.absent != null && known.absent.fits(read));
-  }
-
-  private boolean saysAbsent(HttpAnswer answer) {
-    return !api.isError(answer)
-        && HttpStatus.answersRead(answer.status())
-        && !HttpStatus.hasValue(answer.status());
+    return api.saysAbsent(read) || keys.value.isAbsent(api, read);
   }
 
   /** Some stores report an absent key as an error. Only its text tells it from other errors. */

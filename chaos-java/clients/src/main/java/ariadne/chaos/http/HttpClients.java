@@ -2,9 +2,11 @@ package ariadne.chaos.http;
 
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientSite;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.ClientTimeouts;
 import ariadne.chaos.workload.Database;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** The HTTP or command clients of a test. They share one calibration, and their connections. */
 final class HttpClients implements ClientFactory {
@@ -15,18 +17,36 @@ final class HttpClients implements ClientFactory {
 
   private final HttpApi api;
   private final HttpPool pool;
-  private final HttpCalibration calibration;
+  private final HttpDatabase.Knowledge knowledge;
+  private boolean hasCalibratedFailures;
 
   HttpClients(HttpApi api, HttpPool pool) {
     this.pool = pool;
     this.api = api;
-    this.calibration = new HttpCalibration(api);
+    this.knowledge =
+        new HttpDatabase.Knowledge(
+            new HttpCalibration(api), new HttpAnswers(api), new LateAbsences());
   }
 
   @Override
   public Database connect(ClientSite site) {
-    Database client = new HttpDatabase(api, calibration, pool, site);
+    Database client = new HttpDatabase(api, knowledge, pool, site);
     return api.hasCommands() ? new ClientTimeouts(client, System::nanoTime) : client;
+  }
+
+  @Override
+  public void calibrateFailures(Supplier<ClientSite> site) throws InterruptedException {
+    if (api.hasCommands() && !hasCalibratedFailures) {
+      hasCalibratedFailures = true;
+      ClientSite down = site.get();
+      FailureCalibration.run(api, () -> new HttpTransport(api, pool, down).forExperiments())
+          .forEach(knowledge.answers()::addWithoutNode);
+    }
+  }
+
+  @Override
+  public AnswerRules answers() {
+    return knowledge.answers().rules();
   }
 
   @Override

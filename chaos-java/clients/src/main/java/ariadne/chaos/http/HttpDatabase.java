@@ -4,12 +4,18 @@ import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.http.HttpCalibration.CasAnswers;
 import ariadne.chaos.http.HttpCalibration.DeleteAnswers;
 import ariadne.chaos.http.HttpCalibration.KeyAnswers;
+import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.ErrorReplies;
+import ariadne.chaos.workload.SeenAnswer;
+import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
+import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.chaos.workload.StoredValues;
+import ariadne.checker.history.ReplyOutcome;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,30 +25,43 @@ import java.util.Optional;
 final class HttpDatabase implements Database {
   private final HttpApi api;
   private final HttpCalibration calibration;
+  private final HttpAnswers answers;
+  private final Knowledge knowledge;
   private final ClientSite site;
   private final HttpTransport transport;
+
+  /** Sends the requests that check an answer, so that the last exchange stays the caller's. */
+  private final HttpTransport checks;
+
   private final boolean readsLocally;
   private String rawAnswer;
   private String doubt;
+  private int answerRow = AnswerTable.NO_ROW;
   private HttpAnswer lastRead;
+
+  /** What the clients of one test learn together. */
+  record Knowledge(HttpCalibration calibration, HttpAnswers answers, LateAbsences absences) {}
 
   /** Sends a request, and interprets its answer. */
   private interface HttpOperation {
     Reply run() throws NoHttpAnswer, InterruptedException;
   }
 
-  HttpDatabase(HttpApi api, HttpCalibration calibration, HttpPool pool, ClientSite site) {
-    this(api, calibration, new HttpTransport(api, pool, site), site, false);
+  HttpDatabase(HttpApi api, Knowledge knowledge, HttpPool pool, ClientSite site) {
+    this(api, knowledge, new HttpTransport(api, pool, site), site, false);
   }
 
   private HttpDatabase(
       HttpApi api,
-      HttpCalibration calibration,
+      Knowledge knowledge,
       HttpTransport transport,
       ClientSite site,
       boolean readsLocally) {
     this.api = api;
-    this.calibration = calibration;
+    this.knowledge = knowledge;
+    this.calibration = knowledge.calibration();
+    this.answers = knowledge.answers();
+    this.checks = transport.forExperiments();
     this.site = site;
     this.transport = transport;
     this.readsLocally = readsLocally;
@@ -52,7 +71,7 @@ final class HttpDatabase implements Database {
   public Optional<Database> localView() {
     return api.localRead() == null
         ? Optional.empty()
-        : Optional.of(new HttpDatabase(api, calibration, transport, site, true));
+        : Optional.of(new HttpDatabase(api, knowledge, transport, site, true));
   }
 
   @Override
@@ -64,24 +83,57 @@ final class HttpDatabase implements Database {
               readsLocally
                   ? calibration.localReads(transport, site.remarks())
                   : calibration.keys(transport, site.remarks());
-          HttpAnswer answer =
-              noted(readsLocally ? transport.readLocally(key) : transport.read(key));
-          lastRead = answer;
-          if (calibration.isAbsent(known, answer)) {
-            return new Reply(ReplyStatus.OK, null, "");
-          } else if (!answer.isSuccess() || api.isError(answer) || !known.mayHaveValue(answer)) {
-            return error(answer, true);
-          }
-          doubt =
-              known.doubt() == null || AnswerShape.isValue(answer.body().strip())
-                  ? null
-                  : known.doubt();
-          return known
-              .place()
-              .in(answer)
-              .map(value -> new Reply(ReplyStatus.OK, StoredValues.large(value), ""))
-              .orElseGet(() -> answer.hasBrokenJson() ? drop(rawAnswer) : error(answer, true));
+          lastRead = noted(readsLocally ? transport.readLocally(key) : transport.read(key));
+          return ofRead(readsLocally ? SeenAnswer.LOCAL_READ : SeenAnswer.READ, lastRead, known);
         });
+  }
+
+  private Reply ofRead(String request, HttpAnswer answer, KeyAnswers known)
+      throws InterruptedException {
+    int absentRow = answers.calibrated(request, AnswerMeaning.ABSENT, known.absent());
+    Optional<String> value = known.valueOf(answer);
+    if (known.isAbsent(api, answer)) {
+      return found(absentRow, null);
+    } else if (api.isError(answer)) {
+      return error(request, answer);
+    } else if (api.saysAbsent(answer)) {
+      return found(answers.add(request, answer, AnswerMeaning.ABSENT, AnswerEvidence.NONE), null);
+    } else if (value.filter(StoredValues::isValue).isPresent()) {
+      return new Reply(ReplyStatus.OK, StoredValues.large(value.orElseThrow()), "");
+    } else if (!readsLocally && knowledge.absences().include(answer, known, node(), checks)) {
+      return found(
+          answers.add(request, answer, AnswerMeaning.ABSENT, AnswerEvidence.READ_BACK), null);
+    } else if (value.isPresent()) {
+      doubt = known.doubt();
+      return found(answers.addText(request, answer, value.get()), StoredValues.large(value.get()));
+    }
+    return known.isSuccess(answer) ? withoutValue(request, answer, known) : error(request, answer);
+  }
+
+  private Reply found(int row, String value) {
+    answerRow = row;
+    return answers.rules().isError(row)
+        ? ErrorReplies.refusal(rawAnswer)
+        : new Reply(ReplyStatus.OK, value, "");
+  }
+
+  private Reply withoutValue(String request, HttpAnswer answer, KeyAnswers known) {
+    boolean isEmpty = new AnswerShape(List.of(known.present())).covers(answer);
+    answerRow =
+        answers.add(
+            request,
+            answer,
+            isEmpty ? AnswerMeaning.EMPTY : AnswerMeaning.NO_VALUE,
+            AnswerEvidence.NONE);
+    if (answers.rules().isError(answerRow)) {
+      return ErrorReplies.refusal(rawAnswer);
+    }
+    return drop(
+        answer.hasBrokenJson()
+            ? rawAnswer
+            : "\""
+                + rawAnswer
+                + "\" has no value; if that is an error, mark it by --failure REGEX");
   }
 
   @Override
@@ -92,7 +144,9 @@ final class HttpDatabase implements Database {
           AnswerShape written = calibration.keys(transport, site.remarks()).written();
           return attempt(
               ReplyStatus.INDETERMINATE,
-              () -> update(transport.write(key, StoredValues.small(value)), written));
+              () ->
+                  update(
+                      SeenAnswer.WRITE, transport.write(key, StoredValues.small(value)), written));
         });
   }
 
@@ -110,9 +164,13 @@ final class HttpDatabase implements Database {
               () -> {
                 HttpAnswer answer = noted(transport.delete(key));
                 // The answers to a delete may lack the mark of --success, or be errors like 404.
-                return api.isLike(answer, known.removed()) || api.isLike(answer, known.absent())
-                    ? new Reply(ReplyStatus.OK, null, "")
-                    : update(answer, known.removed());
+                for (AnswerShape shape : List.of(known.removed(), known.absent())) {
+                  if (api.isLike(answer, shape)) {
+                    answerRow = answers.calibrated(SeenAnswer.DELETE, AnswerMeaning.SUCCESS, shape);
+                    return new Reply(ReplyStatus.OK, null, "");
+                  }
+                }
+                return update(SeenAnswer.DELETE, answer, known.removed());
               });
         });
   }
@@ -127,7 +185,8 @@ final class HttpDatabase implements Database {
         () -> {
           AnswerShape appended = calibration.appends(transport, site.remarks());
           return attempt(
-              ReplyStatus.INDETERMINATE, () -> update(transport.append(key, value), appended));
+              ReplyStatus.INDETERMINATE,
+              () -> update(SeenAnswer.APPEND, transport.append(key, value), appended));
         });
   }
 
@@ -141,6 +200,9 @@ final class HttpDatabase implements Database {
         ReplyStatus.FAILED,
         () -> {
           CasAnswers known = calibration.cas(transport, site.remarks());
+          if (!known.mismatch().samples().isEmpty()) { // An error may get this shape first.
+            answers.calibrated(SeenAnswer.CAS, AnswerMeaning.MISMATCH, known.mismatch());
+          }
           return api.versionAt() == null
               ? swap(known, key, old, "", value)
               : swapByVersion(known, key, old, value);
@@ -177,32 +239,79 @@ final class HttpDatabase implements Database {
         : reply;
   }
 
-  private Reply conditionalUpdate(HttpAnswer answer, CasAnswers known) {
+  private Reply conditionalUpdate(HttpAnswer answer, CasAnswers known) throws InterruptedException {
     if (api.isSuccess(answer, known.swapped()) || !api.isLike(answer, known.mismatch())) {
-      return update(answer, known.swapped());
+      return update(SeenAnswer.CAS, answer, known.swapped());
     }
     noted(answer);
-    return calibration.isMismatchAmbiguous()
-        ? new Reply(ReplyStatus.FAILED, null, rawAnswer)
+    answerRow = answers.calibrated(SeenAnswer.CAS, AnswerMeaning.MISMATCH, known.mismatch());
+    return answers.rules().isError(answerRow)
+        ? ErrorReplies.refusal(rawAnswer)
         : new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "");
   }
 
-  private Reply update(HttpAnswer answer, AnswerShape success) {
-    return api.isSuccess(noted(answer), success)
-        ? new Reply(ReplyStatus.OK, null, "")
-        : error(answer, false);
+  private Reply update(String request, HttpAnswer answer, AnswerShape success)
+      throws InterruptedException {
+    if (api.isSuccess(noted(answer), success)) {
+      answerRow = answers.calibrated(request, AnswerMeaning.SUCCESS, success);
+      return answers.isInDoubt(answerRow)
+          ? doubtfulSuccess(request, answer)
+          : new Reply(ReplyStatus.OK, null, "");
+    } else if (answer.status() / 100 != 2 || api.isError(answer) || api.success() != null) {
+      return error(request, answer);
+    }
+    boolean isStored = isStored(request, answer.request());
+    answerRow =
+        answers.add(
+            request,
+            answer,
+            AnswerMeaning.UNFAMILIAR,
+            isStored ? AnswerEvidence.READ_BACK : AnswerEvidence.NONE);
+    return Reply.unfamiliar(rawAnswer, isStored);
   }
 
-  private Reply error(HttpAnswer answer, boolean isRead) {
-    calibration.noteError(answer, site.remarks());
-    if (answer.isSuccess() && !api.isError(answer)) {
-      site.remarks()
-          .accept(
-              "an answer is unlike that of a successful %s, so its outcome is unknown: %s%s"
-                  .formatted(
-                      isRead ? "read" : "update", rawAnswer, isRead ? "" : " (see --success)"));
+  /** The command gives this answer after a failure too, so only a read shows that it was served. */
+  private Reply doubtfulSuccess(String request, HttpAnswer answer) throws InterruptedException {
+    if (isStored(request, answer.request())) {
+      answerRow = answers.add(request, answer, AnswerMeaning.SUCCESS, AnswerEvidence.READ_BACK);
+      return new Reply(ReplyStatus.OK, null, "");
     }
-    return api.isRefusal(answer)
+    return Reply.unanswered(
+        ReplyStatus.OK,
+        rawAnswer + ", but a read does not return the value",
+        ReplyOutcome.REJECTED);
+  }
+
+  /** Reads the key once, and returns whether it shows the effect of the update. */
+  private boolean isStored(String request, RequestValues update) throws InterruptedException {
+    try {
+      KeyAnswers known = calibration.keys(transport, site.remarks());
+      HttpAnswer read = checks.read(update.key());
+      return switch (request) {
+        case SeenAnswer.DELETE ->
+            api.saysAbsent(read)
+                || known.isAbsent(api, read)
+                || knowledge.absences().include(read, known, node(), checks);
+        case SeenAnswer.APPEND -> known.valueOf(read).orElse("").contains(update.value());
+        default -> known.shows(read, update.value());
+      };
+    } catch (NoHttpAnswer e) {
+      return false;
+    }
+  }
+
+  private Reply error(String request, HttpAnswer answer) {
+    boolean isRead = request.equals(SeenAnswer.READ) || request.equals(SeenAnswer.LOCAL_READ);
+    boolean isRefusal =
+        api.isRefusal(answer)
+            || ErrorReplies.ofHttp(false, answer.status(), rawAnswer).status()
+                == ReplyStatus.FAILED;
+    answers.add(
+        request,
+        answer,
+        isRefusal ? AnswerMeaning.REFUSAL : AnswerMeaning.ERROR,
+        api.isError(answer) ? AnswerEvidence.STATED : AnswerEvidence.NONE);
+    return isRefusal
         ? ErrorReplies.refusal(rawAnswer)
         : ErrorReplies.ofHttp(isRead, answer.status(), rawAnswer);
   }
@@ -219,6 +328,7 @@ final class HttpDatabase implements Database {
       throws InterruptedException {
     rawAnswer = null;
     doubt = null;
+    answerRow = AnswerTable.NO_ROW;
     try {
       return operation.run();
     } catch (NoHttpAnswer e) {
@@ -240,6 +350,11 @@ final class HttpDatabase implements Database {
   @Override
   public String doubt() {
     return doubt;
+  }
+
+  @Override
+  public int answerRow() {
+    return answerRow;
   }
 
   @Override

@@ -74,6 +74,11 @@ final class HttpTransport {
     return Stream.concat(Stream.of(this), others).toList();
   }
 
+  /** Another transport to the same node, whose requests belong to the calibration. */
+  HttpTransport forExperiments() {
+    return new HttpTransport(api, pool, site, nodeAddress, true);
+  }
+
   /** Runs a step of the calibration, and reports its requests to the site. */
   <T> T calibrating(HttpCalibration.CalibrationStep<T> step)
       throws NoHttpAnswer, InterruptedException {

@@ -64,9 +64,24 @@ public interface Database extends AutoCloseable {
       return new Reply(status, null, null, null, reason, outcome);
     }
 
-    /** Whether the request ended in an error, or without an answer. */
+    /**
+     * The reply to an update with an answer that the client does not know.
+     *
+     * @param isStored whether a read has shown its effect. The node has then served it
+     */
+    public static Reply unfamiliar(String answer, boolean isStored) {
+      ReplyOutcome outcome = isStored ? ReplyOutcome.DONE : ReplyOutcome.REJECTED;
+      return new Reply(ReplyStatus.INDETERMINATE, null, null, null, answer, outcome);
+    }
+
+    /** Whether the node has executed the request, even if the client can't rely on its answer. */
+    public boolean isServed() {
+      return outcome == ReplyOutcome.DONE;
+    }
+
+    /** Whether the request ended in an error, or without a sign that the node has served it. */
     public boolean isFailure() {
-      return status == ReplyStatus.FAILED || status == ReplyStatus.INDETERMINATE;
+      return status != ReplyStatus.UNSUPPORTED && !isServed();
     }
 
     /** The response of a database that has no chain. */
@@ -181,6 +196,11 @@ public interface Database extends AutoCloseable {
    */
   default String doubt() {
     return null;
+  }
+
+  /** The number of the last answer's row in the {@link AnswerTable} of the test. */
+  default int answerRow() {
+    return AnswerTable.NO_ROW;
   }
 
   /** The node that the client asked. A client that moves between nodes names the last one. */

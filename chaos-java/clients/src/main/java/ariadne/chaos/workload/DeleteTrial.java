@@ -27,16 +27,14 @@ public final class DeleteTrial {
     for (int attempt = 1; ; attempt++) {
       Reply written = client.put(KEY, "1");
       Reply before =
-          written.status() == ReplyStatus.OK
-              ? OptionalTrials.awaitRead(client, KEY, Objects::nonNull)
-              : written;
+          written.isServed() ? OptionalTrials.awaitRead(client, KEY, Objects::nonNull) : written;
       if (before.status() != ReplyStatus.OK) {
         return before;
       } else if (before.value() == null) {
         return new Reply(ReplyStatus.FAILED, null, "a written key is absent");
       }
       Reply deleted = delete(client);
-      if (deleted.status() == ReplyStatus.OK) {
+      if (deleted.isServed()) {
         Reply after = OptionalTrials.awaitRead(client, KEY, Objects::isNull);
         return after.value() == null
             ? after

@@ -70,6 +70,11 @@ abstract class ForwardingClient implements Database {
   }
 
   @Override
+  public int answerRow() {
+    return client.answerRow();
+  }
+
+  @Override
   public String node() {
     return client.node();
   }

@@ -35,7 +35,7 @@ public final class OptionalTrials {
       // The data may be from an earlier trial, or an unanswered append may still take effect.
       String key = "lab-append-" + ThreadLocalRandom.current().nextInt(1_000_000);
       Reply reply = appendAll(client, key);
-      if (reply.status() == ReplyStatus.OK) {
+      if (reply.isServed()) {
         Reply read = awaitRead(client, key, OptionalTrials::hasAppends);
         return read.status() != ReplyStatus.OK || hasAppends(read.value())
             ? read
@@ -44,8 +44,7 @@ public final class OptionalTrials {
                     + APPENDED
                     + ", a read gives "
                     + AppendedElements.in(read.value()));
-      } else if (reply.status() == ReplyStatus.UNSUPPORTED
-          || client.put(key, "1").status() != ReplyStatus.OK) {
+      } else if (reply.status() == ReplyStatus.UNSUPPORTED || !client.put(key, "1").isServed()) {
         return reply; // Another node may own this key.
       } else if (attempt == ATTEMPTS) {
         return unsupported(reply.reason());
@@ -56,7 +55,7 @@ public final class OptionalTrials {
   private static Reply appendAll(Database client, String key) throws InterruptedException {
     for (Long element : APPENDED) {
       Reply reply = client.append(key, element.toString());
-      if (reply.status() != ReplyStatus.OK) {
+      if (!reply.isServed()) {
         return reply;
       }
     }

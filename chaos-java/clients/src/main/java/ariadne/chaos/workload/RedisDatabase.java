@@ -50,6 +50,9 @@ public final class RedisDatabase implements Database {
   private final Map<String, String> nodeAddresses;
   private final Map<String, RedisConnection> connections = new HashMap<>();
   private final Map<String, String> nodeNames;
+  private RedisAnswers answers = new RedisAnswers();
+  private int answerRow = AnswerTable.NO_ROW;
+  private String rawAnswer;
   private String responder;
 
   /**
@@ -76,6 +79,12 @@ public final class RedisDatabase implements Database {
     this.answerMillis = answerMillis;
     this.address = address;
     this.nodeAddresses = nodeAddresses;
+  }
+
+  /** Shares what it learns with the other clients of a test. */
+  public RedisDatabase sharing(RedisAnswers ofTest) {
+    answers = ofTest;
+    return this;
   }
 
   @Override
@@ -143,6 +152,8 @@ public final class RedisDatabase implements Database {
     String target = address;
     boolean isAsking = false;
     responder = null;
+    rawAnswer = null;
+    answerRow = AnswerTable.NO_ROW;
     for (int redirects = 0; ; redirects++) {
       RedisConnection connection = connections.computeIfAbsent(target, RedisConnection::new);
       try {
@@ -184,7 +195,7 @@ public final class RedisDatabase implements Database {
     }
   }
 
-  private static Reply reply(boolean isRead, Object answer, String... words) {
+  private Reply reply(boolean isRead, Object answer, String... words) {
     boolean isOneCommand = !words[1].equals(TRANSACTION) && !words[1].equals(TRANSFER);
     String error = error(answer);
     if (error != null) {
@@ -200,7 +211,45 @@ public final class RedisDatabase implements Database {
       return new Reply(ReplyStatus.MISMATCH, list.size() < 2 ? null : text(list.get(1)), "");
     }
     boolean hasValue = isRead || words[0].equals("LPOP") || words[1].equals(TRANSACTION);
-    return new Reply(ReplyStatus.OK, hasValue ? text(answer) : null, "");
+    if (hasValue) {
+      return answer instanceof String text && !StoredValues.isValue(StoredValues.small(text))
+          ? unusualValue(text)
+          : new Reply(ReplyStatus.OK, text(answer), "");
+    }
+    String text = answer instanceof List ? "OK" : Objects.toString(answer, "nil");
+    return answers.isSuccess(words[0], text)
+        ? new Reply(ReplyStatus.OK, null, "")
+        : unfamiliarUpdate(text, words);
+  }
+
+  private Reply unusualValue(String text) {
+    rawAnswer = RedisAnswers.shown(text);
+    answerRow = answers.addText(text);
+    return answers.rules().isError(answerRow)
+        ? ErrorReplies.refusal(rawAnswer)
+        : new Reply(ReplyStatus.OK, text, "");
+  }
+
+  private Reply unfamiliarUpdate(String text, String... words) {
+    String author = responder;
+    boolean isStored = words[0].equals("SET") && words[2].equals(get(words[1]).value());
+    responder = author;
+    rawAnswer = RedisAnswers.shown(text);
+    if (isStored && answers.learn(text)) {
+      return new Reply(ReplyStatus.OK, null, "");
+    }
+    answerRow = answers.addUnfamiliar(words[0], text, isStored);
+    return Reply.unfamiliar(rawAnswer, isStored);
+  }
+
+  @Override
+  public String rawAnswer() {
+    return rawAnswer;
+  }
+
+  @Override
+  public int answerRow() {
+    return answerRow;
   }
 
   /** The error that an answer is or has; null if there is none. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,14 +48,7 @@ final class RegisterWorkload implements Workload {
           .returning("the 1 that was written", TrialOperation.ONE)
           .onEachNode();
   static final TrialOperation CAS =
-      TrialOperation.of(
-          "cas",
-          client -> {
-            Database.Reply write = client.put("lab-ready-cas", "1");
-            return write.status() == Database.ReplyStatus.OK
-                ? client.cas("lab-ready-cas", "1", "2")
-                : write;
-          });
+      TrialOperation.of("cas", client -> writeAndSwap(client, "lab-ready-cas", "1", "2"));
 
   /** After a lost answer the key may be there, so each try has a new one. */
   private static final AtomicLong ABSENT_KEYS = new AtomicLong();
@@ -277,12 +271,18 @@ final class RegisterWorkload implements Workload {
       return List.of(appended.updateProbe((String) key));
     }
     String name = "r" + key;
-    String value = StoredValues.text(values.incrementAndGet());
-    String next = StoredValues.text(values.incrementAndGet());
+    Supplier<String> fresh = () -> StoredValues.text(values.incrementAndGet());
+    FreshWrite write = new FreshWrite(name, fresh);
     return List.of(
-        TrialOperation.of("write", client -> client.put(name, value)),
-        TrialOperation.of("cas", client -> writeAndSwap(client, name, value, next)),
-        TrialOperation.of("delete", client -> writeAndDelete(client, name, value)));
+        TrialOperation.of("write", write),
+        TrialOperation.of("cas", client -> writeAndSwap(client, name, fresh.get(), fresh.get())),
+        TrialOperation.of("delete", client -> writeAndDelete(client, name, fresh.get())));
+  }
+
+  /** The probe of a whole node. Trials write only single digits. */
+  static TrialOperation writeProbe() {
+    AtomicLong last = new AtomicLong(10);
+    return TrialOperation.of("write", new FreshWrite(TRIAL_KEY, () -> "" + last.incrementAndGet()));
   }
 
   /** Some stores can compare only a value that exists, so this writes one first. */
@@ -290,7 +290,7 @@ final class RegisterWorkload implements Workload {
       throws InterruptedException {
     Database.Reply write = client.put(key, old);
     // A mismatch after a failed write would pass for an answer, although nothing was updated.
-    return write.isFailure() ? write : client.cas(key, old, value);
+    return write.isServed() ? client.cas(key, old, value) : write;
   }
 
   /** The delete of an absent key may fail. */

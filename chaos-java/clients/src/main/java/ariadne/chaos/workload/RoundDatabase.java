@@ -1,6 +1,5 @@
 package ariadne.chaos.workload;
 
-import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,17 +9,16 @@ import java.util.Optional;
  * A client in a later round of a test: it has keys of its own, so nothing of earlier rounds is
  * there.
  */
-public final class RoundDatabase implements Database {
+public final class RoundDatabase extends ForwardingClient {
   /** More than a round uses. */
   private static final long NUMBERS_PER_ROUND = 100_000;
 
-  private final Database client;
   private final int round;
   private final String prefix;
   private final long firstNumber;
 
   private RoundDatabase(Database client, int round) {
-    this.client = client;
+    super(client);
     this.round = round;
     this.prefix = "round" + round + "-";
     this.firstNumber = round * NUMBERS_PER_ROUND;
@@ -33,6 +31,12 @@ public final class RoundDatabase implements Database {
    */
   public static Database of(Database client, int round) {
     return round == 0 ? client : new RoundDatabase(client, round);
+  }
+
+  @Override
+  Reply send(String function, String key, TrialOperation.TrialRequest request)
+      throws InterruptedException {
+    return request.send(client);
   }
 
   /** Trials have negative numbers. */
@@ -94,35 +98,5 @@ public final class RoundDatabase implements Database {
   @Override
   public Reply drop(String flaw) {
     return client.drop(flaw);
-  }
-
-  @Override
-  public Exchange lastExchange() {
-    return client.lastExchange();
-  }
-
-  @Override
-  public String rawAnswer() {
-    return client.rawAnswer();
-  }
-
-  @Override
-  public String doubt() {
-    return client.doubt();
-  }
-
-  @Override
-  public String node() {
-    return client.node();
-  }
-
-  @Override
-  public String responder() {
-    return client.responder();
-  }
-
-  @Override
-  public void close() {
-    client.close();
   }
 }

@@ -6,6 +6,7 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The text that the database stores for a value. One in {@value #LARGE_ONE_IN} texts is large: the
@@ -17,7 +18,17 @@ public final class StoredValues {
   static final int LARGE_ONE_IN = 100;
   private static final int SHOWN_CHARS = 200;
 
+  /** The values of sets and of crash tests. An answer may quote any of them as the previous one. */
+  public static final Pattern COMPOUND = Pattern.compile("\\[\\d+(?: \\d+)*+]|\\bw\\d+-[\\w-]*");
+
   private StoredValues() {}
+
+  /** Whether a workload may have written this text, apart from the padding of a large one. */
+  public static boolean isValue(String text) {
+    return (!text.isEmpty() && text.chars().allMatch(it -> it >= '0' && it <= '9'))
+        || COMPOUND.matcher(text).matches()
+        || AppendedElements.areAll(text);
+  }
 
   /** The text for a value. It is always the same, so that a compare-and-set can expect it. */
   static String text(Object value) {

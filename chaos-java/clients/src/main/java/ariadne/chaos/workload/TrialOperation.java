@@ -62,6 +62,11 @@ public record TrialOperation(
     return new TrialOperation(function, request, expected, isExpected, isForEachNode, true);
   }
 
+  /** The same operation for a probe, which is repeated on all nodes. */
+  public TrialOperation asProbe() {
+    return equals(RegisterWorkload.WRITE) ? RegisterWorkload.writeProbe() : this;
+  }
+
   public Reply ask(Database client) throws InterruptedException {
     return request.send(client);
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientSite;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -65,8 +66,12 @@ class CommandClientTest {
   }
 
   private Database client(ClientFactory factory, long answerMillis) {
-    return factory.connect(
-        new ClientSite("n1", "a:1", Map.of(), dir, answerMillis, Map.of(), () -> 0, remarks::add));
+    return factory.connect(site(answerMillis));
+  }
+
+  private ClientSite site(long answerMillis) {
+    return new ClientSite(
+        "n1", "a:1", Map.of(), dir, answerMillis, Map.of(), () -> 0, remarks::add);
   }
 
   private Database calibrated(String... options) throws InterruptedException {
@@ -127,7 +132,7 @@ class CommandClientTest {
   @CsvSource({
     "returned error: 404, returned error: 503, OK",
     "$(date +%T.%N) $2 error 404, $(date +%T.%N) $2 error 503, OK",
-    "no key (request $(wc -l <ids | tr 0-9 a-j)), connection refused, FAILED"
+    "no key (request $(wc -l <ids | tr 0-9 a-j)), connection refused, OK"
   })
   void anErrorWithTheExitCodeOfAnAbsentKeyIsAnError(
       String absent, String error, ReplyStatus whenAbsent) throws Exception {
@@ -136,6 +141,44 @@ class CommandClientTest {
     assertThat(client.get("other").status()).isEqualTo(whenAbsent);
     fault("echo \"" + error + "\" >&2; exit 22");
     assertThat(client.get("k").status()).isEqualTo(ReplyStatus.FAILED);
+  }
+
+  /** Calibrates with this script as the failure without a node. */
+  private ClientFactory afterFailure(String script, String... options) throws Exception {
+    Files.writeString(dir.resolve("absent"), "true");
+    ClientFactory factory = factory(options);
+    fault(script);
+    factory.calibrateFailures(() -> site(20_000));
+    fault("");
+    assertThat(client(factory, 20_000).put("k", "1").isFailure()).isFalse();
+    assertThat(client(factory, 20_000).get("k").value()).isEqualTo("1");
+    return factory;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit 0, --read", "echo OK; exit 0, --write", "exit 7, ''", "true, ''"})
+  void aCommandThatHidesAFailureGetsAWarning(String script, String option) throws Exception {
+    assertThat(afterFailure(script).answers().hiddenFailures())
+        .extracting(it -> it.split(" ", 2)[0])
+        .isEqualTo(option.isEmpty() ? List.of() : List.of(option));
+  }
+
+  @Test
+  void aDeclaredSuccessIsNotDoubted() throws Exception {
+    assertThat(afterFailure("echo OK; exit 0", "--success=OK").answers().hiddenFailures())
+        .isEmpty();
+  }
+
+  @Test
+  void aSuccessThatMayHideAFailureCountsOnceAReadConfirmsIt() throws Exception {
+    ClientFactory factory = afterFailure("echo OK; exit 0");
+    Database client = client(factory, 20_000);
+    for (boolean isStored : List.of(true, false)) {
+      fault(isStored ? "" : "[ $1 = get ] || { echo OK; exit 0; }");
+      assertThat(client.put("k", isStored ? "2" : "3").isFailure()).isEqualTo(!isStored);
+      AnswerRules rules = factory.answers();
+      assertThat(rules.doubt(rules.rows().get(client.answerRow())).isEmpty()).isEqualTo(isStored);
+    }
   }
 
   @Test

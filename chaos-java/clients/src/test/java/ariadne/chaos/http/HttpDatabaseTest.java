@@ -125,7 +125,6 @@ final class HttpDatabaseTest {
     assertThat(client.rawAnswer()).isEqualTo(("HTTP 200 " + body).strip());
     assertThat(client.cas("r1", "5", "6").status()).isEqualTo(ReplyStatus.INDETERMINATE);
     assertThat(client.get("r1").status()).isEqualTo(ReplyStatus.FAILED);
-    assertThat(store.remarks.getLast()).contains("unlike");
   }
 
   @Test
@@ -463,6 +462,6 @@ final class HttpDatabaseTest {
     store.always = "200 {\"v\":\"M\"==\"}";
     assertThat(client.get("r1").reason()).startsWith("a malformed answer");
     store.always = "200 [error] no leader";
-    assertThat(client.get("r1").reason()).isEqualTo("HTTP 200 [error] no leader");
+    assertThat(client.get("r1").reason()).contains("HTTP 200 [error] no leader", "--failure");
   }
 }

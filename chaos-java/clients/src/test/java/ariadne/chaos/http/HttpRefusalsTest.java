@@ -83,8 +83,6 @@ final class HttpRefusalsTest {
     client.get("r1");
     store.always = null;
     assertThat(client.cas("r1", "4", "6").status()).isEqualTo(status);
-    assertThat(store.remarks.getLast().contains("not checked"))
-        .isEqualTo(status == ReplyStatus.FAILED);
   }
 
   @ParameterizedTest
@@ -111,9 +109,9 @@ final class HttpRefusalsTest {
   /** Each further read of a refused write would follow a pause. */
   @ParameterizedTest
   @CsvSource({
-    "--success=acks=2, 200 not the leader RANDOM, 4",
-    "--failure=unused, 200 not the leader, 4",
-    "--failure=unused, 200 not the leader RANDOM, 13"
+    "--success=acks=2, 200 not the leader RANDOM, 6",
+    "--failure=unused, 200 not the leader, 6",
+    "--failure=unused, 200 not the leader RANDOM, 15"
   })
   void calibrationAsksAFollowerOnlyOnce(String option, String refusal, int requests)
       throws Exception {
@@ -125,7 +123,9 @@ final class HttpRefusalsTest {
       store.client(List.of(leader), option).get("r1");
       assertThat(store.remarks).anyMatch(it -> it.startsWith("calibrated: a write succeeds"));
       assertThat(store.refused)
-          .as("a write, its reads, an absent key, and the get")
+          .as(
+              "a write, its reads, an absent key, the get, and a write and a read that test its"
+                  + " answer")
           .hasValue(requests);
     }
   }

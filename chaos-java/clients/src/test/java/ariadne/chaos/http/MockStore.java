@@ -125,12 +125,15 @@ public final class MockStore implements AutoCloseable {
 
   /** A client of this node; the others are the rest of its cluster. */
   Database client(List<MockStore> others, String... options) {
+    return client(factory(options), others);
+  }
+
+  Database client(ClientFactory factory, List<MockStore> others) {
     Map<String, String> nodes =
         others.stream().collect(Collectors.toMap(MockStore::address, MockStore::address));
-    return factory(options)
-        .connect(
-            new ClientSite(
-                "n1", address(), Map.of(), Path.of(""), 20_000, nodes, () -> 0, remarks::add));
+    return factory.connect(
+        new ClientSite(
+            "n1", address(), Map.of(), Path.of(""), 20_000, nodes, () -> 0, remarks::add));
   }
 
   /** A client of any server, which expects the usual answers without asking that server. */

@@ -28,7 +28,8 @@ final class RoundDatabaseTest {
               new Class<?>[] {Database.class},
               (proxy, method, arguments) -> {
                 received.add(List.of(method, arguments == null ? List.of() : List.of(arguments)));
-                return method.getReturnType() == Optional.class ? Optional.of(proxy) : null;
+                return Map.of(Optional.class, Optional.of(proxy), int.class, 0)
+                    .get(method.getReturnType());
               });
 
   static Method[] methods() {

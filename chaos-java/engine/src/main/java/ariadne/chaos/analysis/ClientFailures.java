@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.DroppedAnswers;
+import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;
@@ -23,14 +24,19 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
   /** A node may still drop connections just after a fault, as during an election. */
   private static final long GRACE_NANOS = 2_000_000_000L;
 
-  private static final int MAX_ERROR_CHARS = 200;
+  private static final int MAX_ERROR_CHARS = 320;
 
-  /** A client may notice a fault late, so each fault since its last success counts. */
-  public static ClientFailures of(List<Op> ops, List<InjectedFault> faults) {
+  /**
+   * A client may notice a fault late, so each fault since its last success counts. Only a fault
+   * that was still active explains an empty answer, which is how a torn value may look after a
+   * restart.
+   */
+  public static ClientFailures of(RecordedTest test) {
+    List<InjectedFault> faults = test.faults();
     ClientFailures found = new ClientFailures(new ArrayList<>(), new ArrayList<>());
     Map<Object, Long> lastOkOfProcess = new HashMap<>();
     Map<String, Long> lastOkOfNode = new HashMap<>();
-    for (Op op : ops) {
+    for (Op op : test.ops()) {
       if (op.type() == OpType.OK) {
         lastOkOfProcess.put(op.process(), op.timeNanos());
         lastOkOfNode.put(op.node(), op.timeNanos());
@@ -39,7 +45,9 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
           && op.outcome() == ReplyOutcome.DROPPED) {
         long lastOkNanos =
             lastOkOfProcess.getOrDefault(op.process(), lastOkOfNode.getOrDefault(op.node(), 0L));
-        long sinceNanos = op.isLastRead() ? op.timeNanos() : lastOkNanos - GRACE_NANOS;
+        boolean isEmpty =
+            test.answers().of(op).filter(it -> it.meaning() == AnswerMeaning.EMPTY).isPresent();
+        long sinceNanos = op.isLastRead() || isEmpty ? op.timeNanos() : lastOkNanos - GRACE_NANOS;
         boolean isNearFault =
             faults.stream()
                 .anyMatch(it -> it.startNanos() <= op.timeNanos() && it.endNanos() >= sinceNanos);

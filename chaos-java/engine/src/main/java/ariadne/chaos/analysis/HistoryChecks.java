@@ -41,10 +41,36 @@ record HistoryChecks(
 
   private static final long LOSS_PROOF_SECONDS = 5;
 
-  /** One run of the checker, with the anomalies that it led to. */
-  record CheckedHistory(TestAnalyzer.Analysis analysis, HistoryIncidents incidents) {
-    CheckedHistory(TestAnalyzer.Analysis analysis, SequentialModel model) {
-      this(analysis, new HistoryIncidents(analysis.history(), model, analysis.report()));
+  /**
+   * One run of the checker, with the anomalies that it led to.
+   *
+   * @param doubt present if no anomaly remains once the doubtful operations are indeterminate
+   */
+  record CheckedHistory(
+      TestAnalyzer.Analysis analysis, HistoryIncidents incidents, Optional<String> doubt) {
+    private CheckedHistory(TestAnalyzer.Analysis analysis, SequentialModel model) {
+      this(
+          analysis,
+          new HistoryIncidents(analysis.history(), model, analysis.report()),
+          Optional.empty());
+    }
+
+    /** Prefers the anomalies that need no doubtful operation, since only those are proved. */
+    static CheckedHistory of(
+        TestAnalyzer.Analysis analysis, SequentialModel model, IsolationLevel level) {
+      CheckedHistory all = new CheckedHistory(analysis, model);
+      List<Op> ops = analysis.history().ops();
+      Optional<String> doubt = all.anomaly().flatMap(it -> it.doubt().or(() -> Doubts.first(ops)));
+      if (doubt.isEmpty()) {
+        return all;
+      }
+      CheckedHistory clear =
+          new CheckedHistory(
+              TestAnalyzer.analyze(Doubts.asIndeterminate(ops), model, List.of(), List.of(), level),
+              model);
+      return clear.anomaly().isPresent()
+          ? clear
+          : new CheckedHistory(analysis, all.incidents, doubt);
     }
 
     Optional<Counterexample> anomaly() {
@@ -61,7 +87,7 @@ record HistoryChecks(
       List<LossWindow> windows,
       SequentialModel model,
       IsolationLevel level) {
-    CheckedHistory all = new CheckedHistory(whole, model);
+    CheckedHistory all = CheckedHistory.of(whole, model, level);
     if (windows.isEmpty() || all.anomaly().isEmpty()) {
       boolean hasMore = model == SequentialModel.FEED && all.anomaly().isPresent();
       return new HistoryChecks(
@@ -75,8 +101,8 @@ record HistoryChecks(
     return new HistoryChecks(
         all,
         Optional.of(
-            new CheckedHistory(
-                TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level), model)),
+            CheckedHistory.of(
+                TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level), model, level)),
         List.of());
   }
 
@@ -88,7 +114,8 @@ record HistoryChecks(
         .filter(HistoryChecks::isOfChains)
         .ifPresent(found -> invariants.add(found.sentence()));
     invariants.addAll(whole().anomalies());
-    List<Op> ops = all.anomaly().isPresent() ? whole().history().ops() : List.of();
+    List<Op> ops =
+        all.anomaly().isPresent() ? Doubts.asIndeterminate(whole().history().ops()) : List.of();
     return new HistoryEvidence(
         check(all),
         withoutLosable.map(HistoryChecks::check),
@@ -153,8 +180,7 @@ record HistoryChecks(
     failures.addAll(analysis.report().failures());
     TreeMap<Long, Counterexample> byTime = new TreeMap<>();
     for (KeyFailure failure : failures) {
-      if (failure.verdict() instanceof Verdict.Invalid invalid
-          && invalid.counterexample().doubt().isEmpty()) {
+      if (failure.verdict() instanceof Verdict.Invalid invalid) {
         LostWrites.shownBy(invalid.counterexample(), lost)
             .ifPresent(
                 write -> byTime.putIfAbsent(write.returnedNanos(), invalid.counterexample()));
@@ -178,7 +204,8 @@ record HistoryChecks(
                         .incidents()
                         .proofsLike(found)
                         .mapToLong(HistoryChecks::failedNanos)
-                        .reduce(failedNanos(found), Math::min)))
+                        .reduce(failedNanos(found), Math::min),
+                    history.doubt()))
         .orElse(new HistoryCheck(Validity.VALID, "", "", 0));
   }
 
@@ -195,12 +222,13 @@ record HistoryChecks(
   }
 
   private static HistoryCheck invalid(Counterexample found) {
-    return invalid(found, failedNanos(found));
+    return invalid(found, failedNanos(found), Optional.empty());
   }
 
   /** A contract is applied to the earliest proof, so that a later fault cannot excuse it. */
-  private static HistoryCheck invalid(Counterexample found, long earliestNanos) {
+  private static HistoryCheck invalid(
+      Counterexample found, long earliestNanos, Optional<String> doubt) {
     return new HistoryCheck(
-        Validity.INVALID, found.kind().label(), found.sentence(), earliestNanos, found.doubt());
+        Validity.INVALID, found.kind().label(), found.sentence(), earliestNanos, doubt);
   }
 }

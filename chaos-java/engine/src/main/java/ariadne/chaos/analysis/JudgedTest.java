@@ -14,6 +14,7 @@ import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.ExcusedCuts;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
@@ -30,12 +31,12 @@ import ariadne.checker.OperationCounts;
 import ariadne.checker.checks.AppendOrder;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
 import ariadne.checker.model.Calls;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +132,7 @@ public record JudgedTest(
               ObstacleKind.STOPPED_EARLY,
               "the test stopped early, at a failure that the final check did not confirm"));
     }
-    ClientFailures.of(recorded.ops(), recorded.faults())
+    ClientFailures.of(recorded)
         .obstacle()
         .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DROPPED_ANSWERS, it)));
     recorded
@@ -139,7 +140,21 @@ public record JudgedTest(
         .obstacle()
         .filter(it -> report.counterexample().isEmpty())
         .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DIVERGED_COPY, it)));
+    Doubts.first(recorded.ops())
+        .filter(it -> isAvailable(recorded, plan.contract()))
+        .filter(it -> !isAvailable(recorded.withoutDoubtful(plan.contract()), plan.contract()))
+        .map(it -> "the store was available enough only if " + FindingText.plain(it))
+        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DOUBTFUL_ANSWERS, it)));
     return all;
+  }
+
+  private static boolean isAvailable(RecordedTest recorded, Contract contract) {
+    Availability it = availability(recorded);
+    BigDecimal required = contract.minAvailablePercent().orElse(BigDecimal.ZERO);
+    return !it.tooLow()
+        && it.percentWithQuorum().stream().allMatch(percent -> percent.compareTo(required) >= 0)
+        && it.requests().stream()
+            .allMatch(tally -> tally.ok() >= contract.minSuccessShare() * tally.total());
   }
 
   private static Availability availability(RecordedTest recorded) {
@@ -163,7 +178,7 @@ public record JudgedTest(
     Exercise exercise = recorded.test().exercise();
     List<Op> writes =
         recorded.ops().stream()
-            .filter(op -> op.byClient() && op.type() == OpType.OK && RequestLog.isWrite(op))
+            .filter(op -> op.byClient() && op.isServed() && RequestLog.isWrite(op))
             .toList();
     List<Incident> others = new ArrayList<>(NodeIncidents.outages(exercise));
     if (others.isEmpty()
@@ -201,7 +216,9 @@ public record JudgedTest(
   }
 
   private boolean checksAllResponses() {
-    return plan.contract().mayLagSeconds() == 0 && recorded.finalReads().hasBegun();
+    return plan.contract().mayLagSeconds() == 0
+        && recorded.finalReads().hasBegun()
+        && Doubts.first(recorded.ops()).isEmpty();
   }
 
   /** The same test with an obstacle that arose after its record was complete. */

@@ -73,7 +73,7 @@ public record LabDelays(List<TimeSpan> stalls) {
       if (op.type() == OpType.INVOKE) {
         invoked.put(op.process(), op.timeNanos());
         total++;
-      } else if (op.type() == OpType.OK) {
+      } else if (op.isServed()) {
         ok++;
       } else if (dominate(invoked.get(op.process()), op.timeNanos())) {
         total--;

@@ -15,6 +15,7 @@ import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.CheckBudget;
 import ariadne.checker.CheckOptions;
@@ -78,7 +79,7 @@ public final class PrefixJudge {
     if (pending.stream().mapToLong(key -> entries.get(key).size()).sum() > MAX_ENTRIES) {
       pending.clear();
     }
-    List<KeyFailure> failures = check(List.of()).report().failures();
+    List<KeyFailure> failures = check(entriesOf(pending), List.of()).report().failures();
     if (!model.isTransactional() || failures.isEmpty()) {
       pending.retainAll(
           failures.stream()
@@ -89,10 +90,24 @@ public final class PrefixJudge {
     return !pending.isEmpty();
   }
 
-  private TestAnalyzer.Analysis check(List<LossWindow> windows) {
-    List<Op> ops = new ArrayList<>();
-    pending.forEach(key -> ops.addAll(entries.get(key)));
-    ops.sort(Comparator.comparingLong(Op::index));
+  private List<Op> entriesOf(Set<Object> keys) {
+    return keys.stream()
+        .flatMap(key -> entries.get(key).stream())
+        .sorted(Comparator.comparingLong(Op::index))
+        .toList();
+  }
+
+  /** A witness against an answer may concern any key. */
+  private List<Op> pendingWithDoubts(AnswerRules answers, List<NodeRun> runs) {
+    return answers.rows().isEmpty() || pending.isEmpty()
+        ? entriesOf(pending)
+        : Doubts.appliedSoFar(entriesOf(entries.keySet()), answers, runs).stream()
+            .filter(op -> pending.contains(op.key()))
+            .toList();
+  }
+
+  private TestAnalyzer.Analysis check(List<Op> selected, List<LossWindow> windows) {
+    List<Op> ops = new ArrayList<>(selected);
     if (!ops.isEmpty()) {
       ops.set(0, ops.getFirst().withStartValue(null));
       completeOpenOperations(ops);
@@ -133,6 +148,7 @@ public final class PrefixJudge {
       long nanos,
       List<InjectedFault> faults,
       List<NodeRun> runs,
+      AnswerRules answers,
       List<LoggedCrash> crashes,
       HostState host) {
     List<InjectedFault> all = new ArrayList<>(faults);
@@ -141,7 +157,10 @@ public final class PrefixJudge {
           new InjectedFault(
               kind, nodes, nanos - FAULT_DELAY_NANOS, Long.MAX_VALUE / 2, "", "", List.of()));
     }
-    TestAnalyzer.Analysis analysis = check(ExcusedCuts.of(plan.contract(), all, nodes).windows());
+    TestAnalyzer.Analysis analysis =
+        check(
+            pendingWithDoubts(answers, runs),
+            ExcusedCuts.of(plan.contract(), all, nodes).windows());
     return new Evidence(
         nodes,
         all,

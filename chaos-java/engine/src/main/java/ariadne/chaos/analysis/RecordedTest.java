@@ -18,6 +18,7 @@ import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.RecoveryDuties;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
 import ariadne.faults.FailoverCounts;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  *
  * @param ops what clients called and were told
  * @param probes the lab's other requests
+ * @param answers the table of the answers that the clients had to interpret
  * @param schedule the faults that occurred, as a file that causes them again
  * @param missedEvents a sentence for each fault whose event never came
  * @param freezes of all links, while the failover pace changed its cuts
@@ -47,6 +49,7 @@ public record RecordedTest(
     TestRecord test,
     List<Op> ops,
     List<RecordedRequest> probes,
+    AnswerRules answers,
     String schedule,
     List<String> missedEvents,
     List<SkippedFault> skippedFaults,
@@ -70,10 +73,19 @@ public record RecordedTest(
     HostState host,
     LabException failure) {
   /**
-   * The same record with its availability and the nodes' answers after the faults. Both are derived
-   * from the requests, the faults and the processes alone.
+   * The same record with the doubts of its operations, its availability, and the nodes' answers
+   * after the faults. All are derived from the requests, the faults and the processes alone.
    */
   public RecordedTest measured(Contract contract) {
+    return measured(Doubts.applied(ops, answers, runs), contract);
+  }
+
+  /** The same record as if every operation with a doubt had been left without an answer. */
+  RecordedTest withoutDoubtful(Contract contract) {
+    return measured(Doubts.asIndeterminate(ops), contract);
+  }
+
+  private RecordedTest measured(List<Op> ops, Contract contract) {
     List<String> clientNodes = contract.roles(test.nodes()).clientNodes();
     List<RecordedRequest> history = RequestLog.of(ops, clientNodes);
     QuorumTimes quorum =
@@ -105,6 +117,7 @@ public record RecordedTest(
         test.withExercise(exercise),
         ops,
         probes,
+        answers,
         schedule,
         missedEvents,
         skippedFaults,

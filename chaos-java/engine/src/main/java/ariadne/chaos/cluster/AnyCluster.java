@@ -17,6 +17,7 @@ import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.BreakableClient;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -108,17 +109,44 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   private Database directClient(String node) {
-    return program.clients().connect(site(node));
+    return program.clients().connect(site(node, environment(node)));
   }
 
-  private ClientSite site(String node) {
+  /** {@inheritDoc} A tool that opens the data directory itself gets an empty one. */
+  @Override
+  public void calibrateFailures() throws InterruptedException {
+    String node = clientNodes.getFirst();
+    program
+        .clients()
+        .calibrateFailures(
+            () -> {
+              Map<String, String> variables = environment(node);
+              variables.put("LAB_DATA", scratchDirectory(node).toString());
+              return site(node, variables);
+            });
+  }
+
+  private Path scratchDirectory(String node) {
+    try {
+      return Files.createDirectories(directory(node).resolve("calibration")).toAbsolutePath();
+    } catch (IOException e) {
+      throw new LabException("can't create a directory in " + directory(node), e);
+    }
+  }
+
+  @Override
+  public AnswerRules answers() {
+    return program.clients().answers();
+  }
+
+  private ClientSite site(String node, Map<String, String> variables) {
     Map<String, String> names = nodeNames();
     Map<String, String> addresses = new HashMap<>(names);
     addresses.replaceAll((known, name) -> lab.clientAddress(name));
     return new ClientSite(
         node,
         lab.clientAddress(node),
-        environment(node),
+        variables,
         directory(node),
         timeout.millis(),
         startMillis,

@@ -8,6 +8,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.checker.checks.NodeChain;
@@ -30,6 +31,16 @@ public interface ClusterUnderTest extends AutoCloseable {
      */
     ClusterUnderTest connect(Lab lab, TestSpec plan, ClusterListener eventListener)
         throws IOException;
+  }
+
+  /**
+   * Runs the experiments that need a node which does not listen. Call it before the nodes start.
+   */
+  default void calibrateFailures() throws InterruptedException {}
+
+  /** The answers that the clients had to interpret so far. */
+  default AnswerRules answers() {
+    return AnswerRules.NONE;
   }
 
   /** Creates the client of a process. */

@@ -7,6 +7,7 @@ import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.TrialOperation;
@@ -121,6 +122,7 @@ public final class DatabaseTrial {
       lab.nodes().stream()
           .filter(it -> !program.io().logFiles().isEmpty())
           .forEach(it -> lab.followLogs(it, program.io().logFiles()).skipExisting());
+      cluster.calibrateFailures();
       start(lab, patience);
       cluster.startingWithin(startSeconds(patience));
       cluster.setUp(patience.setUpSeconds());
@@ -169,6 +171,7 @@ public final class DatabaseTrial {
     } finally {
       clients.values().forEach(Database::close);
     }
+    cluster.answers().hiddenFailures().forEach(it -> output.warn(FindingText.plain(it)));
     exit(lab).ifPresent(text -> output.warn(text));
     return "";
   }

@@ -49,7 +49,7 @@ public record NodeProbe(String kind, String key, ProbeRequest request) {
     for (int read = 0; read < served.size(); read++) {
       if (served.get(read).isForEachNode()) {
         return served.subList(Math.max(0, read - 1), read + 1).stream()
-            .map(operation -> of(List.of(operation)))
+            .map(operation -> of(List.of(operation.asProbe())))
             .toList();
       }
     }

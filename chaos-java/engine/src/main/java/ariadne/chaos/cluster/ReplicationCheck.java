@@ -1,6 +1,7 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.lab.ParallelTasks;
+import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import java.util.List;
@@ -56,9 +57,10 @@ final class ReplicationCheck {
             Math.max(TIMEOUT_SECONDS, timeout.millis() / 1000), (long) Math.ceil(mayLagSeconds));
     Set<String> showing = new ConcurrentSkipListSet<>();
     Set<String> lacking = new ConcurrentSkipListSet<>();
+    Set<String> answers = new ConcurrentSkipListSet<>();
     Consumer<String> check =
         node ->
-            shows(node, operation, timeoutSeconds)
+            shows(node, operation, timeoutSeconds, answers)
                 .ifPresent(shows -> (shows ? showing : lacking).add(node));
     if (timeout.wasLastTrialSlow()) {
       nodes.forEach(check); // The nodes may share one queue.
@@ -69,13 +71,26 @@ final class ReplicationCheck {
         ? Optional.empty()
         : Optional.of(
             ("%s never showed a write that %s returned, in %d s without faults. The nodes may"
-                    + " not form one cluster; check their join step and --start-order")
+                    + " not form one cluster; check their join step and --start-order%s")
                 .formatted(
-                    String.join(" and ", lacking), String.join(" and ", showing), timeoutSeconds));
+                    String.join(" and ", lacking),
+                    String.join(" and ", showing),
+                    timeoutSeconds,
+                    answers.stream().findFirst().map(ReplicationCheck::otherReading).orElse("")));
   }
 
-  /** Empty if the node rejects the read, as a standby may. */
-  private Optional<Boolean> shows(String node, TrialOperation read, long timeoutSeconds) {
+  private static String otherReading(String answer) {
+    return ". Or their answer \"%s\" is an error, which the lab takes for an absent key"
+        .formatted(FindingText.plain(answer));
+  }
+
+  /**
+   * Empty if the node rejects the read, as a standby may.
+   *
+   * @param answers gets the raw answer of a node that lacks the write, if the lab interpreted it
+   */
+  private Optional<Boolean> shows(
+      String node, TrialOperation read, long timeoutSeconds, Set<String> answers) {
     try (Database client = connector.apply(node)) {
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
       while (true) {
@@ -84,6 +99,9 @@ final class ReplicationCheck {
         if (reply.status() != Database.ReplyStatus.OK) {
           return Optional.empty();
         } else if (isLastTry || read.missing(reply).isEmpty()) {
+          if (reply.value() == null && client.rawAnswer() != null) {
+            answers.add(client.rawAnswer());
+          }
           return Optional.of(read.missing(reply).isEmpty());
         }
         clock.waitUntil(clock.getAsLong() + POLL_NANOS);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -95,9 +96,10 @@ final class ServingCheck implements AutoCloseable {
   boolean has(TrialOperation operation) throws InterruptedException {
     long since = clockNanos.getAsLong() - drainedNanos;
     AtomicBoolean isSupported = new AtomicBoolean();
+    AtomicInteger tries = new AtomicInteger();
     turns.untilAnswered(
         node -> {
-          Optional<Boolean> result = tryOn(node, operation, since);
+          Optional<Boolean> result = tryOn(node, operation, since, tries.incrementAndGet());
           result.ifPresent(isSupported::set);
           return result.isPresent();
         },
@@ -106,7 +108,7 @@ final class ServingCheck implements AutoCloseable {
   }
 
   /** Returns whether the database has the operation; empty if the next node should be asked. */
-  private Optional<Boolean> tryOn(String name, TrialOperation operation, long since)
+  private Optional<Boolean> tryOn(String name, TrialOperation operation, long since, int tries)
       throws InterruptedException {
     Database client = client(name);
     long sentNanos = clockNanos.getAsLong();
@@ -117,6 +119,10 @@ final class ServingCheck implements AutoCloseable {
             + (served.isEmpty()
                 ? deadlineNanos
                 : since + Math.max(LATER_NANOS, 2_000_000 * timeout.millis()));
+    if (tries < nodes.size() && reply.outcome() == ReplyOutcome.REJECTED) {
+      deadline =
+          Math.max(deadline, clockNanos.getAsLong() + LATER_NANOS); // This may be a follower.
+    }
     String missing = operation.missing(reply);
     boolean isGivenUp =
         reply.status() == ReplyStatus.UNSUPPORTED

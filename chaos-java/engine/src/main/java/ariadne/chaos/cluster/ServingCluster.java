@@ -77,6 +77,7 @@ public final class ServingCluster {
   public void start(TestClock clock) throws IOException, InterruptedException {
     StartAdvice advice = new StartAdvice(lab, plan.program());
     try {
+      cluster.calibrateFailures();
       lab.startAll(plan.startSeconds() * 1000L, plan.program().startOrder());
       long deadlineNanos = clock.getAsLong() + TimeUnit.SECONDS.toNanos(plan.startSeconds());
       cluster.awaitServing(plan.startSeconds() * 1000L);
@@ -88,6 +89,7 @@ public final class ServingCluster {
               plan.contract().mayLagSeconds());
       workloads = chooseFrom(plan.workloads());
       hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
+      cluster.answers().hiddenFailures().forEach(it -> output.warn(FindingText.plain(it)));
       calibrate(clock, deadlineNanos);
       advice.silentAfterTrace(probed).forEach(output::warn);
       if (!plan.program().io().ports().isEmpty()) { // A store may pass without ever replicating.

@@ -29,6 +29,8 @@ import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.EvidenceFile.StoredKey;
+import ariadne.chaos.workload.AnswerRules;
+import ariadne.chaos.workload.SeenAnswer;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.HistoryReader;
 import ariadne.command.BadInput;
@@ -75,7 +77,8 @@ public record RecordFile(
       LabDelays delays,
       TimeScale timeScale,
       List<String> logWarnings,
-      HostState host) {}
+      HostState host,
+      Optional<List<SeenAnswer>> answers) {}
 
   /** The faults, including those that had no effect or did not occur. */
   public record ObservedFaults(
@@ -116,7 +119,8 @@ public record RecordFile(
             it.delays(),
             it.timeScale(),
             it.logWarnings(),
-            it.host()),
+            it.host(),
+            Optional.of(it.answers().rows())),
         new ObservedFaults(
             test.faults(),
             it.faults(),
@@ -180,6 +184,7 @@ public record RecordFile(
             test,
             HistoryReader.read(directory.resolve("history.edn")).ops(),
             ProbeFile.read(directory),
+            new AnswerRules(cluster.answers.orElse(List.of())),
             "",
             faults.missedEvents,
             faults.skipped,

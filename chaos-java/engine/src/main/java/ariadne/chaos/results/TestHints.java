@@ -10,6 +10,7 @@ import ariadne.chaos.plan.Target;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
+import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
 import ariadne.faults.FaultKind;
@@ -25,6 +26,10 @@ record TestHints(JudgedTest result, TestSummary summary) {
   List<String> all() {
     if (result.decisive().isEmpty()) {
       return new FaultSummary(result).slowFailovers().stream().toList();
+    }
+    if (result.decisive().orElseThrow().basis() instanceof HistoryBasis history
+        && history.check().doubt().isPresent()) {
+      return List.of(); // The finding names its remedy, and another option would only hide it.
     }
     List<String> hints = new ArrayList<>();
     if (mayBeSharded()) {

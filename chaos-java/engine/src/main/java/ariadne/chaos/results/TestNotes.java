@@ -128,6 +128,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     List<RunNote> notes = new ArrayList<>();
     shortening().ifPresent(notes::add);
     warnings().forEach(it -> notes.add(NoteKind.WARNING.note(it)));
+    notes.addAll(new AnswerNotes(result.recorded().ops(), result.recorded().answers()).notes());
     notes.addAll(unsynced());
     assumptions().forEach(it -> notes.add(NoteKind.ASSUMPTION.note(it)));
     for (CheckerRemark remark : result.analysis().report().typedRemarks()) {
@@ -176,9 +177,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
         .uncheckedOrder()
         .map(it -> "appends are out of order, which --append-order would reject. " + it.sentence())
         .ifPresent(warnings::add);
-    ClientFailures.of(result.recorded().ops(), result.recorded().faults())
-        .warning()
-        .ifPresent(warnings::add);
+    ClientFailures.of(result.recorded()).warning().ifPresent(warnings::add);
     if (result.decisive().isPresent()) {
       summary.unfinished().ifPresent(warnings::add);
       return warnings;

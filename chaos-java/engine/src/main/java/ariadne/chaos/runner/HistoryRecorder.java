@@ -90,7 +90,7 @@ final class HistoryRecorder {
   /** Adds the completion of a client's operation. */
   void complete(Op invocation, Op completion) {
     Op entry = add(completion);
-    if (completion.type() == OpType.OK && RequestLog.isWrite(invocation)) {
+    if (completion.isServed() && RequestLog.isWrite(invocation)) {
       writeListener.accept(invocation, entry);
     }
   }

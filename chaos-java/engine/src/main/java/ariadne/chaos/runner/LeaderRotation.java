@@ -168,7 +168,7 @@ final class LeaderRotation {
       throws InterruptedException {
     Op done = workers.get(node).performLate(op);
     String responder = Objects.toString(done.responder(), node);
-    if (done.type() == OpType.OK && quorum.contains(responder)) {
+    if (done.isServed() && quorum.contains(responder)) {
       return Optional.of(responder);
     }
     clock.waitUntil(clock.getAsLong() + RETRY_NANOS);

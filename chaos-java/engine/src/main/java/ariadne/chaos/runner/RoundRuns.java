@@ -5,7 +5,6 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.lab.Lab;
 import ariadne.checker.history.Op;
-import ariadne.checker.history.OpType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +43,7 @@ final class RoundRuns {
     long offsetNanos = clock.getAsLong() - System.nanoTime();
     Map<String, TreeSet<Long>> writes = new HashMap<>();
     for (Op op : ops) {
-      if (op.byClient() && op.type() == OpType.OK && op.node() != null && RequestLog.isWrite(op)) {
+      if (op.byClient() && op.isServed() && op.node() != null && RequestLog.isWrite(op)) {
         writes.computeIfAbsent(op.node(), node -> new TreeSet<>()).add(op.timeNanos());
       }
     }

@@ -15,6 +15,7 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import java.lang.management.ManagementFactory;
@@ -50,6 +51,8 @@ final class RunningCheck implements AutoCloseable {
     List<InjectedFault> faults();
 
     List<NodeRun> runs();
+
+    AnswerRules answers();
 
     HostState host();
   }
@@ -135,9 +138,16 @@ final class RunningCheck implements AutoCloseable {
     lab.nodes()
         .forEach(node -> plan.contract().ofNode(node).crash().ifPresent(it -> readLog(node, it)));
     if (judge.add(ops) || !exits.isEmpty() || !crashes.isEmpty()) {
-      List<NodeRun> runs = exits.isEmpty() ? List.of() : state.runs();
+      List<NodeRun> runs =
+          exits.isEmpty() && state.answers().rows().isEmpty() ? List.of() : state.runs();
       Evidence evidence =
-          judge.evidence(nanos, state.faults(), runs, List.copyOf(crashes.values()), state.host());
+          judge.evidence(
+              nanos,
+              state.faults(),
+              runs,
+              state.answers(),
+              List.copyOf(crashes.values()),
+              state.host());
       judge.proved(evidence).stream().filter(this::isSettled).forEach(it -> report(it, evidence));
     }
   }

@@ -43,6 +43,7 @@ import ariadne.chaos.terminal.TestProgress;
 import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.verdict.RecoveryDuties;
 import ariadne.chaos.verdict.Shortfall;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.RoundDatabase;
 import ariadne.chaos.workload.Workload;
@@ -270,6 +271,7 @@ final class TestRunner {
             testRecord(workedNanos, description.toString(), listed, finalStates),
             ops,
             serving.requests().all(),
+            cluster.answers(),
             nemesis.schedule(),
             stoppedEarly ? List.of() : nemesis.missedEvents(),
             nemesis.skipped(),
@@ -596,6 +598,11 @@ final class TestRunner {
       @Override
       public List<NodeRun> runs() {
         return roundRuns.peek(clock, recorder.ops());
+      }
+
+      @Override
+      public AnswerRules answers() {
+        return cluster.answers();
       }
 
       @Override

@@ -3,6 +3,7 @@ package ariadne.chaos.runner;
 import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.DroppedAnswers;
@@ -282,6 +283,12 @@ final class Worker implements Runnable, AutoCloseable {
       }
       if (database.doubt() != null) {
         completion = completion.withDoubt(database.doubt());
+      }
+      if (database.answerRow() != AnswerTable.NO_ROW) {
+        completion = completion.withAnswerRow(database.answerRow());
+        if (completion.type() == OpType.INFO && outcome == ReplyOutcome.DONE) {
+          completion = completion.withOutcome(outcome); // A read has shown its effect.
+        }
       }
       if (database.rawAnswer() != null) {
         completion = completion.withRawAnswer(database.rawAnswer());

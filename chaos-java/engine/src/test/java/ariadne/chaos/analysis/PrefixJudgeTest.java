@@ -15,6 +15,7 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.SimulatedWorkload;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.CheckBudget;
@@ -95,7 +96,9 @@ final class PrefixJudgeTest {
   private List<FindingType> provedAt(long second) {
     judge.add(unread);
     unread.clear();
-    return judge.proved(judge.evidence(second * SECOND, faults, runs, crashes, HOST)).stream()
+    return judge
+        .proved(judge.evidence(second * SECOND, faults, runs, AnswerRules.NONE, crashes, HOST))
+        .stream()
         .map(TestFinding::type)
         .toList();
   }
@@ -175,7 +178,7 @@ final class PrefixJudgeTest {
   void aGoalNamesAGroupOrTags(String goal, boolean isMet) {
     staleReadAtSecondThree();
     assertThat(judge.add(unread)).isTrue();
-    Evidence evidence = judge.evidence(9 * SECOND, faults, runs, crashes, HOST);
+    Evidence evidence = judge.evidence(9 * SECOND, faults, runs, AnswerRules.NONE, crashes, HOST);
     assertThat(new StopGoal(List.of(goal)).isMetBy(judge.proved(evidence).getFirst(), evidence))
         .isEqualTo(isMet);
   }

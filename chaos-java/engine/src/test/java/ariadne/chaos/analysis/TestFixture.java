@@ -28,6 +28,7 @@ import ariadne.chaos.results.TestSummary;
 import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
@@ -397,6 +398,7 @@ public final class TestFixture {
             test,
             ops,
             List.of(),
+            AnswerRules.NONE,
             "",
             List.of(),
             Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
@@ -495,6 +497,7 @@ public final class TestFixture {
         test,
         ops,
         probes,
+        AnswerRules.NONE,
         "",
         List.of(),
         List.of(),

@@ -13,6 +13,7 @@ public record Obstacle(ObstacleKind kind, String clause) {
     NO_REQUESTS,
     STOPPED_EARLY,
     DROPPED_ANSWERS,
+    DOUBTFUL_ANSWERS,
     DIVERGED_COPY,
     LEAKING_CUTS,
     UNDECIDED_HISTORY,

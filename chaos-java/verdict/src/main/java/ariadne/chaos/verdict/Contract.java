@@ -201,7 +201,7 @@ public record Contract(
   }
 
   /** The fraction of requests that must succeed. */
-  double minSuccessShare() {
+  public double minSuccessShare() {
     return Double.parseDouble(
         keys.getOrDefault(ContractKey.AVAILABILITY.label(), "0").replace("total", "1"));
   }

@@ -107,7 +107,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case HistoryBasis history ->
           losses(finding, history)
               + history.check().explanation()
-              + history.check().doubt().map(it -> " This assumes that " + it + ".").orElse("");
+              + history.check().doubt().map(it -> " This assumes that " + closed(it)).orElse("");
       case ExitBasis exit -> exit(finding, exit.run());
       case ProbeBasis probe -> recovery(finding, probe);
       case QuoteBasis quote ->

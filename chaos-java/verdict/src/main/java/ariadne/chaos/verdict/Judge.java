@@ -164,7 +164,7 @@ public final class Judge {
             List.of(),
             check.failedNanos(),
             new HistoryBasis(check, cuts.all().isEmpty() ? Optional.empty() : Optional.of(beyond)));
-    if (check.doubt().isPresent()) {
+    if (check.doubt().isPresent() && !isAllowed) {
       return Optional.of(finding.suspected());
     }
     return Optional.of(

@@ -1,0 +1,120 @@
+package ariadne.chaos.http;
+
+import ariadne.chaos.clients.Secrets;
+import ariadne.chaos.workload.AnswerRules;
+import ariadne.chaos.workload.AnswerTable;
+import ariadne.chaos.workload.SeenAnswer;
+import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
+import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * Enters the HTTP answers or the command outputs of one test into its {@link AnswerTable}. Any
+ * thread may use it.
+ */
+final class HttpAnswers {
+  private static final Pattern SAYS_ABSENT =
+      Pattern.compile(
+          "(?i)not[ _-]?(found|exist|set)|no[ _-]?(such|key|value|entry)|absent|missing"
+              + "|\\b(nil|none|404)\\b");
+
+  private record CalibratedAnswer(String request, AnswerMeaning meaning, AnswerShape shape) {}
+
+  private final HttpApi api;
+  private final AnswerTable table = new AnswerTable();
+  private final Map<CalibratedAnswer, Integer> calibrated = new ConcurrentHashMap<>();
+
+  /** By the kind of request: its answer while no node listened. */
+  private final Map<String, HttpAnswer> withoutNode = new ConcurrentHashMap<>();
+
+  HttpAnswers(HttpApi api) {
+    this.api = api;
+  }
+
+  AnswerRules rules() {
+    return table.rules();
+  }
+
+  /** Notes what a request got while no node listened. Call it before the calibration. */
+  void addWithoutNode(String request, HttpAnswer answer) {
+    withoutNode.put(request, answer);
+    add(request, answer, AnswerMeaning.ERROR, AnswerEvidence.NO_NODE);
+  }
+
+  /** Returns the row of a calibrated shape, which must have samples. */
+  int calibrated(String request, AnswerMeaning meaning, AnswerShape shape) {
+    return calibrated.computeIfAbsent(new CalibratedAnswer(request, meaning, shape), this::enter);
+  }
+
+  private int enter(CalibratedAnswer known) {
+    HttpAnswer failure = withoutNode.get(known.request);
+    String name = known.shape.name();
+    if (failure != null && api.isLike(failure, known.shape)) {
+      add(known.request, name, failure, AnswerMeaning.ERROR, AnswerEvidence.NO_NODE);
+    }
+    HttpAnswer sample = known.shape.samples().getLast();
+    boolean isStated =
+        switch (known.meaning) {
+          case SUCCESS -> api.success() != null;
+          case ABSENT ->
+              (!sample.isOfCommand() && HttpStatus.answersRead(sample.status()))
+                  || SAYS_ABSENT.matcher(sample.body().replace(sample.request().key(), "")).find();
+          default -> false;
+        };
+    return add(
+        known.request,
+        name,
+        sample,
+        known.meaning,
+        isStated ? AnswerEvidence.STATED : AnswerEvidence.CALIBRATED);
+  }
+
+  /** Returns the row of any other answer. It takes the shape of an absence or mismatch it fits. */
+  int add(String request, HttpAnswer answer, AnswerMeaning meaning, AnswerEvidence evidence) {
+    String shape =
+        calibrated.keySet().stream()
+            .filter(it -> it.meaning != AnswerMeaning.SUCCESS && api.isLike(answer, it.shape))
+            .map(it -> it.shape.name())
+            .sorted()
+            .findFirst()
+            .orElseGet(() -> AnswerShape.nameOf(answer));
+    return add(request, shape, answer, meaning, evidence);
+  }
+
+  private int add(
+      String request,
+      String shape,
+      HttpAnswer answer,
+      AnswerMeaning meaning,
+      AnswerEvidence evidence) {
+    return table.add(
+        new SeenAnswer(
+            request,
+            shape,
+            SeenAnswer.firstWordOf(start(answer.texts())),
+            meaning,
+            evidence,
+            example(answer)));
+  }
+
+  /** Returns the row of a read whose value is a text that no workload writes. */
+  int addText(String request, HttpAnswer answer, String text) {
+    return table.add(
+        SeenAnswer.ofText(request, AnswerShape.nameOf(answer), start(text), answer.shown()));
+  }
+
+  private static String example(HttpAnswer answer) {
+    return answer.shown() + (answer.isOfCommand() && answer.body().isBlank() ? " (no output)" : "");
+  }
+
+  private static String start(String text) {
+    return Secrets.mask(text.substring(0, Math.min(text.length(), 1_000)));
+  }
+
+  boolean isInDoubt(int row) {
+    AnswerRules rules = rules();
+    return rules.doubt(rules.rows().get(row)).isPresent();
+  }
+}

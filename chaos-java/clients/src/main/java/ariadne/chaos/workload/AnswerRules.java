@@ -1,0 +1,177 @@
+package ariadne.chaos.workload;
+
+import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
+import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import ariadne.checker.history.Op;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What follows from the table of answers alone. A witness is a request that got the shape of an
+ * answer, but cannot have had its meaning. It affects all answers of that shape, earlier ones too.
+ */
+public record AnswerRules(List<SeenAnswer> rows) {
+  public static final AnswerRules NONE = new AnswerRules(List.of());
+
+  /** The remedy for a command that hides its failures. */
+  public static final String EXIT_REMEDY =
+      "let the command exit with an error when it fails. A pipeline has the exit code of its last"
+          + " command, so write: out=$(curl -sf ...) && printf %s \"$out\" | jq ...";
+
+  /** The remedy for a store whose errors look like absent keys. */
+  public static final String CLIENT_REMEDY =
+      "let errors differ from absent keys, or use --client PROGRAM";
+
+  /** The remedy for a Redis store, whose client has no options that describe answers. */
+  public static final String REDIS_REMEDY =
+      "let the store reply +OK to a successful SET, and begin its errors with a minus";
+
+  private static final String FAILURE_REMEDY = "if it is an error, mark it by --failure REGEX";
+
+  /** The row of an operation's completion, if it has one. */
+  public Optional<SeenAnswer> of(Op completion) {
+    return completion.answerRow().filter(row -> row >= 0 && row < rows.size()).map(rows::get);
+  }
+
+  /**
+   * The row which shows that an answer is only an error. That applies to a mismatch, which has no
+   * effect in either reading, and to the answer to a read that calibration has never seen.
+   */
+  public Optional<SeenAnswer> errorLike(SeenAnswer answer) {
+    return switch (answer.meaning()) {
+      case MISMATCH -> witnesses(answer, it -> !it.request().equals(SeenAnswer.CAS)).findFirst();
+      case TEXT, MESSAGE, EMPTY, NO_VALUE ->
+          Stream.concat(
+                  witnesses(answer, it -> !it.isOfRead()),
+                  withShapeOf(answer).filter(it -> it.meaning() == AnswerMeaning.ABSENT))
+              .findFirst();
+      case ABSENT ->
+          witnesses(answer, AnswerRules::createsKey)
+              .filter(it -> answer.evidence() == AnswerEvidence.NONE)
+              .findFirst();
+      case SUCCESS, UNFAMILIAR, REFUSAL, ERROR -> Optional.empty();
+    };
+  }
+
+  /** Whether the answer of this row is only an error; see {@link #errorLike}. */
+  public boolean isError(int row) {
+    return errorLike(rows.get(row)).isPresent();
+  }
+
+  /** The assumption behind an answer that the table contradicts, as a clause with the remedy. */
+  public Optional<String> doubt(SeenAnswer answer) {
+    return switch (answer.meaning()) {
+      case SUCCESS ->
+          witnesses(answer, it -> false)
+              .filter(it -> answer.evidence() == AnswerEvidence.CALIBRATED)
+              .findFirst()
+              .map(it -> contradicted(answer, it, EXIT_REMEDY));
+      case ABSENT -> doubtOfAbsence(answer);
+      case MISMATCH ->
+          errorLike(answer)
+              .filter(it -> it.meaning() != AnswerMeaning.REFUSAL)
+              .map(it -> contradicted(answer, it, "mark errors without effect by --refusal REGEX"));
+      case TEXT ->
+          rows.stream()
+              .filter(it -> !it.isOfRead() && it.firstWord().equals(answer.firstWord()))
+              .filter(it -> isFailure(it) && !it.firstWord().isEmpty())
+              .findFirst()
+              .map(it -> contradicted(answer, it, FAILURE_REMEDY));
+      case MESSAGE -> Optional.of(assumption(answer, "it reads like an error", FAILURE_REMEDY));
+      case EMPTY, NO_VALUE, UNFAMILIAR, REFUSAL, ERROR -> Optional.empty();
+    };
+  }
+
+  private Optional<String> doubtOfAbsence(SeenAnswer answer) {
+    if (answer.evidence() == AnswerEvidence.NONE || answer.evidence() == AnswerEvidence.READ_BACK) {
+      return Optional.of(
+          assumption(answer, "an absent key got another answer before the test", FAILURE_REMEDY));
+    }
+    return witnesses(answer, AnswerRules::createsKey)
+        .findFirst()
+        .map(it -> contradicted(answer, it, CLIENT_REMEDY));
+  }
+
+  /** A warning for each kind of request that hides a failure behind a calibrated answer. */
+  public List<String> hiddenFailures() {
+    return rows.stream()
+        .filter(it -> it.meaning() == AnswerMeaning.SUCCESS || it.meaning() == AnswerMeaning.ABSENT)
+        .filter(it -> doubt(it).isPresent() && witnesses(it, any -> false).findAny().isPresent())
+        .map(
+            it ->
+                ("--%s gives \"%s\" while no node listens, as it does for %s. Such answers prove"
+                        + " nothing; %s")
+                    .formatted(it.request(), it.example(), claim(it), EXIT_REMEDY))
+        .distinct()
+        .toList();
+  }
+
+  /** The failures with this shape: those without a node, and those of the selected requests. */
+  private Stream<SeenAnswer> witnesses(SeenAnswer answer, Predicate<SeenAnswer> isSelected) {
+    return withShapeOf(answer)
+        .filter(
+            it ->
+                it.evidence() == AnswerEvidence.NO_NODE
+                    ? it.request().equals(answer.request())
+                    : isSelected.test(it)
+                        && isFailure(it)
+                        && (answer.meaning() == AnswerMeaning.MESSAGE || !isEverConfirmed(it)))
+        .sorted(Comparator.comparing(it -> it.meaning() == AnswerMeaning.REFUSAL));
+  }
+
+  private Stream<SeenAnswer> withShapeOf(SeenAnswer answer) {
+    return rows.stream().filter(it -> it.shape().equals(answer.shape()));
+  }
+
+  /** A delete or a compare-and-set may rightly be told that its key is absent. */
+  private static boolean createsKey(SeenAnswer answer) {
+    return answer.request().equals(SeenAnswer.WRITE) || answer.request().equals(SeenAnswer.APPEND);
+  }
+
+  private static boolean isFailure(SeenAnswer answer) {
+    return answer.meaning() == AnswerMeaning.ERROR
+        || answer.meaning() == AnswerMeaning.REFUSAL
+        || answer.meaning() == AnswerMeaning.UNFAMILIAR;
+  }
+
+  /** Whether an unfamiliar answer may be a success. A deleted key may have been absent anyway. */
+  public boolean isEverConfirmed(SeenAnswer answer) {
+    return withShapeOf(answer)
+        .anyMatch(
+            it ->
+                it.meaning() == AnswerMeaning.UNFAMILIAR
+                    && it.evidence() == AnswerEvidence.READ_BACK
+                    && !it.request().equals(SeenAnswer.DELETE));
+  }
+
+  private static String contradicted(SeenAnswer answer, SeenAnswer witness, String remedy) {
+    return witness.evidence() == AnswerEvidence.NO_NODE && answer.meaning() != AnswerMeaning.TEXT
+        ? assumption(answer, "the command also gives it while no node listens", EXIT_REMEDY)
+        : assumption(
+            answer,
+            "a failed %s got \"%s\"".formatted(witness.request(), witness.example()),
+            remedy);
+  }
+
+  /** The clause of a doubt, which follows "This assumes that". */
+  public static String assumption(SeenAnswer answer, String objection, String remedy) {
+    return "\"%s\" means %s, but %s; %s"
+        .formatted(
+            answer.example(),
+            claim(answer),
+            objection,
+            answer.hasOptions() ? remedy : REDIS_REMEDY);
+  }
+
+  private static String claim(SeenAnswer answer) {
+    return switch (answer.meaning()) {
+      case ABSENT -> "an absent key";
+      case MISMATCH -> "a mismatch";
+      case SUCCESS -> "a success";
+      default -> "a value";
+    };
+  }
+}

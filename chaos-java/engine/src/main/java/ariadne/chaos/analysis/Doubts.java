@@ -1,0 +1,170 @@
+package ariadne.chaos.analysis;
+
+import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.workload.AnswerRules;
+import ariadne.chaos.workload.SeenAnswer;
+import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
+import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import ariadne.checker.history.ReplyOutcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Reads a history again with all that the test has shown about its answers. An answer that turned
+ * out to be an error becomes a failure, and one whose meaning a witness contradicts gets a doubt.
+ * {@link AnswerRules} has the witnesses in the table, and this class adds those in the history.
+ */
+final class Doubts {
+  private final AnswerRules rules;
+  private final List<AnsweredCall> calls;
+  private final Set<SeenAnswer> errors = new HashSet<>();
+  private final Map<SeenAnswer, String> doubts = new HashMap<>();
+  private final Absences absences;
+
+  private Doubts(List<Op> ops, AnswerRules rules, List<NodeRun> runs) {
+    this.rules = rules;
+    this.calls = AnsweredCall.of(ops, rules);
+    for (SeenAnswer row : rules.rows()) {
+      rules.errorLike(row).ifPresent(it -> errors.add(row));
+      rules.doubt(row).ifPresent(it -> doubts.put(row, it));
+    }
+    doubtDeadNodes(runs);
+    absences = new Absences(calls, runs, this::isClear);
+    absences.witnesses().forEach(this::doubtAbsence);
+  }
+
+  /** The history of a finished test. A second application changes nothing. */
+  static List<Op> applied(List<Op> ops, AnswerRules rules, List<NodeRun> runs) {
+    if (rules.rows().isEmpty()) {
+      return ops;
+    }
+    Doubts all = new Doubts(ops, rules, runs);
+    return all.reread(ops, all.absences.confirmed());
+  }
+
+  /** The history of a running test, in which an absence counts once its node has worked again. */
+  static List<Op> appliedSoFar(List<Op> ops, AnswerRules rules, List<NodeRun> runs) {
+    Doubts all = new Doubts(ops, rules, runs);
+    all.absences.unsettled().forEach(all::doubtAbsence);
+    return all.reread(ops, Set.of());
+  }
+
+  private void doubtAbsence(AnsweredCall read) {
+    SeenAnswer row = read.answer().orElseThrow();
+    if (row.evidence() == AnswerEvidence.CALIBRATED) {
+      String objection = read.node() + " gave it for a written key while it failed updates";
+      doubts.putIfAbsent(row, AnswerRules.assumption(row, objection, AnswerRules.CLIENT_REMEDY));
+    }
+  }
+
+  /** A tool that asks other nodes also returns values while its own node is down. */
+  private void doubtDeadNodes(List<NodeRun> runs) {
+    Map<String, List<NodeRun>> byNode = runs.stream().collect(Collectors.groupingBy(NodeRun::node));
+    List<AnsweredCall> answered =
+        calls.stream()
+            .filter(it -> it.completion().outcome() == ReplyOutcome.DONE)
+            .filter(it -> wasDown(byNode.getOrDefault(it.node(), List.of()), it))
+            .toList();
+    if (answered.stream().anyMatch(it -> it.answer().isEmpty())) {
+      return;
+    }
+    for (AnsweredCall call : answered) {
+      SeenAnswer row = call.answer().orElseThrow();
+      if (row.meaning() != AnswerMeaning.SUCCESS || row.evidence() == AnswerEvidence.CALIBRATED) {
+        String objection = "a request to " + call.node() + " got it while that node was down";
+        doubts.putIfAbsent(row, AnswerRules.assumption(row, objection, AnswerRules.EXIT_REMEDY));
+      }
+    }
+  }
+
+  private static boolean wasDown(List<NodeRun> runs, AnsweredCall call) {
+    return IntStream.range(1, runs.size())
+        .anyMatch(
+            i ->
+                runs.get(i - 1).endNanos() < call.startNanos()
+                    && call.endNanos() < runs.get(i).startNanos());
+  }
+
+  private boolean isClear(AnsweredCall call) {
+    return call.completion().isServed()
+        && call.answer().stream()
+            .allMatch(
+                it ->
+                    (it.meaning() == AnswerMeaning.SUCCESS && !doubts.containsKey(it))
+                        || it.evidence() == AnswerEvidence.READ_BACK && !it.isOfRead());
+  }
+
+  private List<Op> reread(List<Op> ops, Set<AnsweredCall> confirmed) {
+    Set<List<Object>> read = new HashSet<>();
+    if (rules.rows().stream().anyMatch(it -> it.meaning() == AnswerMeaning.UNFAMILIAR)) {
+      calls.stream()
+          .filter(it -> !it.isUpdate() && it.completion().type() == OpType.OK)
+          .forEach(it -> read.addAll(keyedValues(it)));
+    }
+    List<Op> all = new ArrayList<>(ops);
+    for (AnsweredCall call : calls) {
+      SeenAnswer row = call.answer().orElse(null);
+      Op op = call.completion();
+      if (errors.contains(row)
+          && (op.outcome() == ReplyOutcome.DONE || op.outcome() == ReplyOutcome.DROPPED)) {
+        op = op.asError(call.invocation(), op.rawAnswer().orElse(row.example()));
+      } else if (call.means(AnswerMeaning.UNFAMILIAR)
+          && keyedValues(call).stream().anyMatch(read::contains)) {
+        op = op.withOutcome(ReplyOutcome.DONE);
+      }
+      boolean claimsAnything = op.outcome() == ReplyOutcome.DONE || call.isUpdate();
+      if (doubts.containsKey(row) && claimsAnything && !confirmed.contains(call)) {
+        op = op.withDoubt(doubts.get(row));
+      }
+      all.set(call.place(), op);
+    }
+    return all;
+  }
+
+  private static List<List<Object>> keyedValues(AnsweredCall call) {
+    return call.values().stream().map(it -> Arrays.asList(call.invocation().key(), it)).toList();
+  }
+
+  /** The first doubt in a history. */
+  static Optional<String> first(List<Op> ops) {
+    return ops.stream().flatMap(op -> op.doubt().stream()).findFirst();
+  }
+
+  /**
+   * The history in which every operation with a doubt is indeterminate. Deleting those would create
+   * values from nowhere. A compare-and-set becomes a write, since it may lack its condition.
+   */
+  static List<Op> asIndeterminate(List<Op> ops) {
+    List<Op> all = new ArrayList<>(ops);
+    Map<Object, Integer> open = new HashMap<>();
+    for (int place = 0; place < ops.size(); place++) {
+      Op op = ops.get(place);
+      if (op.type() == OpType.INVOKE) {
+        open.put(op.process(), place);
+      } else if (op.doubt().isPresent()) {
+        int start = open.get(op.process());
+        Op sent = ops.get(start);
+        if (sent.f().equals("cas")) {
+          Object value = LostWrites.written(sent);
+          sent =
+              Op.invoke((Long) sent.process(), "write", sent.key(), value, sent.timeNanos())
+                  .withIndex(sent.index());
+          all.set(start, sent);
+        }
+        all.set(
+            place, sent.info("in doubt", op.timeNanos()).withIndex(op.index()).withNode(op.node()));
+      }
+    }
+    return all;
+  }
+}

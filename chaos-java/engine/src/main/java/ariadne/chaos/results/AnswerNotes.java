@@ -1,0 +1,105 @@
+package ariadne.chaos.results;
+
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.report.RunNote.NotePriority;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.workload.AnswerRules;
+import ariadne.chaos.workload.SeenAnswer;
+import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import ariadne.checker.history.Op;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The notes on answers that the lab has not understood, and the table of all answers. */
+record AnswerNotes(List<Op> ops, AnswerRules rules) {
+  /** An unfamiliar answer is frequent if it was given this often. */
+  private static final int FREQUENT = 5;
+
+  private static final int MAX_WARNINGS = 2;
+  private static final int MAX_ROWS = 30;
+
+  List<RunNote> notes() {
+
+    List<RunNote> notes = new ArrayList<>();
+    unfamiliar().forEach(it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it))));
+    rules.rows().stream()
+        .filter(it -> it.meaning() == AnswerMeaning.MISMATCH && rules.errorLike(it).isPresent())
+        .map(
+            it ->
+                "mismatches, because the store refuses other requests with the same answer ("
+                    + FindingText.plain(it.example())
+                    + ")")
+        .forEach(it -> notes.add(NoteKind.NOT_TESTED.note(it).with(NotePriority.HIGH)));
+    rules.rows().stream()
+        .limit(MAX_ROWS)
+        .map(it -> NoteKind.STATISTIC.note("answers", line(it)).with(NotePriority.VERBOSE))
+        .forEach(notes::add);
+    return notes;
+  }
+
+  private List<String> unfamiliar() {
+    Map<String, List<Op>> byShape = new TreeMap<>();
+    for (Op op : ops) {
+      rules
+          .of(op)
+          .filter(it -> it.meaning() == AnswerMeaning.UNFAMILIAR)
+          .ifPresent(it -> byShape.computeIfAbsent(it.shape(), any -> new ArrayList<>()).add(op));
+    }
+    return byShape.values().stream()
+        .filter(it -> it.size() >= FREQUENT)
+        .sorted(Comparator.comparing(it -> -it.size()))
+        .limit(MAX_WARNINGS)
+        .map(this::warning)
+        .toList();
+  }
+
+  private String warning(List<Op> updates) {
+    SeenAnswer answer = rules.of(updates.getFirst()).orElseThrow();
+    long stored = rules.isEverConfirmed(answer) ? updates.stream().filter(Op::isServed).count() : 0;
+    return ("%s got the unfamiliar answer \"%s\", and count as indeterminate. Reads showed %s of"
+            + " them; %s")
+        .formatted(
+            ReportFormatter.counted(updates.size(), "update"),
+            answer.example(),
+            stored == 0 ? "none" : ReportFormatter.count(stored),
+            answer.hasOptions() ? advice(stored, updates.size()) : AnswerRules.REDIS_REMEDY);
+  }
+
+  private static String advice(long stored, long all) {
+    if (stored == 0) {
+      return "if such updates have no effect, mark the answer by --refusal REGEX";
+    }
+    String ofError = "if it is an error, mark it by --failure REGEX";
+    return 2 * stored > all
+        ? "if it always means success, describe all successes by --success REGEX; " + ofError
+        : ofError;
+  }
+
+  private static String line(SeenAnswer row) {
+    String meaning =
+        switch (row.meaning()) {
+          case SUCCESS -> "a success";
+          case ABSENT -> "an absent key";
+          case MISMATCH -> "a mismatch";
+          case TEXT, MESSAGE -> "a value that no client wrote";
+          case EMPTY, NO_VALUE -> "a success without a value";
+          case UNFAMILIAR -> "an unfamiliar answer";
+          case REFUSAL -> "a refusal";
+          case ERROR -> "an error";
+        };
+    String evidence =
+        switch (row.evidence()) {
+          case STATED, NONE -> "";
+          case CALIBRATED -> ", by calibration";
+          case READ_BACK -> ", confirmed by reads";
+          case NO_NODE -> ", while no node listened";
+        };
+    return "%s: \"%s\" is %s%s"
+        .formatted(row.request(), FindingText.plain(row.example()), meaning, evidence);
+  }
+}
