@@ -77,6 +77,36 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (traits.get(StoreTrait.WORKLOAD).equals("register")) {
       traits.put(StoreTrait.APPEND_ORDER, "no");
     }
+    fitAnswers(traits);
+  }
+
+  private static void fitAnswers(Map<StoreTrait, String> traits) {
+    String protocol = traits.get(StoreTrait.PROTOCOL);
+    if (!protocol.matches("http|command")) {
+      traits.put(StoreTrait.ABSENCE, "plain");
+      traits.put(StoreTrait.VALUE, "plain");
+      traits.replace(StoreTrait.FAILURE, "mismatch", "plain");
+    }
+    // A silent failure of a server is a dropped write. Only a tool can be shown to hide failures.
+    if (!protocol.equals("command")) {
+      traits.replace(StoreTrait.FAILURE, "silent", "success");
+    }
+    if (protocol.equals("program")) {
+      traits.put(StoreTrait.FAILURE, "plain");
+    }
+    // The test of that dialect describes its successes by --success.
+    if (protocol.equals("program")
+        || (protocol.equals("http") && traits.get(StoreTrait.DIALECT).equals("acks"))) {
+      traits.put(StoreTrait.ACK, "plain");
+    }
+  }
+
+  /** Whether answers are dropped, or have two meanings. The right verdict may then be unknown. */
+  boolean mayBeUnknown() {
+    return bug == StoreBug.CLIENT_DIES
+        || bug == StoreBug.EMPTY_VALUE
+        || has(StoreTrait.ABSENCE, "error|leader")
+        || has(StoreTrait.FAILURE, "success|silent");
   }
 
   private static boolean keepsContract(Map<StoreTrait, String> traits) {
@@ -150,11 +180,20 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
         features.add(bug + " " + (bug == StoreBug.NONE ? all.get(i) : i));
       }
       for (String other : all.subList(0, i)) {
-        features.add(family(other) + " " + family(all.get(i)));
+        if (interact(other, all.get(i))) {
+          features.add(family(other) + " " + family(all.get(i)));
+        }
       }
     }
     features.addAll(specialCases());
     return features;
+  }
+
+  /** The wording of answers is paired only with the traits that decide who gives which answer. */
+  private static boolean interact(String trait, String other) {
+    String wording = "(ACK|ABSENCE|VALUE|FAILURE)=.*";
+    return Stream.of(trait, other).noneMatch(it -> it.matches(wording))
+        || Stream.of(trait, other).allMatch(it -> it.matches(wording + "|(PROTOCOL|ROUTE)=.*"));
   }
 
   /** Similar values count as one in pairs, which keeps the selection short. */

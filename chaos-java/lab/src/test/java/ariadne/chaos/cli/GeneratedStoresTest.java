@@ -44,7 +44,7 @@ final class GeneratedStoresTest {
   void theShortSelectionForbidsEachBug() {
     List<GeneratedStore> stores = GeneratedStore.covering();
 
-    assertThat(stores).hasSizeLessThan(60);
+    assertThat(stores).hasSizeLessThan(65);
     assertThat(stores)
         .filteredOn(it -> it.forbidsBug() || it.bug() == StoreBug.NONE)
         .extracting(GeneratedStore::bug)
@@ -93,13 +93,14 @@ final class GeneratedStoresTest {
     }
 
     List<StoreRun> wrong = runs.stream().filter(it -> !it.rule().isEmpty()).toList();
-    // Unknown is the right verdict after a client has died on an answer.
     List<StoreRun> unknown =
-        runs.stream()
-            .filter(it -> it.exitCode() == 2 && it.store().bug() != StoreBug.CLIENT_DIES)
-            .toList();
+        runs.stream().filter(it -> it.exitCode() == 2 && !it.store().mayBeUnknown()).toList();
     System.out.printf(
-        "%d seeds: %d wrong, %d unknown%n", runs.size(), wrong.size(), unknown.size());
+        "%d seeds: %d wrong, %d unknown, %d of them with clear answers%n",
+        runs.size(),
+        wrong.size(),
+        runs.stream().filter(it -> it.exitCode() == 2).count(),
+        unknown.size());
     wrong.stream()
         .limit(Integer.getInteger("stores.reduce", 1))
         .forEach(

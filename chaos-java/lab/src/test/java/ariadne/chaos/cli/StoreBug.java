@@ -13,8 +13,14 @@ enum StoreBug {
   /** A power cut of all nodes loses the last updates, which {@code may-lose} allows. */
   LOST_TAIL("invalid-history lost-writes", "FAULTS=blackout CONTRACT=none,may-lose,may-lose"),
   CORRUPT_VALUE("value-from-nowhere", ""),
-  REJECTED_WRITE("invalid-history lost-writes", "DIALECT=plain,conflict,acks"),
-  FALSE_MISMATCH("invalid-history", "DIALECT=plain,conflict,acks FAULTS=none ERRORS=none"),
+  /** A read without a value may be an error, so the lab can prove this only from a plain body. */
+  EMPTY_VALUE(
+      "value-from-nowhere invalid-history",
+      "PROTOCOL=http,command FAULTS=none FAILURE=plain,success,mismatch CONTRACT=none,served"),
+  REJECTED_WRITE("invalid-history lost-writes", "DIALECT=plain,conflict,acks FAILURE=plain"),
+  FALSE_MISMATCH(
+      "invalid-history",
+      "DIALECT=plain,conflict,acks FAULTS=none ERRORS=none FAILURE=plain,success"),
   DUPLICATE("duplicate-element", "PROTOCOL=http,redis,command WORKLOAD=deletes+appends,failover"),
   REORDER("invalid-history", "PROTOCOL=http,redis WORKLOAD=deletes+appends,failover"),
   DIVERGED_COPY("invalid-history", "PROTOCOL=http LOCAL_READ=yes WORKLOAD=register"),
@@ -32,7 +38,8 @@ enum StoreBug {
   HANGING_KEY("no-recovery", "FAULTS=RESTARTS WORKLOAD=register,counter CONTRACT=none,may-lag"),
   STUCK_CAS(
       "no-recovery",
-      "FAULTS=RESTARTS DIALECT=plain,conflict,acks ERRORS=none,some CONTRACT=none,may-lose"),
+      "FAULTS=RESTARTS DIALECT=plain,conflict,acks ERRORS=none,some CONTRACT=none,may-lose"
+          + " FAILURE=plain,success,silent"),
   STUCK_WRITE("no-recovery", "FAULTS=RESTARTS ERRORS=none,some CONTRACT=none,may-lag"),
   /** Only some counts during the workload are too large, which {@code may-lag} does not excuse. */
   INFLATED_COUNT("wrong-count", "WORKLOAD=counter CONTRACT=none,may-lag"),
@@ -78,6 +85,7 @@ enum StoreBug {
           STALE_READ,
           LOST_TAIL,
           CORRUPT_VALUE,
+          EMPTY_VALUE,
           REJECTED_WRITE,
           FALSE_MISMATCH,
           CLIENT_DIES,

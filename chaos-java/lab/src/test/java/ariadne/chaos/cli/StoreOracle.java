@@ -142,7 +142,7 @@ final class StoreOracle {
       assertThat(mayFail()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
       checkExample();
-    } else if (mustFail() && store.bug() != StoreBug.CLIENT_DIES) {
+    } else if (mustFail() && !store.mayBeUnknown()) {
       // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
       // If most nodes reject updates, answers are so rare that a short outage may be chance.
       boolean isShortOutage =

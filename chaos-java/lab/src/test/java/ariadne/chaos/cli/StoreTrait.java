@@ -17,6 +17,13 @@ enum StoreTrait {
   /** The wording of errors; see journal_protocols.py. */
   DIALECT("plain conflict acks vague"),
 
+  /** The wording of a success; see journal_answers.py, also for the next three traits. */
+  ACK("plain plain hash id leader silent"),
+  /** The answer for an absent key. With {@code error}, failed reads get the same. */
+  ABSENCE("plain plain plain id empty leader error"),
+  VALUE("plain json"),
+  /** Errors may have a successful status or exit code, lack a text, or look like mismatches. */
+  FAILURE("plain plain plain success silent mismatch"),
   /** Even without a fault, some updates have an unknown outcome, or most requests are rejected. */
   ERRORS("none none some some most"),
 

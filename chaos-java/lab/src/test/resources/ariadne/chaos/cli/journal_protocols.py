@@ -5,6 +5,8 @@ import os
 import socket
 import sys
 
+import journal_answers
+
 DIALECT = os.environ.get("DIALECT", "vague")
 LATENCY = int(os.environ.get("LATENCY", 0)) / 1000
 
@@ -24,7 +26,16 @@ REDIS_ERRORS = {
 ERRORS = ["refused", "unclear", "mismatch"]
 
 
-def http(line, stream, answer):
+def cli(request, answer, owner):
+    f, key, _, _ = request
+    plain = {"ok": "OK", "absent": (404, f"key {key} not found"), "unclear": (500, "error"),
+             "refused": (500, "error" if DIALECT == "vague" else "not the leader"),
+             "mismatch": (409, "the value has changed")}
+    code, text = journal_answers.word(plain, f in ("read", "local"), *answer(*request), owner(key))
+    return f"{code} {text}\n"
+
+
+def http(line, stream, answer, owner):
     method, path, _ = line.split()
     length = 0
     while header := stream.readline().strip().lower():
@@ -40,17 +51,15 @@ def http(line, stream, answer):
     location = ""
     if status == "redirect":
         code, text, location = 307, "", f"Location: http://{value}{path}\r\n"
-    elif status != "ok":
-        code, text = HTTP_ERRORS[DIALECT][ERRORS.index(status)]
-        code = 503 if method == "GET" and code == 200 else code
-    elif method == "GET":
-        code, text = (200, value) if value else (404, "")
     else:
-        code, text = 200, '{"acks":3}' if DIALECT == "acks" else ""
+        plain = {error: (503 if method == "GET" and code == 200 else code, text)
+                 for error, (code, text) in zip(ERRORS, HTTP_ERRORS[DIALECT], strict=True)}
+        plain.update(ok='{"acks":3}' if DIALECT == "acks" else "", absent=(404, ""))
+        code, text = journal_answers.word(plain, method == "GET", status, value, owner(key))
     return f"HTTP/1.1 {code} -\r\n{location}Content-Length: {len(text)}\r\n\r\n{text}"
 
 
-def redis(line, stream, answer):
+def redis(line, stream, answer, owner):
     command, *words = (
         stream.read(int(stream.readline()[1:]) + 2)[:-2].decode() for _ in range(int(line[1:])))
     f = {"GET": "read", "SET": "write", "DEL": "delete", "APPEND": "append"}.get(command)
@@ -60,14 +69,17 @@ def redis(line, stream, answer):
         status, value = answer(f, *words)
     else:
         return f"-ERR unknown command '{command}'\r\n"
-    bulk = f"${len(value)}\r\n{value}\r\n" if value else "$-1\r\n"
+    bulk = f"${len(value)}\r\n{value}\r\n" if value is not None else "$-1\r\n"
+    if status == "ok" and command == "SET":
+        return f"+{journal_answers.acknowledgement('OK', owner(words[0]))[1]}\r\n"
     if status == "ok":
-        return {"GET": bulk, "SET": "+OK\r\n", "EVAL": "*1\r\n$2\r\nok\r\n"}.get(command, ":1\r\n")
+        return {"GET": bulk, "EVAL": "*1\r\n$2\r\nok\r\n"}.get(command, ":1\r\n")
     if status == "mismatch":
         return "*2\r\n$8\r\nmismatch\r\n" + bulk
     if status == "redirect":
         return f"-MOVED 1 {value}\r\n"
-    return f"-{REDIS_ERRORS[DIALECT][ERRORS.index(status)]}\r\n"
+    sign = "+" if os.environ.get("FAILURE") == "success" else "-"
+    return f"{sign}{REDIS_ERRORS[DIALECT][ERRORS.index(status)]}\r\n"
 
 
 def call(endpoint, verb, request, seconds):

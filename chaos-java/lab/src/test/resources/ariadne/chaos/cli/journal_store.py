@@ -310,6 +310,8 @@ def workload_read(key):
         return wrong("ok", value)
     if BUG == "corrupt-value" and value and not elements and random.random() < 0.1:
         return wrong("ok", "\xb5" + value[1:])
+    if BUG == "empty-value" and value and data.age() < 2.5 and random.random() < 0.1:
+        return wrong("ok", "")
     if BUG == "client-dies" and value and data.age() < 2 and random.random() < 0.1:
         return wrong("poison", None)
     if BUG == "reorder" and len(elements) > 1 and random.random() < 0.5:
@@ -450,8 +452,10 @@ class Connection(socketserver.StreamRequestHandler):
         if word in ("CALL", "FORWARD"):
             request = json.loads(rest)
             return json.dumps(answer(*request) if word == "CALL" else route(request, True)) + "\n"
+        if word == "CLI":
+            return journal_protocols.cli(json.loads(rest), answer, owner)
         serve = journal_protocols.redis if word.startswith("*") else journal_protocols.http
-        return serve(line, self.rfile, answer)
+        return serve(line, self.rfile, answer, owner)
 
 
 class Server(socketserver.ThreadingTCPServer):
