@@ -43,8 +43,8 @@ final class SerialStoreTest {
 
     assertThat(cluster.verdict(Main.DONE)).contains("Linearizable.");
     assertThat(single.verdict(Main.DONE)).contains("Linearizable.");
-    assertThat(forgetfulCluster.verdict(Main.NOT_DONE)).contains("Not linearizable.");
-    assertThat(forgetfulSingle.verdict(Main.NOT_DONE)).contains("Not linearizable.");
+    assertThat(forgetfulCluster.verdict(Main.NOT_DONE)).contains("Not linearizable: key");
+    assertThat(forgetfulSingle.verdict(Main.NOT_DONE)).contains("Not linearizable: key");
   }
 
   private SerialRun start(String... options) throws IOException {
