@@ -178,6 +178,7 @@ public final class TestSummary {
     timeline.traces().stream()
         .min(
             Comparator.comparing((LoggedTrace it) -> LogTrace.isOfConnection(it.message()))
+                .thenComparing(it -> -it.count())
                 .thenComparing(LoggedTrace::nanos))
         .ifPresent(
             it -> lines.add("A thread may have died, with a stack trace on " + it.sentence()));

@@ -54,13 +54,14 @@ final class TestSummaryTest {
             List.of(),
             List.of(),
             List.of(
-                new LoggedTrace("n1", "Connection refused", "", 1, 1, "", false),
-                new LoggedTrace("n3", "KeyError: 7", "kv.py:12", 1, 2, "", false)),
+                new LoggedTrace("n1", "Connection refused", "", 9, 1, "", false),
+                new LoggedTrace("n2", "Traceback", "", 1, 1, "", false),
+                new LoggedTrace("n3", "KeyError: 7", "kv.py:12", 2, 2, "", false)),
             List.of());
 
     assertThat(summary(TestFixture.unanswered()).result(List.of(), timeline).sentence())
         .startsWith("Unknown. No operation succeeded: 0 of 1.")
-        .contains("n3 at 0.000 s, in kv.py:12: KeyError: 7");
+        .contains("n3 2 times from 0.000 s, in kv.py:12: KeyError: 7");
     assertThat(summary(TestFixture.valid()).result(List.of(), timeline).sentence())
         .doesNotContain("No operation", "KeyError");
   }
