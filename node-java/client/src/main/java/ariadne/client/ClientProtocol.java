@@ -29,7 +29,7 @@ final class ClientProtocol {
   private final TransactionCodec transactions;
   private final int newestVersion;
   private final ClientConnections connections;
-  private final LongSupplier nanoClock;
+  private final SlowedClock nanoClock;
   private final LongSupplier sessionNumbers;
   private final List<EndpointState> endpoints = new ArrayList<>();
   private final Timers timers = new Timers();
@@ -68,7 +68,7 @@ final class ClientProtocol {
     this.transactions = transactions;
     this.newestVersion = newestVersion;
     this.connections = connections;
-    this.nanoClock = nanoClock;
+    this.nanoClock = new SlowedClock(nanoClock);
     this.sessionNumbers = sessionNumbers;
     setEndpoints(settings.endpoints());
   }
@@ -213,7 +213,8 @@ final class ClientProtocol {
    * When to call {@link #tick} again at the latest, by the clock; empty when nothing is pending.
    */
   OptionalLong nextTickNanos() {
-    return timers.nextNanos();
+    OptionalLong next = timers.nextNanos();
+    return next.isPresent() ? OptionalLong.of(nanoClock.toRealNanos(next.getAsLong())) : next;
   }
 
   /** Ends outstanding operations, and tells a node that the session is over. */
@@ -336,6 +337,7 @@ final class ClientProtocol {
     if (hello.ok()) {
       endpoint.state = EndpointState.ConnectionState.READY;
       decidedHeight = Math.max(decidedHeight, hello.height());
+      nanoClock.setFactor(settings.hasStandardTimeouts() ? hello.timeoutFactor() : 1);
       endpoint.onResponse();
       List<Attempt> ready = List.copyOf(endpoint.unsent);
       endpoint.unsent.clear();
@@ -473,7 +475,7 @@ final class ClientProtocol {
     Attempt lastAttempt = operation.attempt;
     String why =
         "no outcome within "
-            + settings.operationTimeoutMillis()
+            + nanoClock.factor() * settings.operationTimeoutMillis()
             + " ms"
             + (operation.lastWhy.isEmpty() ? "" : "; " + operation.lastWhy);
     operation.lastWhy = why;
@@ -546,7 +548,7 @@ final class ClientProtocol {
     }
   }
 
-  private static String millis(long nanos) {
-    return nanos / 1_000_000 + " ms";
+  private String millis(long nanos) {
+    return nanoClock.factor() * nanos / 1_000_000 + " ms";
   }
 }

@@ -30,6 +30,9 @@ public record ClientSettings(
     boolean retries,
     int maxOutstandingOperations,
     int maxOutstandingWrites) {
+  private static final long OPERATION_MILLIS = 5000;
+  private static final long ATTEMPT_MILLIS = 1000;
+
   public ClientSettings {
     endpoints = List.copyOf(endpoints);
     if (endpoints.isEmpty()) {
@@ -52,14 +55,17 @@ public record ClientSettings(
     }
   }
 
-  /** Five seconds for an operation, one for an attempt, retries on any node. */
+  /**
+   * Five seconds for an operation, one for an attempt, retries on any node. These timeouts grow for
+   * a cluster that runs with {@code --delay}.
+   */
   public static ClientSettings standard(String cluster, List<Endpoint> endpoints) {
     return new ClientSettings(
         cluster,
         "client",
         endpoints,
-        5000,
-        1000,
+        OPERATION_MILLIS,
+        ATTEMPT_MILLIS,
         50,
         false,
         true,
@@ -165,6 +171,10 @@ public record ClientSettings(
         retries,
         maxOutstandingOperations,
         newMaximum);
+  }
+
+  boolean hasStandardTimeouts() {
+    return operationTimeoutMillis == OPERATION_MILLIS && attemptTimeoutMillis == ATTEMPT_MILLIS;
   }
 
   /** After this time without a response a node counts as silent. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps one dialed connection to each other node, for sending only: the others send on the
@@ -26,6 +27,7 @@ public final class PeerConnections implements ConnectionHandler {
   private long delayedBytes;
   private long delayMillis;
   private long nowNanos;
+  private LongSupplier sendClock = () -> nowNanos;
 
   /** Handles the events of links. */
   public interface PeerListener {
@@ -164,7 +166,7 @@ public final class PeerConnections implements ConnectionHandler {
     if (delayedBytes + payload.length > transport.limits().queueBytes()) {
       return false;
     }
-    long due = nowNanos + delayMillis * 1_000_000;
+    long due = sendClock.getAsLong() + delayMillis * 1_000_000;
     if (!delayed.isEmpty() && delayed.getLast().dueNanos() - due > 0) {
       due = delayed.getLast().dueNanos();
     }
@@ -244,6 +246,11 @@ public final class PeerConnections implements ConnectionHandler {
       throw new IllegalArgumentException("a delay of " + millis + " ms");
     }
     delayMillis = millis;
+  }
+
+  /** Counts delays by this clock instead of from the last tick, which may be long ago. */
+  public void countDelaysBy(LongSupplier nanoClock) {
+    sendClock = nanoClock;
   }
 
   /** Whether messages wait for a tick before they are sent. */

@@ -91,7 +91,7 @@ public sealed interface Frame {
    * is closed.
    *
    * @param node id of the responding node
-   * @param why empty when ok
+   * @param why the reason of a refusal. When ok, it is empty or has the {@link #timeoutFactor}
    * @param height up to which that node has applied the chain; 0 when it does not say
    * @param remembered what that node last knew of the dialing peer
    */
@@ -101,8 +101,24 @@ public sealed interface Frame {
     private static final Pattern OTHER_VERSION =
         Pattern.compile("you speak version \\d+, this node speaks (\\d{1,9})");
 
+    /** The layout of a handshake is fixed, so this is text too. Older clients ignore it. */
+    private static final Pattern SLOWED = Pattern.compile("timeouts times ([1-9]\\d{0,2})");
+
     public HelloResponse(boolean ok, int node, String why) {
       this(ok, node, why, 0, RememberedState.NOTHING);
+    }
+
+    /** The same response of a node that delays its messages on purpose. */
+    public HelloResponse withTimeoutFactor(int factor) {
+      return ok && factor > 1
+          ? new HelloResponse(true, node, "timeouts times " + factor, height, remembered)
+          : this;
+    }
+
+    /** How many times longer than usual a client should wait for this node. */
+    public int timeoutFactor() {
+      Matcher slowed = SLOWED.matcher(why);
+      return ok && slowed.matches() ? Integer.parseInt(slowed.group(1)) : 1;
     }
 
     /**

@@ -43,6 +43,26 @@ class ClientProtocolTest {
   }
 
   @Test
+  void theStandardTimeoutsGrowForANodeThatDelaysItsMessages() {
+    driver = new ProtocolTestDriver(ProtocolTestDriver.settings().withTimeouts(5_000, 1_000));
+    driver.timeoutFactor = 10;
+    var put = driver.put("a");
+    assertThat(driver.protocol.nextTickNanos()).hasValue((driver.nowMillis() + 10_000) * 1_000_000);
+    driver.advanceMillis(49_999);
+    assertThat(put).isNotDone();
+    driver.advanceMillis(1);
+    assertIndeterminate(put, "no outcome within 50000 ms");
+  }
+
+  @Test
+  void chosenTimeoutsStayForANodeThatDelaysItsMessages() {
+    driver.timeoutFactor = 10;
+    var put = driver.put("a");
+    driver.advanceMillis(1_000);
+    assertIndeterminate(put, "no outcome within 1000 ms");
+  }
+
+  @Test
   void sendsHelloAndNumbersItsWrites() {
     var first = driver.put("a");
     var second = driver.put("b");

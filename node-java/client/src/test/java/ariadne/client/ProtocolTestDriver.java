@@ -45,6 +45,7 @@ final class ProtocolTestDriver implements ClientConnections {
   /** Nodes that connect and greet as soon as they are dialed. */
   final Set<Integer> reachable = new HashSet<>(Set.of(0, 1, 2));
 
+  int timeoutFactor = 1;
   final ClientProtocol protocol;
   private final TransactionCodec transactions = new TransactionCodec(WireLimits.STANDARD);
   private final List<Integer> dialing = new ArrayList<>();
@@ -110,7 +111,8 @@ final class ProtocolTestDriver implements ClientConnections {
         protocol.onConnected(endpoint);
         protocol.onFrame(
             endpoint,
-            new Frame.HelloResponse(true, endpoint + 1, "", HEIGHT, RememberedState.NOTHING));
+            new Frame.HelloResponse(true, endpoint + 1, "", HEIGHT, RememberedState.NOTHING)
+                .withTimeoutFactor(timeoutFactor));
       }
     }
   }
