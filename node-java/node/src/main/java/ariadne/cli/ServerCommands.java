@@ -6,10 +6,12 @@ import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import ariadne.process.EtcdApiProvider;
+import ariadne.process.MessageLog;
 import ariadne.process.ReopenLoop;
 import ariadne.process.RestoreCheck;
 import ariadne.process.ServerProcess;
 import ariadne.server.NodeFactory;
+import ariadne.settings.MessageDelay;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
 import java.io.IOException;
@@ -23,12 +25,17 @@ import picocli.CommandLine.Parameters;
 final class ServerCommands {
   private ServerCommands() {}
 
-  /** Runs a node until the process is stopped, and returns its exit code. */
-  static int runNode(Path config, Path labClock, boolean newestCopy) {
+  private static NodeConfig load(Path config, boolean newestCopy) {
     NodeConfig nodeConfig = NodeConfig.load(config);
     if (newestCopy) {
       ServerProcess.takeAsNewest(nodeConfig);
     }
+    return nodeConfig;
+  }
+
+  /** Runs a node until the process is stopped, and returns its exit code. */
+  static int runNode(Path config, Path labClock, boolean newestCopy) {
+    NodeConfig nodeConfig = load(config, newestCopy);
     NodeClock clock = new NodeClock(labClock);
     return nodeConfig.ports().etcd() == null
         ? ServerProcess.run(nodeConfig, clock, new NodeFactory())
@@ -111,8 +118,45 @@ final class ServerCommands {
     @Option(names = "--lab-reopen", hidden = true)
     private Path reopenSocket;
 
+    @Option(
+        names = "--delay",
+        paramLabel = "DURATION",
+        description = "Delay every message to other nodes, as the option of up does.")
+    private String delay = "0";
+
+    /** For {@code up --debug}: the file of a {@link MessageLog}. */
+    @Option(names = "--message-log", hidden = true)
+    private Path messageLog;
+
+    @Option(names = "--log-heartbeats", hidden = true)
+    private boolean logsHeartbeats;
+
+    private int runWatched(MessageDelay delay) {
+      NodeConfig nodeConfig = load(config, newestCopy);
+      BadInput.require(
+          nodeConfig.ports().etcd() == null,
+          "--delay does not support etcd.listen; omit one of them");
+      return ServerProcess.run(
+          nodeConfig,
+          new NodeClock(labClock, delay),
+          new NodeFactory(),
+          node -> {
+            node.delayMessages(delay);
+            if (messageLog == null) {
+              return () -> {};
+            }
+            MessageLog log = new MessageLog(node, messageLog, logsHeartbeats);
+            node.tapMessages(log);
+            return log;
+          });
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+      MessageDelay parsed = MessageDelay.parse(delay);
+      if (parsed.millis() > 0 || messageLog != null) {
+        return runWatched(parsed);
+      }
       return reopenSocket == null
           ? runNode(config, labClock, newestCopy)
           : new ReopenLoop(new NodeClock(labClock), new NodeFactory())

@@ -9,9 +9,11 @@ import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import ariadne.process.ServerProcess;
 import ariadne.settings.ClusterFile;
+import ariadne.settings.MessageDelay;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.Endpoint;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -44,6 +46,9 @@ public final class UpCommand implements Subcommand {
   private static final int LAST_PORT = 65_535 - ADMIN_PORT_OFFSET - NodeConfig.MAX_NODES;
   private static final int MAX_TRIED_PORTS = 1000;
 
+  private static final String MESSAGE_LOG = "messages.log";
+  private static final int DELAYS_PER_ELECTION = 7;
+
   /** Ten seconds. A node that repairs its log has no console, possibly for long. */
   private static final int MAX_CONSOLE_CHECKS = 50;
 
@@ -69,6 +74,27 @@ public final class UpCommand implements Subcommand {
               + " are in use).")
   private Integer port;
 
+  @Option(
+      names = "--delay",
+      paramLabel = "DURATION",
+      description =
+          "Delay every message between nodes, such as 2s or 500ms, up to 10s. The timeouts of nodes"
+              + " and clients grow to match.")
+  private String delay = "0";
+
+  @Option(
+      names = "--debug",
+      description = "Print each message between nodes as one line, except the periodic ones.")
+  private boolean debug;
+
+  @Option(
+      names = "--heartbeats",
+      description = "Like --debug, but also print heartbeats and the other periodic messages.")
+  private boolean heartbeats;
+
+  /** The lines that the nodes have logged about their messages, and that are not printed yet. */
+  private InputStream messages = InputStream.nullInputStream();
+
   private final Map<String, Process> processes = new LinkedHashMap<>();
 
   /** Why nodes could not start at their last attempt. */
@@ -82,7 +108,11 @@ public final class UpCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    MessageDelay messageDelay = MessageDelay.parse(delay);
     Map<String, String> members = prepare();
+    if (debug || heartbeats) {
+      messages = Files.newInputStream(Files.write(dir.resolve(MESSAGE_LOG), new byte[0]));
+    }
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
     for (String node : members.keySet()) {
       start(node);
@@ -90,6 +120,7 @@ public final class UpCommand implements Subcommand {
     supervise(() -> startedListening(members));
     if (!stopping) {
       announce(members);
+      explain(messageDelay);
     }
     supervise(() -> false);
     return 0;
@@ -141,6 +172,20 @@ public final class UpCommand implements Subcommand {
                     where,
                     where,
                     where)));
+  }
+
+  private void explain(MessageDelay messageDelay) {
+    if (messageDelay.timeoutFactor() > 1) {
+      System.out.printf(
+          "each message takes %s, and timeouts are %d times as long; an election takes about"
+              + " %d s%n",
+          messageDelay,
+          messageDelay.timeoutFactor(),
+          Math.ceilDiv(DELAYS_PER_ELECTION * messageDelay.millis(), 1000));
+    }
+    if (debug && !heartbeats) {
+      System.out.println("messages appear when they are sent; --heartbeats adds the periodic ones");
+    }
   }
 
   /** Writes the files that nodes and clients need. Returns the nodes and their addresses. */
@@ -295,7 +340,12 @@ public final class UpCommand implements Subcommand {
             Main.class.getName(),
             "server",
             "--config",
-            configFile(node).toString()));
+            configFile(node).toString(),
+            "--delay=" + delay));
+    if (debug || heartbeats) {
+      command.add("--message-log=" + dir.resolve(MESSAGE_LOG));
+      command.add("--log-heartbeats=" + heartbeats);
+    }
     ProcessBuilder builder = new ProcessBuilder(command);
     builder
         .redirectErrorStream(true)
@@ -307,6 +357,7 @@ public final class UpCommand implements Subcommand {
   private void supervise(BooleanSupplier until) throws IOException, InterruptedException {
     while (!stopping && !until.getAsBoolean()) {
       TimeUnit.MILLISECONDS.sleep(200);
+      messages.transferTo(System.out);
       for (String node : List.copyOf(processes.keySet())) {
         if (processes.get(node).isAlive() || stopping) {
           continue;

@@ -54,6 +54,7 @@ public final class ServerPort implements ConnectionHandler {
   private final NodeConfig config;
   private final WireLimits limits;
   private final Clock clock;
+  private int timeoutFactor = 1;
 
   /** For handshakes. Afterwards each connection has its own. */
   private final FrameCodec codec;
@@ -170,8 +171,15 @@ public final class ServerPort implements ConnectionHandler {
   }
 
   private Frame.HelloResponse responseTo(Frame.Hello hello) {
-    return hello.responseFrom(
-        codec.version(), config.cluster(), config.self().id(), receiver.appliedHeight());
+    return hello
+        .responseFrom(
+            codec.version(), config.cluster(), config.self().id(), receiver.appliedHeight())
+        .withTimeoutFactor(timeoutFactor);
+  }
+
+  /** Tells clients that connect from now on how many times longer they should wait. */
+  public void announceTimeoutFactor(int factor) {
+    timeoutFactor = factor;
   }
 
   private void route(

@@ -92,9 +92,27 @@ public final class BlockFormatter {
   }
 
   private String format(Block block, BiFunction<Command, Position, String> note) {
-    StringBuilder line =
-        new StringBuilder(
-            String.format("%6d %s <- %s ", block.height(), block.hash(), block.parent()));
+    return String.format("%6d %s <- %s ", block.height(), block.hash(), block.parent())
+        + formatRequests(block, true, note);
+  }
+
+  /** The requests of a block, without their ids. */
+  String formatRequests(Block block) {
+    return formatRequests(block, false, (command, at) -> "");
+  }
+
+  /** An encoded request, without its id. */
+  String formatRequest(byte[] transaction) {
+    try {
+      return formatCommand(transactions.decode(transaction).command(), "");
+    } catch (WireException e) {
+      return "?? " + e.getMessage();
+    }
+  }
+
+  private String formatRequests(
+      Block block, boolean withIds, BiFunction<Command, Position, String> note) {
+    StringBuilder line = new StringBuilder();
     if (block.transactions().isEmpty()) {
       return line.append("(a new leader's empty block)").toString();
     }
@@ -103,7 +121,7 @@ public final class BlockFormatter {
       line.append(i == 0 ? "" : "; ");
       try {
         Transaction decoded = transactions.decode(block.transactions().get(i));
-        line.append(formatCommand(decoded.command(), " [" + decoded.id() + "]"))
+        line.append(formatCommand(decoded.command(), withIds ? " [" + decoded.id() + "]" : ""))
             .append(note.apply(decoded.command(), new Position(block.height(), i)));
       } catch (WireException e) {
         line.append("?? ").append(e.getMessage());

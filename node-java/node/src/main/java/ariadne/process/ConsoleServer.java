@@ -1,8 +1,10 @@
 package ariadne.process;
 
 import ariadne.command.BadInput;
+import ariadne.command.Launcher;
 import ariadne.kv.Member;
 import ariadne.server.Node;
+import ariadne.settings.MessageDelay;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.Endpoint;
 import ariadne.transport.TlsSettings;
@@ -245,8 +247,27 @@ final class ConsoleServer implements AutoCloseable {
     if (!text.matches("\\d{1,5}")) {
       throw new BadInput("delay needs 0 to 99999 milliseconds, not '" + text + "'");
     }
-    node.delayMessages(Integer.parseInt(text));
-    return "every message from " + node.config.self().name() + " waits " + text + " ms\n";
+    int millis = Integer.parseInt(text);
+    node.delayMessages(millis);
+    boolean isTooLong = millis > node.maxDelayMillis() && !node.directory.others().isEmpty();
+    return "every message from "
+        + node.config.self().name()
+        + " waits "
+        + text
+        + " ms\n"
+        + (isTooLong ? delayWarning(millis) : "");
+  }
+
+  private String delayWarning(int millis) {
+    return """
+        warning: heartbeats time out at a delay above %d ms. With this delay on most nodes, the
+        cluster has no leader and refuses requests. To watch it work slowly, restart it with
+        %s, which scales the timers. "delay 0" ends the delay.
+        """
+        .formatted(
+            node.maxDelayMillis(),
+            Launcher.named("./ariadne up --delay ")
+                + new MessageDelay(Math.min(millis, MessageDelay.MAX_MILLIS)));
   }
 
   private String debug(List<String> path) {

@@ -35,6 +35,7 @@ import ariadne.repair.LogReplay;
 import ariadne.repair.RepairPeers;
 import ariadne.server.ProposalQueue.Proposal;
 import ariadne.settings.Environment;
+import ariadne.settings.MessageDelay;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import ariadne.transport.Connection;
@@ -504,9 +505,29 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /** Delays each message to a peer. */
+  /** Delays each message to a peer by this much real time. */
   public void delayMessages(int millis) {
-    links.delayMessages(millis);
+    links.delayMessages(Math.ceilDiv(millis, (int) environment.clock().timeoutMillis(1)));
+  }
+
+  /** The same for a node whose clock was slowed for this delay. Its clients then wait longer. */
+  public void delayMessages(MessageDelay delay) {
+    delayMessages(delay.millis());
+    serverPort.announceTimeoutFactor(delay.timeoutFactor());
+  }
+
+  /**
+   * The longest delay that all nodes can have and still keep a leader. The response to a heartbeat
+   * must arrive before the previous one expires, and each direction may wait for a tick.
+   */
+  public long maxDelayMillis() {
+    return environment
+        .clock()
+        .timeoutMillis((SILENCE_TICKS - HEARTBEAT_TICKS - 2) * TICK_MILLIS / 2);
+  }
+
+  public void tapMessages(MessageTap tap) {
+    links.tap = tap;
   }
 
   public String linkStates() {

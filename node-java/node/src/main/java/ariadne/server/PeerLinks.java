@@ -67,6 +67,9 @@ final class PeerLinks implements PeerConnections.PeerListener {
   private int lastMessageVersion;
   private byte[] lastMessageBytes;
 
+  /** Null unless somebody watches the messages. */
+  MessageTap tap;
+
   PeerLinks(
       NodeConfig config,
       ReplicatedStateMachine stateMachine,
@@ -90,6 +93,7 @@ final class PeerLinks implements PeerConnections.PeerListener {
             directory.peerAddresses(),
             this,
             environment.clock().nanoTime());
+    connections.countDelaysBy(clock::nanoTime);
   }
 
   void tick(long nowNanos) {
@@ -143,6 +147,9 @@ final class PeerLinks implements PeerConnections.PeerListener {
             ? connections.sendFirst(envelope.to(), lastMessageBytes)
             : connections.send(envelope.to(), lastMessageBytes);
     metrics.onSent(envelope.to(), lastMessageBytes.length, sent);
+    if (tap != null) {
+      tap.onFrame(envelope.to(), new Frame.PeerMessage(lastMessage), sent);
+    }
   }
 
   private FrameCodec codecOf(int peer) {
@@ -151,7 +158,11 @@ final class PeerLinks implements PeerConnections.PeerListener {
 
   void send(int to, Frame frame) {
     byte[] bytes = codecOf(to).encode(frame);
-    metrics.onSent(to, bytes.length, connections.send(to, bytes));
+    boolean sent = connections.send(to, bytes);
+    metrics.onSent(to, bytes.length, sent);
+    if (tap != null) {
+      tap.onFrame(to, frame, sent);
+    }
   }
 
   /** Sends everything that is queued. */

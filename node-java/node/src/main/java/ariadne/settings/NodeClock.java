@@ -38,7 +38,16 @@ public class NodeClock implements Clock {
    * @param labClock the file that changes the clocks, or null
    */
   public NodeClock(Path labClock) {
-    this(labClock, TimeoutScale.ofEnvironment(), System::nanoTime, System::currentTimeMillis);
+    this(labClock, MessageDelay.NONE);
+  }
+
+  /** The same, slow enough for this delay of messages. */
+  public NodeClock(Path labClock, MessageDelay delay) {
+    this(
+        labClock,
+        new TimeoutScale(Math.max(TimeoutScale.ofEnvironment().factor(), delay.timeoutFactor())),
+        System::nanoTime,
+        System::currentTimeMillis);
   }
 
   /** For tests: based on other clocks than the machine's. */

@@ -176,6 +176,13 @@ class ConsoleServerTest {
     assertThat(node.debug).isTrue();
   }
 
+  @Test
+  void aDelayThatWouldLeaveNoLeaderGetsAWarning() throws Exception {
+    assertThat(send("POST", "/delay/2000").body())
+        .contains("waits 2000 ms", "warning:", "no leader", "up --delay 2s");
+    assertThat(send("POST", "/delay/400").body()).contains("400 ms").doesNotContain("warning");
+  }
+
   /** Printing a whole store once used up the node's memory. */
   @Test
   void aLargeStoreIsPartlyPrinted() {
