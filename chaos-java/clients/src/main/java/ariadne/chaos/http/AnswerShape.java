@@ -113,14 +113,18 @@ final class AnswerShape {
     if (CommandStatus.isFailure(answer.status())) {
       name.append(' ').append(codes(answer));
     }
-    features(answer)
+    features(
+            new HttpAnswer(
+                answer.status(), Secrets.mask(answer.body()), answer.request(), Map.of()))
         .forEach(
             (place, it) -> {
               boolean isId = !it.masked.matches("0|key") && VaryingToken.looksLikeOne(it.token);
               name.append(place.endsWith("#0") || it.token.isEmpty() ? " " + place + " " : " ")
                   .append(isId ? "*" : it.masked);
             });
-    return Secrets.mask(name.substring(0, Math.min(name.length(), MAX_NAME_CHARS)));
+    return name.length() <= MAX_NAME_CHARS
+        ? name.toString()
+        : name.substring(0, MAX_NAME_CHARS) + " " + name.toString().hashCode();
   }
 
   /** Whether an answer has nothing that the samples lack, although it may lack a field. */

@@ -66,7 +66,6 @@ record HttpAnswer(
   /** On one line, for people. */
   String shown() {
     String start = Secrets.mask(body.substring(0, Math.min(body.length(), 20 * SHOWN_CHARS)));
-
     String line = SPACES.matcher(shownStatus() + " " + start).replaceAll(" ").strip();
     return line.length() <= SHOWN_CHARS ? line : line.substring(0, SHOWN_CHARS) + "...";
   }

@@ -57,7 +57,7 @@ final class HttpAnswers {
     HttpAnswer sample = known.shape.samples().getLast();
     boolean isStated =
         switch (known.meaning) {
-          case SUCCESS -> api.success() != null;
+          case SUCCESS -> api.hasSuccessMark(sample);
           case ABSENT ->
               (!sample.isOfCommand() && HttpStatus.answersRead(sample.status()))
                   || SAYS_ABSENT.matcher(sample.body().replace(sample.request().key(), "")).find();

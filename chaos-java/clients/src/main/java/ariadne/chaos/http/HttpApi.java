@@ -95,7 +95,7 @@ record HttpApi(
         && (hasSuccessMark(answer) || shape.samples().stream().noneMatch(this::hasSuccessMark));
   }
 
-  private boolean hasSuccessMark(HttpAnswer answer) {
+  boolean hasSuccessMark(HttpAnswer answer) {
     return success != null && success.matcher(answer.body()).find();
   }
 }

@@ -4,6 +4,7 @@ import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.http.HttpCalibration.CasAnswers;
 import ariadne.chaos.http.HttpCalibration.DeleteAnswers;
 import ariadne.chaos.http.HttpCalibration.KeyAnswers;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Exchange;
@@ -39,7 +40,7 @@ final class HttpDatabase implements Database {
   private int answerRow = AnswerTable.NO_ROW;
   private HttpAnswer lastRead;
 
-  /** What the clients of one test learn together. */
+  /** The state that the clients of one test share. */
   record Knowledge(HttpCalibration calibration, HttpAnswers answers, LateAbsences absences) {}
 
   /** Sends a request, and interprets its answer. */
@@ -131,9 +132,7 @@ final class HttpDatabase implements Database {
     return drop(
         answer.hasBrokenJson()
             ? rawAnswer
-            : "\""
-                + rawAnswer
-                + "\" has no value; if that is an error, mark it by --failure REGEX");
+            : "\"" + rawAnswer + "\" has no value; " + AnswerRules.FAILURE_REMEDY);
   }
 
   @Override

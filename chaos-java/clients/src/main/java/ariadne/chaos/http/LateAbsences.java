@@ -29,7 +29,7 @@ final class LateAbsences {
 
   /**
    * Whether a read without a value has found no key. This may block for an experiment on the node
-   * that answered: it reads new keys, between two reads of a new value.
+   * that answered: it reads new keys, between two reads of a stored value.
    */
   boolean include(HttpAnswer read, KeyAnswers known, String name, HttpTransport node)
       throws InterruptedException {
@@ -57,14 +57,19 @@ final class LateAbsences {
 
   private boolean learn(HttpAnswer read, KeyAnswers known, HttpTransport node)
       throws NoHttpAnswer, InterruptedException {
-    String value = Integer.toString(lastValue.incrementAndGet());
-    String key = keyPrefix + "-late" + value.substring(2);
-    if (!node.write(key, value).isSuccess() || !known.shows(node.read(key), value)) {
-      return false;
+    String key = known.present().request().key();
+    String value = known.valueOf(known.present()).orElse("");
+    String newKey = keyPrefix + "-late" + lastValue.incrementAndGet() % 10_000;
+    if (!known.shows(node.read(key), value)) { // Another shard may own it, or it may be lost.
+      key = newKey;
+      value = lastValue.toString();
+      if (!node.write(key, value).isSuccess() || !known.shows(node.read(key), value)) {
+        return false;
+      }
     }
     List<HttpAnswer> samples = new ArrayList<>();
     while (samples.size() < HttpCalibration.SAMPLES) {
-      samples.add(node.read(key + "-absent" + samples.size()));
+      samples.add(node.read(newKey + "-absent" + samples.size()));
       if (known.absent().fits(samples.getLast())) {
         others.add(AnswerShape.nameOf(read));
         return false;

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What follows from the table of answers alone. A witness is a request that got the shape of an
+ * The conclusions from the table of answers alone. A witness is a request that got the shape of an
  * answer, but cannot have had its meaning. It affects all answers of that shape, earlier ones too.
  */
 public record AnswerRules(List<SeenAnswer> rows) {
@@ -29,7 +29,8 @@ public record AnswerRules(List<SeenAnswer> rows) {
   public static final String REDIS_REMEDY =
       "let the store reply +OK to a successful SET, and begin its errors with a minus";
 
-  private static final String FAILURE_REMEDY = "if it is an error, mark it by --failure REGEX";
+  /** The remedy for an error that has a successful status. */
+  public static final String FAILURE_REMEDY = "if it is an error, mark it by --failure REGEX";
 
   /** The row of an operation's completion, if it has one. */
   public Optional<SeenAnswer> of(Op completion) {
@@ -45,7 +46,17 @@ public record AnswerRules(List<SeenAnswer> rows) {
       case MISMATCH -> witnesses(answer, it -> !it.request().equals(SeenAnswer.CAS)).findFirst();
       case TEXT, MESSAGE, EMPTY, NO_VALUE ->
           Stream.concat(
-                  witnesses(answer, it -> !it.isOfRead()),
+                  witnesses(
+                          answer,
+                          it ->
+                              !it.isOfRead()
+                                  && (answer.meaning() == AnswerMeaning.MESSAGE
+                                      || !isEverConfirmed(it)))
+                      // An empty value from a live node would look the same.
+                      .filter(
+                          it ->
+                              it.evidence() != AnswerEvidence.NO_NODE
+                                  || answer.meaning() != AnswerMeaning.EMPTY),
                   withShapeOf(answer).filter(it -> it.meaning() == AnswerMeaning.ABSENT))
               .findFirst();
       case ABSENT ->
@@ -65,10 +76,10 @@ public record AnswerRules(List<SeenAnswer> rows) {
   public Optional<String> doubt(SeenAnswer answer) {
     return switch (answer.meaning()) {
       case SUCCESS ->
-          witnesses(answer, it -> false)
+          witnesses(answer, it -> answer.request().equals(SeenAnswer.DELETE) && createsKey(it))
               .filter(it -> answer.evidence() == AnswerEvidence.CALIBRATED)
               .findFirst()
-              .map(it -> contradicted(answer, it, EXIT_REMEDY));
+              .map(it -> contradicted(answer, it, CLIENT_REMEDY));
       case ABSENT -> doubtOfAbsence(answer);
       case MISMATCH ->
           errorLike(answer)
@@ -99,7 +110,7 @@ public record AnswerRules(List<SeenAnswer> rows) {
   public List<String> hiddenFailures() {
     return rows.stream()
         .filter(it -> it.meaning() == AnswerMeaning.SUCCESS || it.meaning() == AnswerMeaning.ABSENT)
-        .filter(it -> doubt(it).isPresent() && witnesses(it, any -> false).findAny().isPresent())
+        .filter(it -> doubt(it).isPresent() && isGivenWithoutNode(it))
         .map(
             it ->
                 ("--%s gives \"%s\" while no node listens, as it does for %s. Such answers prove"
@@ -109,6 +120,11 @@ public record AnswerRules(List<SeenAnswer> rows) {
         .toList();
   }
 
+  /** Whether the same request got this shape while no node listened. */
+  public boolean isGivenWithoutNode(SeenAnswer answer) {
+    return witnesses(answer, it -> false).findAny().isPresent();
+  }
+
   /** The failures with this shape: those without a node, and those of the selected requests. */
   private Stream<SeenAnswer> witnesses(SeenAnswer answer, Predicate<SeenAnswer> isSelected) {
     return withShapeOf(answer)
@@ -116,9 +132,7 @@ public record AnswerRules(List<SeenAnswer> rows) {
             it ->
                 it.evidence() == AnswerEvidence.NO_NODE
                     ? it.request().equals(answer.request())
-                    : isSelected.test(it)
-                        && isFailure(it)
-                        && (answer.meaning() == AnswerMeaning.MESSAGE || !isEverConfirmed(it)))
+                    : isSelected.test(it) && isFailure(it))
         .sorted(Comparator.comparing(it -> it.meaning() == AnswerMeaning.REFUSAL));
   }
 

@@ -14,7 +14,7 @@ public final class AnswerTable {
   /** The number of an answer that has no row. */
   public static final int NO_ROW = -1;
 
-  /** Beyond this many rows of one meaning, as with random garbage, all shapes share a row. */
+  /** Beyond this many rows of one meaning, as with random garbage, all new shapes share a row. */
   private static final int MAX_ROWS_OF_MEANING = 100;
 
   private final Map<SeenAnswer, Integer> numbers = new HashMap<>();
@@ -28,6 +28,7 @@ public final class AnswerTable {
     }
     boolean isFull =
         row.evidence() != AnswerEvidence.CALIBRATED
+            && rows.stream().noneMatch(it -> it.shape().equals(row.shape()))
             && rows.stream().filter(it -> it.meaning() == row.meaning()).count()
                 >= MAX_ROWS_OF_MEANING;
     SeenAnswer kept =

@@ -22,7 +22,13 @@ final class FreshWrite implements TrialOperation.TrialRequest {
   @Override
   public Database.Reply send(Database client) throws InterruptedException {
     String node = "" + client.node();
-    Database.Reply reply = client.put(key, pending.computeIfAbsent(node, it -> values.get()));
+    String value = pending.computeIfAbsent(node, it -> values.get());
+    Database.Reply reply = client.put(key, value);
+    if (reply.isFailure() && client.answerRow() != AnswerTable.NO_ROW) {
+      synchronized (this) { // The probe of another node may have replaced it before the read.
+        reply = client.put(key, value);
+      }
+    }
     if (!reply.isFailure()) {
       pending.remove(node);
     }

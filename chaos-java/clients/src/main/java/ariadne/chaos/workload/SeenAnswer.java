@@ -34,7 +34,7 @@ public record SeenAnswer(
       Pattern.compile(
           "(?i)\\b(err|error|timeout|timed out|unavailable|busy|leader|quorum|try again)\\b");
 
-  /** What a client took an answer for. */
+  /** The meaning that a client gave an answer. */
   public enum AnswerMeaning {
     /** An update took effect. */
     SUCCESS,

@@ -3,6 +3,7 @@ package ariadne.chaos.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.clients.ClientFactory;
+import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -127,6 +128,24 @@ final class AnswerTableTest {
     store.always = "400 wrong shard";
     store.refuses = "r2"::equals;
     assertThat(client.get("r2").status()).isEqualTo(ReplyStatus.FAILED);
+  }
+
+  @Test
+  void aReplicaThatRefusesWritesMayHaveItsOwnAnswerForAnAbsentKey() throws InterruptedException {
+    store.absent = "400 alpha has nothing";
+    Database client = calibrated();
+    store.always = "400 beta has nothing";
+    store.refuses = key -> !store.values.containsKey(key);
+    assertThat(client.get("r2")).isEqualTo(new Reply(ReplyStatus.OK, null, ""));
+  }
+
+  @Test
+  void theTableKeepsNoSecret() throws InterruptedException {
+    Database client = calibrated();
+    Secrets.hide("password", "correct.horse!");
+    store.always = "401 correct.horse! has expired";
+    client.get("r1");
+    assertThat(factory.answers().toString()).contains("expired").doesNotContain("horse");
   }
 
   @Test

@@ -109,9 +109,9 @@ final class HttpRefusalsTest {
   /** Each further read of a refused write would follow a pause. */
   @ParameterizedTest
   @CsvSource({
-    "--success=acks=2, 200 not the leader RANDOM, 6",
-    "--failure=unused, 200 not the leader, 6",
-    "--failure=unused, 200 not the leader RANDOM, 15"
+    "--success=acks=2, 200 not the leader RANDOM, 7",
+    "--failure=unused, 200 not the leader, 7",
+    "--failure=unused, 200 not the leader RANDOM, 16"
   })
   void calibrationAsksAFollowerOnlyOnce(String option, String refusal, int requests)
       throws Exception {
@@ -123,9 +123,7 @@ final class HttpRefusalsTest {
       store.client(List.of(leader), option).get("r1");
       assertThat(store.remarks).anyMatch(it -> it.startsWith("calibrated: a write succeeds"));
       assertThat(store.refused)
-          .as(
-              "a write, its reads, an absent key, the get, and a write and a read that test its"
-                  + " answer")
+          .as("a write, its reads, an absent key, the get, and three that test its answer")
           .hasValue(requests);
     }
   }

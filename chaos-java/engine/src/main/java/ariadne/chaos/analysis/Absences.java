@@ -1,6 +1,9 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
@@ -25,6 +28,10 @@ final class Absences {
   private record Sightings(long firstNanos, long lastReadNanos) {}
 
   private final long finalReadsNanos;
+
+  /** The updates with which the lab probed whole nodes after the faults, by their ends. */
+  private final List<RecordedRequest> writeProbes;
+
   private final Map<Object, Map<Object, Sightings>> values = new HashMap<>();
   private final Map<Object, Long> firstDeleteNanos = new HashMap<>();
 
@@ -43,7 +50,16 @@ final class Absences {
   /**
    * @param isClear whether an operation has shown that its node works
    */
-  Absences(List<AnsweredCall> calls, List<NodeRun> runs, Predicate<AnsweredCall> isClear) {
+  Absences(
+      List<AnsweredCall> calls,
+      List<NodeRun> runs,
+      List<RecordedRequest> probes,
+      Predicate<AnsweredCall> isClear) {
+    writeProbes =
+        probes.stream()
+            .filter(it -> it.purpose() == RequestPurpose.RECOVERY && it.key().isEmpty())
+            .filter(it -> !it.kind().equals(ProbeAnswer.READINESS) && RequestLog.isWrite(it))
+            .toList();
     finalReadsNanos =
         calls.stream()
             .filter(it -> it.completion().isLastRead())
@@ -102,11 +118,19 @@ final class Absences {
     unsettled.addAll(missing);
   }
 
-  /** A final read needs no clear answer before it, since the lab has just probed each node. */
+  /** Before a final read, a probe can take the place of the clear answer. */
   private void addOfWorkingNode(List<AnsweredCall> missing, boolean followsClearAnswer) {
     missing.stream()
-        .filter(it -> followsClearAnswer || it.completion().isLastRead())
+        .filter(
+            it -> followsClearAnswer || (it.completion().isLastRead() && followsPassedProbe(it)))
         .forEach(ofWorkingNode::add);
+  }
+
+  private boolean followsPassedProbe(AnsweredCall read) {
+    return writeProbes.reversed().stream()
+        .filter(it -> it.asked().equals(read.node()) && it.endNanos() <= read.startNanos())
+        .limit(1)
+        .anyMatch(RecordedRequest::isAnswered);
   }
 
   /** The values that a key had before a read began; none if it may have been deleted. */

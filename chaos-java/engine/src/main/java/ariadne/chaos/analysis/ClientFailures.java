@@ -46,7 +46,13 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
         long lastOkNanos =
             lastOkOfProcess.getOrDefault(op.process(), lastOkOfNode.getOrDefault(op.node(), 0L));
         boolean isEmpty =
-            test.answers().of(op).filter(it -> it.meaning() == AnswerMeaning.EMPTY).isPresent();
+            test.answers()
+                .of(op)
+                .filter(
+                    it ->
+                        it.meaning() == AnswerMeaning.EMPTY
+                            && !test.answers().isGivenWithoutNode(it))
+                .isPresent();
         long sinceNanos = op.isLastRead() || isEmpty ? op.timeNanos() : lastOkNanos - GRACE_NANOS;
         boolean isNearFault =
             faults.stream()

@@ -1,6 +1,7 @@
 package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
@@ -27,43 +28,66 @@ import java.util.stream.IntStream;
 final class Doubts {
   private final AnswerRules rules;
   private final List<AnsweredCall> calls;
-  private final Set<SeenAnswer> errors = new HashSet<>();
+  private final List<Op> ops;
   private final Map<SeenAnswer, String> doubts = new HashMap<>();
   private final Absences absences;
 
-  private Doubts(List<Op> ops, AnswerRules rules, List<NodeRun> runs) {
+  private Doubts(
+      List<Op> recorded, AnswerRules rules, List<NodeRun> runs, List<RecordedRequest> probes) {
     this.rules = rules;
+    this.ops = withErrors(recorded, rules);
     this.calls = AnsweredCall.of(ops, rules);
-    for (SeenAnswer row : rules.rows()) {
-      rules.errorLike(row).ifPresent(it -> errors.add(row));
-      rules.doubt(row).ifPresent(it -> doubts.put(row, it));
-    }
+    rules.rows().forEach(row -> rules.doubt(row).ifPresent(it -> doubts.put(row, it)));
     doubtDeadNodes(runs);
-    absences = new Absences(calls, runs, this::isClear);
+    absences = new Absences(calls, runs, probes, this::isClear);
     absences.witnesses().forEach(this::doubtAbsence);
   }
 
+  private static List<Op> withErrors(List<Op> ops, AnswerRules rules) {
+    Set<SeenAnswer> errors =
+        rules.rows().stream()
+            .filter(it -> rules.errorLike(it).isPresent())
+            .collect(Collectors.toSet());
+    List<Op> all = new ArrayList<>(ops);
+    for (AnsweredCall call : AnsweredCall.of(ops, rules)) {
+      Op op = call.completion();
+      if (call.answer().filter(errors::contains).isPresent()
+          && (op.outcome() == ReplyOutcome.DONE || op.outcome() == ReplyOutcome.DROPPED)) {
+        String reason = op.rawAnswer().orElse(call.answer().orElseThrow().example());
+        all.set(call.place(), op.asError(call.invocation(), reason));
+      }
+    }
+    return all;
+  }
+
   /** The history of a finished test. A second application changes nothing. */
-  static List<Op> applied(List<Op> ops, AnswerRules rules, List<NodeRun> runs) {
+  static List<Op> applied(
+      List<Op> ops, AnswerRules rules, List<NodeRun> runs, List<RecordedRequest> probes) {
     if (rules.rows().isEmpty()) {
       return ops;
     }
-    Doubts all = new Doubts(ops, rules, runs);
-    return all.reread(ops, all.absences.confirmed());
+    Doubts all = new Doubts(ops, rules, runs, probes);
+    return all.reread(all.absences.confirmed());
   }
 
   /** The history of a running test, in which an absence counts once its node has worked again. */
   static List<Op> appliedSoFar(List<Op> ops, AnswerRules rules, List<NodeRun> runs) {
-    Doubts all = new Doubts(ops, rules, runs);
+    Doubts all = new Doubts(ops, rules, runs, List.of());
     all.absences.unsettled().forEach(all::doubtAbsence);
-    return all.reread(ops, Set.of());
+    return all.reread(Set.of());
   }
 
   private void doubtAbsence(AnsweredCall read) {
     SeenAnswer row = read.answer().orElseThrow();
     if (row.evidence() == AnswerEvidence.CALIBRATED) {
       String objection = read.node() + " gave it for a written key while it failed updates";
-      doubts.putIfAbsent(row, AnswerRules.assumption(row, objection, AnswerRules.CLIENT_REMEDY));
+      String doubt = AnswerRules.assumption(row, objection, AnswerRules.CLIENT_REMEDY);
+      if (doubts.putIfAbsent(row, doubt) == null) {
+        // The delete of an absent key may get the same answer, and count as a success.
+        rules.rows().stream()
+            .filter(it -> it.request().equals(SeenAnswer.DELETE) && it.shape().equals(row.shape()))
+            .forEach(it -> doubts.putIfAbsent(it, doubt));
+      }
     }
   }
 
@@ -104,7 +128,7 @@ final class Doubts {
                         || it.evidence() == AnswerEvidence.READ_BACK && !it.isOfRead());
   }
 
-  private List<Op> reread(List<Op> ops, Set<AnsweredCall> confirmed) {
+  private List<Op> reread(Set<AnsweredCall> confirmed) {
     Set<List<Object>> read = new HashSet<>();
     if (rules.rows().stream().anyMatch(it -> it.meaning() == AnswerMeaning.UNFAMILIAR)) {
       calls.stream()
@@ -115,10 +139,7 @@ final class Doubts {
     for (AnsweredCall call : calls) {
       SeenAnswer row = call.answer().orElse(null);
       Op op = call.completion();
-      if (errors.contains(row)
-          && (op.outcome() == ReplyOutcome.DONE || op.outcome() == ReplyOutcome.DROPPED)) {
-        op = op.asError(call.invocation(), op.rawAnswer().orElse(row.example()));
-      } else if (call.means(AnswerMeaning.UNFAMILIAR)
+      if (call.means(AnswerMeaning.UNFAMILIAR)
           && keyedValues(call).stream().anyMatch(read::contains)) {
         op = op.withOutcome(ReplyOutcome.DONE);
       }

@@ -77,7 +77,7 @@ public record RecordedTest(
    * after the faults. All are derived from the requests, the faults and the processes alone.
    */
   public RecordedTest measured(Contract contract) {
-    return measured(Doubts.applied(ops, answers, runs), contract);
+    return measured(Doubts.applied(ops, answers, runs, probes), contract);
   }
 
   /** The same record as if every operation with a doubt had been left without an answer. */

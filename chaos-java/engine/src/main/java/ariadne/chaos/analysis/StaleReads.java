@@ -87,7 +87,7 @@ public final class StaleReads {
     }
     Set<List<Object>> failed = new HashSet<>();
     ops.stream()
-        .filter(op -> op.type() == OpType.FAIL)
+        .filter(op -> op.type() == OpType.FAIL && op.doubt().isEmpty())
         .forEach(op -> written(op).ifPresent(failed::add));
     Set<Op> unexcused =
         model == SequentialModel.COUNTER ? impossibleCounts(ops) : reorderedReads(ops, model);

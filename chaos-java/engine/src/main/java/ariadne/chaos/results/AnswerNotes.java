@@ -24,7 +24,6 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
   private static final int MAX_ROWS = 30;
 
   List<RunNote> notes() {
-
     List<RunNote> notes = new ArrayList<>();
     unfamiliar().forEach(it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it))));
     rules.rows().stream()
@@ -74,7 +73,7 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
     if (stored == 0) {
       return "if such updates have no effect, mark the answer by --refusal REGEX";
     }
-    String ofError = "if it is an error, mark it by --failure REGEX";
+    String ofError = AnswerRules.FAILURE_REMEDY;
     return 2 * stored > all
         ? "if it always means success, describe all successes by --success REGEX; " + ofError
         : ofError;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.SeenAnswer;
@@ -36,6 +38,7 @@ final class DoubtsTest {
   private final List<SeenAnswer> rows = new ArrayList<>();
   private final List<Op> ops = new ArrayList<>();
   private final List<NodeRun> runs = new ArrayList<>();
+  private final List<RecordedRequest> probes = new ArrayList<>();
   private long nanos;
   private boolean readsLast;
 
@@ -77,6 +80,12 @@ final class DoubtsTest {
     call(node, "read", key, null, it -> it.ok(value, 0).withAnswerRow(row));
   }
 
+  private void probe(String node, ReplyOutcome outcome) {
+    probes.add(
+        new RecordedRequest(
+            RequestPurpose.RECOVERY, "write", "", node, node, nanos, nanos, outcome, ""));
+  }
+
   private void down(String node, long fromNanos, long toNanos) {
     for (long[] run : List.of(new long[] {-1, fromNanos}, new long[] {toNanos, Long.MAX_VALUE})) {
       runs.add(
@@ -94,8 +103,8 @@ final class DoubtsTest {
   }
 
   private List<Op> applied() {
-    List<Op> once = Doubts.applied(ops, new AnswerRules(rows), runs);
-    assertThat(Doubts.applied(once, new AnswerRules(rows), runs)).isEqualTo(once);
+    List<Op> once = Doubts.applied(ops, new AnswerRules(rows), runs, probes);
+    assertThat(Doubts.applied(once, new AnswerRules(rows), runs, probes)).isEqualTo(once);
     return once;
   }
 
@@ -210,10 +219,16 @@ final class DoubtsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, proved", "true, no node listens"})
-  void theFinalReadsProveALossIfNoNodeHasTheValue(boolean hasCopy, String verdict) {
+  @CsvSource({
+    "false, DONE, proved",
+    "true, DONE, no node listens",
+    "false, REJECTED, no node listens"
+  })
+  void theFinalReadsOfAWorkingNodeProveALossIfNoNodeHasTheValue(
+      boolean hasCopy, ReplyOutcome probe, String verdict) {
     int absent = hiddenAbsence();
     write("n1", 1, 5);
+    probe("n1", probe);
     readsLast = true;
     if (hasCopy) {
       read("n2", 1, 5);
@@ -262,6 +277,24 @@ final class DoubtsTest {
   }
 
   @Test
+  void aTimeoutThatTookEffectIsStillAWitness() {
+    aMismatchThatLooksLikeATimeoutMayHaveTakenEffect(AnswerMeaning.UNFAMILIAR, "--refusal");
+    row("write", "false", AnswerMeaning.UNFAMILIAR, AnswerEvidence.READ_BACK);
+    assertThat(verdict()).contains("--refusal");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HTTP 500, a failed write got", "HTTP 503, proved"})
+  void aDeleteThatIsAnsweredLikeAFailedWriteIsInDoubt(String errorOfWrites, String verdict) {
+    int deleted = row("delete", "HTTP 500", AnswerMeaning.SUCCESS, AnswerEvidence.CALIBRATED);
+    write("n1", 1, 5);
+    call("n2", "write", 1, null, it -> it.ok(0).withAnswerRow(deleted));
+    read("n1", 1, 5);
+    row("write", errorOfWrites, AnswerMeaning.ERROR, AnswerEvidence.NONE);
+    assertThat(verdict()).contains(verdict);
+  }
+
+  @Test
   void aCompareAndSetThatMayLackItsConditionProvesNothing() {
     write("n1", 1, 5);
     call("n1", "cas", 1, List.of(4L, 6L), it -> it.ok(0).withDoubt("it has a condition"));
@@ -282,8 +315,9 @@ final class DoubtsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"write, REJECTED", "local-read, DROPPED"})
-  void aReadWithoutAValueIsDroppedUnlessUpdatesGetItsShape(String other, ReplyOutcome outcome) {
+  @CsvSource({"write, NONE, REJECTED", "local-read, NONE, DROPPED", "read, NO_NODE, DROPPED"})
+  void aReadWithoutAValueIsDroppedUnlessUpdatesGetItsShape(
+      String other, AnswerEvidence evidence, ReplyOutcome outcome) {
     int row = row("read", "{}", AnswerMeaning.EMPTY, AnswerEvidence.NONE);
     call(
         "n1",
@@ -291,7 +325,7 @@ final class DoubtsTest {
         1,
         null,
         it -> it.fail("{}", 0).withOutcome(ReplyOutcome.DROPPED).withAnswerRow(row));
-    row(other, "{}", AnswerMeaning.ERROR, AnswerEvidence.NONE);
+    row(other, "{}", AnswerMeaning.ERROR, evidence);
     assertThat(applied().getLast().outcome()).isEqualTo(outcome);
   }
 
@@ -331,6 +365,7 @@ final class DoubtsTest {
         write(node, key, step);
       }
     }
+    nodes.forEach(node -> probe(node, ReplyOutcome.DONE));
     readsLast = true;
     for (int pass = 0; pass < 2; pass++) {
       for (String node : nodes) {
