@@ -106,18 +106,33 @@ public record AnswerRules(List<SeenAnswer> rows) {
         .map(it -> contradicted(answer, it, CLIENT_REMEDY));
   }
 
-  /** A warning for each kind of request that hides a failure behind a calibrated answer. */
-  public List<String> hiddenFailures() {
-    return rows.stream()
-        .filter(it -> it.meaning() == AnswerMeaning.SUCCESS || it.meaning() == AnswerMeaning.ABSENT)
-        .filter(it -> doubt(it).isPresent() && isGivenWithoutNode(it))
+  /** A warning about the commands that hide a failure behind a calibrated answer. */
+  public Optional<String> hiddenFailures() {
+    List<SeenAnswer> hiding =
+        rows.stream()
+            .filter(
+                it -> it.meaning() == AnswerMeaning.SUCCESS || it.meaning() == AnswerMeaning.ABSENT)
+            .filter(it -> doubt(it).isPresent() && isGivenWithoutNode(it))
+            .toList();
+    List<String> options = hiding.stream().map(it -> "--" + it.request()).distinct().toList();
+    return hiding.stream()
+        .findFirst()
         .map(
             it ->
-                ("--%s gives \"%s\" while no node listens, as it does for %s. Such answers prove"
+                ("%s gives \"%s\" while no node listens, as it does for %s. %sSuch answers prove"
                         + " nothing; %s")
-                    .formatted(it.request(), it.example(), claim(it), EXIT_REMEDY))
-        .distinct()
-        .toList();
+                    .formatted(
+                        options.getFirst(),
+                        it.example(),
+                        claim(it),
+                        alsoHiding(options),
+                        EXIT_REMEDY));
+  }
+
+  private static String alsoHiding(List<String> options) {
+    return options.size() == 1
+        ? ""
+        : "The same flaw is in " + String.join(", ", options.subList(1, options.size())) + ". ";
   }
 
   /** Whether the same request got this shape while no node listened. */

@@ -158,9 +158,8 @@ class CommandClientTest {
   @ParameterizedTest
   @CsvSource({"exit 0, --read", "echo OK; exit 0, --write", "exit 7, ''", "true, ''"})
   void aCommandThatHidesAFailureGetsAWarning(String script, String option) throws Exception {
-    assertThat(afterFailure(script).answers().hiddenFailures())
-        .extracting(it -> it.split(" ", 2)[0])
-        .isEqualTo(option.isEmpty() ? List.of() : List.of(option));
+    assertThat(afterFailure(script).answers().hiddenFailures().orElse("").split(" ", 2)[0])
+        .isEqualTo(option);
   }
 
   @Test

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * out to be an error becomes a failure, and one whose meaning a witness contradicts gets a doubt.
  * {@link AnswerRules} has the witnesses in the table, and this class adds those in the history.
  */
-final class Doubts {
+public final class Doubts {
   private final AnswerRules rules;
   private final List<AnsweredCall> calls;
   private final List<Op> ops;
@@ -154,6 +154,18 @@ final class Doubts {
 
   private static List<List<Object>> keyedValues(AnsweredCall call) {
     return call.values().stream().map(it -> Arrays.asList(call.invocation().key(), it)).toList();
+  }
+
+  /** The requests of a running test that show what its nodes do. One in doubt shows nothing. */
+  public static List<RecordedRequest> clearRequestsSoFar(
+      List<Op> ops, AnswerRules rules, List<String> clientNodes) {
+    return clearRequests(
+        rules.rows().isEmpty() ? ops : appliedSoFar(ops, rules, List.of()), clientNodes);
+  }
+
+  /** The requests whose answers are not in doubt. */
+  static List<RecordedRequest> clearRequests(List<Op> ops, List<String> clientNodes) {
+    return RequestLog.of(ops.stream().filter(op -> op.doubt().isEmpty()).toList(), clientNodes);
   }
 
   /** The first doubt in a history. */

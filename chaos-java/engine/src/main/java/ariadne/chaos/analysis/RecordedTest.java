@@ -109,7 +109,7 @@ public record RecordedTest(
             : new RecoveryDuties(
                     test.nodes(),
                     new Baseline(recovery.baseline(), contract),
-                    history,
+                    Doubts.clearRequests(ops, clientNodes),
                     faults,
                     recovery.healedNanos())
                 .evidence(recovery, late);

@@ -171,7 +171,7 @@ public final class DatabaseTrial {
     } finally {
       clients.values().forEach(Database::close);
     }
-    cluster.answers().hiddenFailures().forEach(it -> output.warn(FindingText.plain(it)));
+    cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));
     exit(lab).ifPresent(text -> output.warn(text));
     return "";
   }

@@ -89,7 +89,7 @@ public final class ServingCluster {
               plan.contract().mayLagSeconds());
       workloads = chooseFrom(plan.workloads());
       hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
-      cluster.answers().hiddenFailures().forEach(it -> output.warn(FindingText.plain(it)));
+      cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));
       calibrate(clock, deadlineNanos);
       advice.silentAfterTrace(probed).forEach(output::warn);
       if (!plan.program().io().ports().isEmpty()) { // A store may pass without ever replicating.

@@ -1,5 +1,6 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.Doubts;
 import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LinkEffects;
@@ -372,7 +373,7 @@ final class TestRunner {
           new RecoveryDuties(
               lab.nodes(),
               serving.baseline(),
-              RequestLog.of(recorder.ops(), clientNodes),
+              Doubts.clearRequestsSoFar(recorder.ops(), cluster.answers(), clientNodes),
               faults,
               healingNanos);
       watch = new RecoveryWatch(serving.prober(), serving.requests(), duties, clientNodes);

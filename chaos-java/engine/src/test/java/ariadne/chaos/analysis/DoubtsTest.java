@@ -330,6 +330,17 @@ final class DoubtsTest {
   }
 
   @Test
+  void aSuccessInDoubtDoesNotShowThatItsNodeAcceptsUpdates() {
+    row("write", "exit 0", AnswerMeaning.ERROR, AnswerEvidence.NO_NODE);
+    int success = row("write", "exit 0", AnswerMeaning.SUCCESS, AnswerEvidence.CALIBRATED);
+    call("n1", "write", 1, 5L, it -> it.ok(0).withAnswerRow(success));
+    write("n2", 1, 6);
+    assertThat(Doubts.clearRequestsSoFar(ops, new AnswerRules(rows), List.of("n1", "n2")))
+        .extracting(RecordedRequest::asked)
+        .containsExactly("n2");
+  }
+
+  @Test
   void aRunningTestWaitsUntilTheNodeHasWorkedAgain() {
     write("n1", 1, 5);
     read("n2", 1, null, silentAbsence());
