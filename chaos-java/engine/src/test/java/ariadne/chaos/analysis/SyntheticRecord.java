@@ -8,6 +8,7 @@ import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;
@@ -88,6 +89,7 @@ public final class SyntheticRecord {
             WORKED_NANOS,
             ops,
             probes,
+            AnswerRules.NONE,
             store.faults(),
             new RecoveryEvidence(baseline, WORKED_NANOS, after, List.of(), List.of()),
             finalReadsNanos);

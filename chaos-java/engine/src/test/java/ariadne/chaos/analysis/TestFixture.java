@@ -477,6 +477,7 @@ public final class TestFixture {
       long workedNanos,
       List<Op> ops,
       List<RecordedRequest> probes,
+      AnswerRules answers,
       List<InjectedFault> faults,
       RecoveryEvidence recovery,
       long finalReadsNanos) {
@@ -497,7 +498,7 @@ public final class TestFixture {
         test,
         ops,
         probes,
-        AnswerRules.NONE,
+        answers,
         "",
         List.of(),
         List.of(),

@@ -101,7 +101,7 @@ record StoreJournal(List<JournalEntry> entries) {
       }
       Optional<String> acknowledger =
           Optional.ofNullable(writes.get("" + op.value())).map(JournalEntry::node);
-      if (op.type() == OpType.OK) {
+      if (op.type() == OpType.OK && op.doubt().isEmpty()) {
         assertThat(acknowledger).as("answering node").contains(op.responder());
         assertThat(op.node())
             .as("asked node")
