@@ -60,8 +60,8 @@ public record AnswerRules(List<SeenAnswer> rows) {
                   withShapeOf(answer).filter(it -> it.meaning() == AnswerMeaning.ABSENT))
               .findFirst();
       case ABSENT ->
-          witnesses(answer, AnswerRules::createsKey)
-              .filter(it -> answer.evidence() == AnswerEvidence.NONE)
+          witnesses(answer, it -> createsKey(it) && !isEverConfirmed(it))
+              .filter(it -> isNewAbsence(answer))
               .findFirst();
       case SUCCESS, UNFAMILIAR, REFUSAL, ERROR -> Optional.empty();
     };
@@ -75,11 +75,7 @@ public record AnswerRules(List<SeenAnswer> rows) {
   /** The assumption behind an answer that the table contradicts, as a clause with the remedy. */
   public Optional<String> doubt(SeenAnswer answer) {
     return switch (answer.meaning()) {
-      case SUCCESS ->
-          witnesses(answer, it -> answer.request().equals(SeenAnswer.DELETE) && createsKey(it))
-              .filter(it -> answer.evidence() == AnswerEvidence.CALIBRATED)
-              .findFirst()
-              .map(it -> contradicted(answer, it, CLIENT_REMEDY));
+      case SUCCESS -> doubtOfSuccess(answer);
       case ABSENT -> doubtOfAbsence(answer);
       case MISMATCH ->
           errorLike(answer)
@@ -96,8 +92,23 @@ public record AnswerRules(List<SeenAnswer> rows) {
     };
   }
 
+  private Optional<String> doubtOfSuccess(SeenAnswer answer) {
+    if (answer.evidence() == AnswerEvidence.NONE) {
+      return Optional.of(assumption(answer, "no read has confirmed that", FAILURE_REMEDY));
+    }
+    return witnesses(answer, it -> answer.request().equals(SeenAnswer.DELETE) && createsKey(it))
+        .filter(it -> answer.evidence() == AnswerEvidence.CALIBRATED)
+        .findFirst()
+        .map(it -> contradicted(answer, it, CLIENT_REMEDY));
+  }
+
+  private static boolean isNewAbsence(SeenAnswer answer) {
+    return answer.evidence() == AnswerEvidence.NONE
+        || answer.evidence() == AnswerEvidence.READ_BACK;
+  }
+
   private Optional<String> doubtOfAbsence(SeenAnswer answer) {
-    if (answer.evidence() == AnswerEvidence.NONE || answer.evidence() == AnswerEvidence.READ_BACK) {
+    if (isNewAbsence(answer)) {
       return Optional.of(
           assumption(answer, "an absent key got another answer before the test", FAILURE_REMEDY));
     }

@@ -2,6 +2,9 @@ package ariadne.chaos.workload;
 
 import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Enters the replies of a Redis store into the {@link AnswerTable} of a test. The protocol marks
@@ -13,34 +16,53 @@ public final class RedisAnswers {
 
   private final AnswerTable table = new AnswerTable();
 
-  /** The shape with which the store acknowledges a SET; null until the first one. */
-  private volatile String acknowledgement;
+  /** By command: the shape with which the store acknowledges it. Numbers and OK share one. */
+  private final Map<String, String> acknowledgements = new ConcurrentHashMap<>();
 
   public AnswerRules rules() {
     return table.rules();
   }
 
-  /**
-   * Whether a plain reply to an update is a success. A store may acknowledge a SET with another
-   * text than OK, if it has never said OK and a read confirmed the first such text.
-   */
+  /** Whether a plain reply to an update is a success: a number, OK, or a text that was learned. */
   boolean isSuccess(String command, String text) {
     if (text.matches("(?i)OK|-?\\d+")) {
-      acknowledgement = command.equals("SET") ? "OK" : acknowledgement;
+      acknowledgements.put(command, "OK");
       return true;
     }
-    SeenAnswer asRead = ofText(text);
-    return command.equals("SET")
-        ? shape(text).equals(acknowledgement)
-        : asRead.meaning() == AnswerMeaning.TEXT && rules().doubt(asRead).isEmpty();
+    return shape(text).equals(acknowledgements.get(command));
   }
 
-  /** Notes that a read has confirmed this reply to a SET. Returns whether it means success. */
-  synchronized boolean learn(String text) {
-    if (acknowledgement == null && ofText(text).meaning() == AnswerMeaning.TEXT) {
-      acknowledgement = shape(text);
+  /**
+   * Notes that a read has confirmed this reply to a SET, and returns whether it means success. That
+   * is true of the first such text of a store that has never said OK.
+   */
+  boolean learn(String text) {
+    if (ofText(text).meaning() == AnswerMeaning.TEXT) {
+      acknowledgements.putIfAbsent("SET", shape(text));
     }
     return isSuccess("SET", text);
+  }
+
+  /**
+   * Returns the row of a text with which a store seems to acknowledge another command than SET. No
+   * read confirms it, so it stays in doubt. Empty if the text is more likely an error.
+   */
+  OptionalInt addAssumedSuccess(String command, String text) {
+    SeenAnswer asRead = ofText(text);
+    if (command.equals("SET")
+        || acknowledgements.containsKey(command)
+        || rules().doubt(asRead).isPresent()) {
+      return OptionalInt.empty();
+    }
+    return OptionalInt.of(
+        table.add(
+            new SeenAnswer(
+                command,
+                shape(text),
+                "",
+                AnswerMeaning.SUCCESS,
+                AnswerEvidence.NONE,
+                shown(text))));
   }
 
   /** Returns the row of a reply that is no success. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -238,8 +239,11 @@ public final class RedisDatabase implements Database {
     if (isStored && answers.learn(text)) {
       return new Reply(ReplyStatus.OK, null, "");
     }
-    answerRow = answers.addUnfamiliar(words[0], text, isStored);
-    return Reply.unfamiliar(rawAnswer, isStored);
+    OptionalInt assumed = answers.addAssumedSuccess(words[0], text);
+    answerRow = assumed.orElseGet(() -> answers.addUnfamiliar(words[0], text, isStored));
+    return assumed.isPresent()
+        ? new Reply(ReplyStatus.OK, null, "")
+        : Reply.unfamiliar(rawAnswer, isStored);
   }
 
   @Override

@@ -2,8 +2,10 @@ package ariadne.chaos.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
+import ariadne.chaos.workload.RedisAnswers;
 import ariadne.chaos.workload.RedisDatabase;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -27,6 +29,22 @@ final class RedisTextTest {
       assertThat(client.put("r1", "7")).isEqualTo(Reply.unfamiliar("no way", false));
       assertThat(client.delete("r1").status()).isEqualTo(ReplyStatus.INDETERMINATE);
       assertThat(client.get("r1").status()).isEqualTo(ReplyStatus.FAILED);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({":8, INDETERMINATE", "+APPENDED, OK"})
+  void aTextInReplyToAnotherUpdateProvesNothing(String first, ReplyStatus status) throws Exception {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    RedisAnswers answers = new RedisAnswers();
+    try (LoopbackServer server =
+            LoopbackServer.ofRedis(it -> isFirst.getAndSet(false) ? first : "+too few");
+        RedisDatabase client = new RedisDatabase("n1", server.address()).sharing(answers)) {
+      assertThat(client.append("a1", "10000001").status()).isEqualTo(ReplyStatus.OK);
+      assertThat(client.append("a1", "10000002").status()).isEqualTo(status);
+      AnswerRules rules = answers.rules();
+      assertThat(rules.doubt(rules.rows().get(client.answerRow())).isPresent())
+          .isEqualTo(status == ReplyStatus.OK);
     }
   }
 }

@@ -162,11 +162,16 @@ final class DoubtsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"HTTP 404 booting, valid", "HTTP 503, another answer before the test"})
-  void anUnfamiliarAbsenceIsAtWorstSuspected(String errorOfWrites, String verdict) {
+  @CsvSource({
+    "NONE, HTTP 404 booting, valid",
+    "READ_BACK, HTTP 404 booting, valid",
+    "NONE, HTTP 503, another answer before the test"
+  })
+  void anUnfamiliarAbsenceIsAtWorstSuspected(
+      AnswerEvidence evidence, String errorOfWrites, String verdict) {
     write("n1", 1, 5);
     read("n1", 1, 5);
-    read("n1", 1, null, row("read", "HTTP 404 booting", AnswerMeaning.ABSENT, AnswerEvidence.NONE));
+    read("n1", 1, null, row("read", "HTTP 404 booting", AnswerMeaning.ABSENT, evidence));
     row("write", errorOfWrites, AnswerMeaning.REFUSAL, AnswerEvidence.NONE);
     assertThat(verdict()).contains(verdict);
   }
