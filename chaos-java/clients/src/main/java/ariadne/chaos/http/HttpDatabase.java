@@ -305,11 +305,13 @@ final class HttpDatabase implements Database {
         api.isRefusal(answer)
             || ErrorReplies.ofHttp(false, answer.status(), rawAnswer).status()
                 == ReplyStatus.FAILED;
-    answers.add(
-        request,
-        answer,
-        isRefusal ? AnswerMeaning.REFUSAL : AnswerMeaning.ERROR,
-        api.isError(answer) ? AnswerEvidence.STATED : AnswerEvidence.NONE);
+    AnswerEvidence evidence = api.isError(answer) ? AnswerEvidence.STATED : AnswerEvidence.NONE;
+    if (!isRead && !isRefusal && ErrorReplies.isRefusing(answer.status())) {
+      answerRow = answers.add(request, answer, AnswerMeaning.UNCLEAR_REFUSAL, evidence);
+    } else {
+      answers.add(
+          request, answer, isRefusal ? AnswerMeaning.REFUSAL : AnswerMeaning.ERROR, evidence);
+    }
     return isRefusal
         ? ErrorReplies.refusal(rawAnswer)
         : ErrorReplies.ofHttp(isRead, answer.status(), rawAnswer);

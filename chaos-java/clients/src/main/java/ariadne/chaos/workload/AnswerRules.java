@@ -63,7 +63,7 @@ public record AnswerRules(List<SeenAnswer> rows) {
           witnesses(answer, it -> createsKey(it) && !isEverConfirmed(it))
               .filter(it -> isNewAbsence(answer))
               .findFirst();
-      case SUCCESS, UNFAMILIAR, REFUSAL, ERROR -> Optional.empty();
+      case SUCCESS, UNFAMILIAR, REFUSAL, UNCLEAR_REFUSAL, ERROR -> Optional.empty();
     };
   }
 
@@ -88,7 +88,7 @@ public record AnswerRules(List<SeenAnswer> rows) {
               .findFirst()
               .map(it -> contradicted(answer, it, FAILURE_REMEDY));
       case MESSAGE -> Optional.of(assumption(answer, "it reads like an error", FAILURE_REMEDY));
-      case EMPTY, NO_VALUE, UNFAMILIAR, REFUSAL, ERROR -> Optional.empty();
+      case EMPTY, NO_VALUE, UNFAMILIAR, REFUSAL, UNCLEAR_REFUSAL, ERROR -> Optional.empty();
     };
   }
 
@@ -174,6 +174,7 @@ public record AnswerRules(List<SeenAnswer> rows) {
   private static boolean isFailure(SeenAnswer answer) {
     return answer.meaning() == AnswerMeaning.ERROR
         || answer.meaning() == AnswerMeaning.REFUSAL
+        || answer.meaning() == AnswerMeaning.UNCLEAR_REFUSAL
         || answer.meaning() == AnswerMeaning.UNFAMILIAR;
   }
 

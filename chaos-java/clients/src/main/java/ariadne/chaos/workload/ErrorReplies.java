@@ -70,7 +70,7 @@ public final class ErrorReplies {
 
   /** The reply to an HTTP answer that is neither a success nor a mismatch. */
   public static Reply ofHttp(boolean isRead, int status, String answer) {
-    return reply(isRead, REFUSING_STATUSES.contains(status) && !UnclearError.isOf(answer), answer);
+    return reply(isRead, isRefusing(status) && !UnclearError.isOf(answer), answer);
   }
 
   /**
@@ -85,6 +85,11 @@ public final class ErrorReplies {
             || isUnknownCommand(error)
             || (isOneCommand && REFUSED_COMMAND.matcher(error).matches());
     return reply(isRead, isRefusal && !UnclearError.isOf(error), error);
+  }
+
+  /** Whether an HTTP status tells a client that its request had no effect. */
+  public static boolean isRefusing(int status) {
+    return REFUSING_STATUSES.contains(status);
   }
 
   static boolean isUnknownCommand(String redisError) {

@@ -54,6 +54,8 @@ public record SeenAnswer(
     UNFAMILIAR,
     /** An error after which an update had no effect. */
     REFUSAL,
+    /** An error with the status of a refusal, whose text leaves the outcome open. */
+    UNCLEAR_REFUSAL,
     /** Any other error. */
     ERROR
   }

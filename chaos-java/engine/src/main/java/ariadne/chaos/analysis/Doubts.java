@@ -11,6 +11,7 @@ import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,10 @@ import java.util.stream.IntStream;
  * {@link AnswerRules} has the witnesses in the table, and this class adds those in the history.
  */
 public final class Doubts {
+  /** The indeterminate updates that count as available if a read returns their value. */
+  private static final Set<AnswerMeaning> MAY_BE_READ =
+      EnumSet.of(AnswerMeaning.UNFAMILIAR, AnswerMeaning.UNCLEAR_REFUSAL);
+
   private final AnswerRules rules;
   private final List<AnsweredCall> calls;
   private final List<Op> ops;
@@ -130,7 +135,7 @@ public final class Doubts {
 
   private List<Op> reread(Set<AnsweredCall> confirmed) {
     Set<List<Object>> read = new HashSet<>();
-    if (rules.rows().stream().anyMatch(it -> it.meaning() == AnswerMeaning.UNFAMILIAR)) {
+    if (rules.rows().stream().anyMatch(it -> MAY_BE_READ.contains(it.meaning()))) {
       calls.stream()
           .filter(it -> !it.isUpdate() && it.completion().type() == OpType.OK)
           .forEach(it -> read.addAll(keyedValues(it)));
@@ -139,7 +144,8 @@ public final class Doubts {
     for (AnsweredCall call : calls) {
       SeenAnswer row = call.answer().orElse(null);
       Op op = call.completion();
-      if (call.means(AnswerMeaning.UNFAMILIAR)
+      if (row != null
+          && MAY_BE_READ.contains(row.meaning())
           && keyedValues(call).stream().anyMatch(read::contains)) {
         op = op.withOutcome(ReplyOutcome.DONE);
       }

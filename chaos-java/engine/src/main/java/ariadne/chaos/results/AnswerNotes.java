@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The notes on answers that the lab has not understood, and the table of all answers. */
 record AnswerNotes(List<Op> ops, AnswerRules rules) {
@@ -25,7 +27,8 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
 
   List<RunNote> notes() {
     List<RunNote> notes = new ArrayList<>();
-    unfamiliar().forEach(it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it))));
+    Stream.concat(appliedRefusals().stream(), unfamiliar().stream())
+        .forEach(it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it))));
     rules.rows().stream()
         .filter(it -> it.meaning() == AnswerMeaning.MISMATCH && rules.errorLike(it).isPresent())
         .map(
@@ -39,6 +42,24 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
         .map(it -> NoteKind.STATISTIC.note("answers", line(it)).with(NotePriority.VERBOSE))
         .forEach(notes::add);
     return notes;
+  }
+
+  /** A client that trusts the status is misled, although the text is honest. */
+  private Optional<String> appliedRefusals() {
+    List<SeenAnswer> applied =
+        ops.stream()
+            .filter(Op::isServed)
+            .flatMap(op -> rules.of(op).stream())
+            .filter(it -> it.meaning() == AnswerMeaning.UNCLEAR_REFUSAL)
+            .toList();
+    return applied.stream()
+        .findFirst()
+        .map(
+            it ->
+                ("%s took effect although the status was a refusal: \"%s\". That text leaves the"
+                        + " outcome open; if your clients trust the status, mark it by --refusal"
+                        + " REGEX, and the test fails")
+                    .formatted(ReportFormatter.counted(applied.size(), "update"), it.example()));
   }
 
   private List<String> unfamiliar() {
@@ -89,7 +110,7 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
           case EMPTY, NO_VALUE -> "a success without a value";
           case UNFAMILIAR -> "an unfamiliar answer";
           case REFUSAL -> "a refusal";
-          case ERROR -> "an error";
+          case UNCLEAR_REFUSAL, ERROR -> "an error";
         };
     String evidence =
         switch (row.evidence()) {

@@ -49,4 +49,16 @@ final class AnswerNotesTest {
   void aRareOneGetsNoWarning() {
     assertThat(warnings("HTTP 200", 4, 4)).isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({"DONE, 1", "REJECTED, 0"})
+  void aRefusalWithAnUnclearTextGetsAWarningIfItTookEffect(ReplyOutcome outcome, int warnings) {
+    SeenAnswer row =
+        new SeenAnswer(
+            "write", "", "", AnswerMeaning.UNCLEAR_REFUSAL, AnswerEvidence.NONE, "HTTP 400");
+    Op done = Op.invoke(0, "write", 1L, 5L, 0).info("", 1).withAnswerRow(0).withOutcome(outcome);
+    assertThat(new AnswerNotes(List.of(done), new AnswerRules(List.of(row))).notes())
+        .filteredOn(it -> it.text().contains("--refusal"))
+        .hasSize(warnings);
+  }
 }
