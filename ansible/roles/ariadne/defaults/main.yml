@@ -12,8 +12,7 @@ ariadne_archive: "{{ ariadne_built_archive }}"
 
 # To test a lab: the name of a mutant that runs instead of the unmodified node.
 ariadne_mutant: ""
-ariadne_mutants_archive: >-
-  {{ ariadne_source }}/chaos-java/mutants/target/ariadne-mutants-{{ ariadne_version }}.tar.gz
+ariadne_mutants_archive: "{{ ariadne_built_mutants }}"
 
 # The address where a node listens and where others reach it.
 ariadne_address: "{{ ansible_host | default(inventory_hostname) }}"

@@ -4,9 +4,8 @@
 - name: Inspect the machine
   ansible.builtin.import_tasks: inspect.yml
 
-- name: Build the default archive
+- name: Build the default archives
   ansible.builtin.import_tasks: build.yml
-  when: ariadne_archive == ariadne_built_archive
 
 - name: Unpack the release to deploy
   ansible.builtin.import_tasks: release.yml
@@ -26,6 +25,8 @@
   block:
     - name: Build the default archive
       ansible.builtin.include_tasks: build.yml
+      vars:
+        build_kinds: ["{{ ariadne_kind }}"]
 
     - name: Unpack the default archive
       ansible.builtin.include_tasks: release.yml

@@ -11,11 +11,9 @@
   when: not ariadne_one_at_a_time | bool
 
 # With "serial", run_once would run for each node, and could change the release during an upgrade.
-- name: Build the default archive
+- name: Build the default archives
   ansible.builtin.import_tasks: build.yml
-  when:
-    - inventory_hostname == ansible_play_hosts_all[0]
-    - ariadne_archive == ariadne_built_archive
+  when: inventory_hostname == ansible_play_hosts_all[0]
 
 # Some machines have all packages, but no network.
 - name: Install the missing packages
@@ -71,6 +69,13 @@
     ~ lookup('ansible.builtin.template', item.key | basename ~ '.j2') | hash('sha1')
     not in ariadne_machine.files
   register: config_files
+  notify: Restart the node
+
+- name: Look for settings that the node has not loaded
+  ansible.builtin.debug:
+    msg: the node has not loaded its current settings
+  changed_when: true
+  when: not ariadne_machine.loaded and not config_files.changed
   notify: Restart the node
 
 - name: Install the secret of the cluster

@@ -28,16 +28,24 @@ ariadne_machines: >-
   | select('defined') | map('last') | map('from_json') }}
 ariadne_secret_holders: "{{ ariadne_machines | selectattr('secret') | map(attribute='name') }}"
 
-# Where node-java/archive/deployable writes the release, and what it must build for all machines.
-ariadne_kind: "{{ 'etcd' if ariadne_etcd_port | string else 'node' }}"
+# All machines get the same archive, since Jepsen rejects a cluster with different builds.
+ariadne_kind: >-
+  {{ 'etcd' if groups['nodes'] | map('extract', hostvars, 'ariadne_etcd_port')
+  | map('default', ariadne_etcd_port) | map('string') | select | list else 'node' }}
+ariadne_has_mutant: >-
+  {{ groups['nodes'] | map('extract', hostvars, 'ariadne_mutant')
+  | map('default', ariadne_mutant) | select | list | length > 0 }}
+
+# Where node-java/archive/deployable writes the archives, and which of them this run needs.
 ariadne_built_archive: >-
   {{ ariadne_source }}/node-java/{{ ariadne_kind }}/target/ariadne-{{
   ariadne_kind }}-{{ ariadne_version }}.tar.gz
+ariadne_built_mutants: >-
+  {{ ariadne_source }}/chaos-java/mutants/target/ariadne-mutants-{{ ariadne_version }}.tar.gz
 ariadne_kinds: >-
-  node {% for node in groups['nodes'] %}
-  {{ 'etcd' if hostvars[node].ariadne_etcd_port | default(ariadne_etcd_port) | string else '' }}
-  {{ 'mutants' if hostvars[node].ariadne_mutant | default(ariadne_mutant) else '' }}
-  {% endfor %}
+  {{ ariadne_kind if ariadne_archive == ariadne_built_archive else '' }}
+  {{ 'mutants' if ariadne_has_mutant | bool
+  and ariadne_mutants_archive == ariadne_built_mutants else '' }}
 
 # The directory of the archive that tasks/release.yml has inspected last.
 ariadne_release: "{{ ariadne_version }}-{{ release_stat.stat.checksum[:8] }}"
@@ -45,7 +53,7 @@ ariadne_release: "{{ ariadne_version }}-{{ release_stat.stat.checksum[:8] }}"
 ariadne_commit: >-
   {{ lookup('ansible.builtin.pipe', 'git -C ' ~ (ariadne_source | quote)
   ~ ' describe --always --abbrev=12 --exclude="*" --dirty 2>/dev/null || true')
-  if ariadne_archive == ariadne_built_archive else '' }}
+  if release_archive in [ariadne_built_archive, ariadne_built_mutants] else '' }}
 
 # An inventory may give a list or a comma-separated text.
 ariadne_administrator_names: >-
