@@ -1,15 +1,17 @@
 ;; Ariadne's client, checker and report come from this clone, which is built if it has changed.
 (require '[clojure.java.io :as io]
-         '[clojure.java.shell :as shell]
          '[clojure.string :as str])
 
 (def home (.getParentFile (.getParentFile (.getCanonicalFile (io/file *file*)))))
 
 (defn run-program
-  "The output of a program of this clone. Leiningen ends if it fails."
+  "The output of a program of this clone, or nil if it fails. The user sees its standard error."
   [program & args]
-  (let [{:keys [exit out err]} (apply shell/sh (str (io/file home program)) args)]
-    (if (zero? exit) (str/trim out) (leiningen.core.main/abort err))))
+  (let [process (-> (ProcessBuilder. (vec (cons (str (io/file home program)) args)))
+                    (.redirectError java.lang.ProcessBuilder$Redirect/INHERIT)
+                    .start)
+        out (slurp (.getInputStream process))]
+    (when (zero? (.waitFor process)) (str/trim out))))
 
 (defn jars [[directory pattern]]
   (->> (.listFiles (io/file home directory))
@@ -23,15 +25,19 @@
                 ["node-java/node/target/lib" #".*[.]jar"]
                 ["chaos-java/databases/target/lib"
                  #"(ariadne-(checker|faults|report|verdict|hosts|engine)|commons-io|d3)-.*"]]]
-    (when (some (comp empty? jars) places)
-      (leiningen.core.main/warn "building Ariadne ..."))
-    (run-program "ariadne" "--build" "chaos-java/databases")
+    (when-not (run-program "ariadne" "--build" "chaos-java/databases")
+      (if (some (comp empty? jars) places)
+        (leiningen.core.main/abort "Ariadne could not be built, and the tests need its jars.")
+        (leiningen.core.main/warn
+          "Warning: Ariadne could not be built. The tests use the jars of an earlier build.")))
     (vec (mapcat jars places))))
 
 (def java-21
   "JAVA_CMD if the user has set it; the script lein sets it to java."
   (let [chosen (System/getenv "JAVA_CMD")]
-    (if (contains? #{nil "java"} chosen) (run-program "ariadne" "--java") chosen)))
+    (if (contains? #{nil "java"} chosen)
+      (or (run-program "ariadne" "--java") (leiningen.core.main/abort))
+      chosen)))
 
 (defproject ariadne/jepsen-tests "0.8.0"
   :description "Jepsen tests of Ariadne, checked by Knossos, Elle and its own checker"

@@ -184,8 +184,8 @@
 (defn warning-lines
   "The warning of a node that was not deployed from this checkout. The command is never wrapped."
   [tested]
-  (when-let [[sentence command] (checkout/warning tested)]
-    [(wrapped sentence) command ""]))
+  (when-let [[sentence command advice] (checkout/warning tested)]
+    [(wrapped sentence) command (wrapped advice) ""]))
 
 (defn conclusion
   "The verdict for people. `directory` has the results of the test, and `page` is the report's file

@@ -17,11 +17,14 @@
   (let [{:keys [exit out]} (shell/sh (str (file "node-java/archive/fingerprint")) kind)]
     (when (zero? exit) (str/trim out))))
 
+(defn- shell-quoted [word]
+  (str "'" (str/replace word "'" "'\\''") "'"))
+
 (defn deploy-command
   "The command that deploys this clone to the machines of an inventory; nil is the default one."
   [inventory mutant]
   (str "cd ../ansible && ansible-playbook site.yml"
-       (when inventory (str " -i '" (.getCanonicalPath (io/file inventory)) "'"))
+       (when inventory (str " -i " (shell-quoted (.getCanonicalPath (io/file inventory)))))
        (when mutant (str " -e ariadne_mutant=" mutant))))
 
 (defn compared
@@ -34,11 +37,15 @@
       (not= :same checkout) (assoc :deploy (deploy-command inventory mutant)))))
 
 (defn warning
-  "A sentence and a command if the test is not known to cover this clone's node; otherwise nil."
+  "A sentence, a command and advice on that command if the test is not known to cover this clone's
+  node; otherwise nil."
   [{:keys [checkout deploy]}]
   (when deploy
     [(if (= :different checkout)
        "Warning: this test does NOT cover the node in this checkout. The deployed one differs."
        (str "Warning: the deployed node may differ from the one in this checkout. Its archive does"
             " not name its sources."))
-     (str "To deploy the checkout: " deploy)]))
+     (str "To deploy the checkout: " deploy)
+     (str "Add the other -e options of your deployment, or settings such as TLS return to their"
+          " defaults. With nspawn, put \"sudo ../vagrant/nspawn exec --\" before"
+          " ansible-playbook.")]))

@@ -131,7 +131,8 @@
 
 (deftest the-conclusion-opens-with-the-warning-of-an-undeployed-edit
   (are [opening tested] (re-find opening (ariadne/conclusion {:tested tested} [] {} "" ""))
-    #"(?s)^Warning: .*: site.yml\n\nTested: " {:checkout :different, :deploy "site.yml"}
+    #"(?s)^Warning: .*: site.yml\nAdd the other .*\n\nTested: "
+    {:checkout :different, :deploy "site.yml"}
     #"^Tested: "                              {:checkout :same}))
 
 (deftest the-exit-code-follows-the-verdict

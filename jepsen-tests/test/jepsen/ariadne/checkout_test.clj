@@ -15,11 +15,16 @@
     (is (nil? (warning "" (checkout/fingerprint kind) nil)))))
 
 (deftest other-sources-get-a-warning-with-the-command-that-deploys-the-checkout
-  (let [[sentence command] (warning "" "node:0" nil)]
+  (let [[sentence command advice] (warning "" "node:0" nil)]
     (is (re-find #"does NOT cover" sentence))
+    (is (re-find #"other -e options.*nspawn exec" advice))
     (is (re-find #": cd ../ansible && ansible-playbook site.yml$" command)))
   (is (re-find #"site.yml -i '/my.ini' -e ariadne_mutant=stale-reads$"
                (second (warning "ExecStart=a --mutant stale-reads" "mutants:0" "/my.ini")))))
+
+(deftest the-command-quotes-the-inventory
+  (is (= "cd ../ansible && ansible-playbook site.yml -i '/bob'\\''s $lab.ini'"
+         (checkout/deploy-command "/bob's $lab.ini" nil))))
 
 (deftest an-archive-without-a-known-fingerprint-may-differ
   (doseq [sources ["" "later:0"]]
