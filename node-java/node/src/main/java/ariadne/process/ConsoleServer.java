@@ -261,7 +261,7 @@ final class ConsoleServer implements AutoCloseable {
   private String delayWarning(int millis) {
     return """
         warning: heartbeats time out at a delay above %d ms. With this delay on most nodes, the
-        cluster has no leader and refuses requests. To watch it work slowly, restart it with
+        cluster has no leader and rejects requests. To watch it work slowly, restart it with
         %s, which scales the timers. "delay 0" ends the delay.
         """
         .formatted(
