@@ -193,6 +193,12 @@ final class StoreOracle {
   }
 
   private void checkFinding(EdnMap finding) {
+    // A key whose reads always fail with the answer for an absent key is lost to every client.
+    if (store.has(StoreTrait.ABSENCE, "error")
+        && (store.bug() == StoreBug.UNREADABLE_KEY || store.bug() == StoreBug.REJECTED_KEY)
+        && finding.texts("tags").contains("lost-writes")) {
+      return;
+    }
     // Only final reads tell a lost write from a stale read.
     boolean isUnconfirmedLoss = hasStoppedEarly() && store.bug() == StoreBug.LOST_WRITE;
     assertThat(finding.texts("tags"))
