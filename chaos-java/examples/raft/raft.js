@@ -1,20 +1,24 @@
 // @ts-check
 // Raft for a key-value store, without I/O of its own. Any node accepts any request: it forwards
-// writes to the leader, and serves reads at the leader's read index. It is correct unless it is
-// given one of BUGS.
+// writes to the leader, and serves reads at the leader's read index. Unless it is given one of
+// BUGS, it is correct even if messages are lost, reordered or duplicated.
 "use strict";
 
 const BUGS = [
   "ack-before-fsync", // The log is synced only every 100 ms.
   "ack-by-index", // A write is acknowledged although another entry has replaced it.
+  "append-truncates", // A late append discards the entries that follow it, without a conflict.
   "old-term-commit", // Entries of older terms are committed by counting replicas.
+  "old-term-vote", // A candidate counts a late vote from one of its earlier campaigns.
   "read-without-quorum", // A leader serves reads without confirming that it still leads.
   "snapshot-drops-suffix", // A late snapshot discards the entries that follow it.
   "vote-by-length", // Voters compare the lengths of logs, and ignore their last terms.
+  "vote-during-lease", // The leader serves reads under a lease, but its followers still vote.
   "vote-not-saved", // A restarted node forgets its vote.
 ];
 const REQUEST_TIMEOUT_MS = 2000;
 const LAZY_SYNC_MS = 100;
+const LEASE_SHARE = 0.6; // Of the election timeout. Clocks may run 25 % fast or slow.
 const MAX_BATCH = 8;
 const SNAPSHOT_INTERVAL = 300;
 const ENTRIES_KEPT = 100;
@@ -25,7 +29,8 @@ const ENTRIES_KEPT = 100;
  * @typedef {{index: number, term: number, pairs: [string, string][]}} Snapshot
  * @typedef {{snapshot: Snapshot} | {index: number, entry: Entry}
  *   | {term: number, vote: string | null}} LogRecord
- * @typedef {{term: number, round: number, next: number}} Echo Identifies what an ack answers.
+ * @typedef {{term: number, round: number, next: number, leaseEnd: number}} Echo Identifies what an
+ *   ack answers.
  * @typedef {{type: "ask", last: number, lastTerm: number}} Ask
  * @typedef {{type: "vote", granted: boolean}} Vote
  * @typedef {{type: "append", echo: Echo, prev: number, prevTerm: number, entries: Entry[],
@@ -39,7 +44,8 @@ const ENTRIES_KEPT = 100;
  * @typedef {{from: string, term: number}} Header
  * @typedef {(status: number, body: string) => void} Respond
  * @typedef {{from: string, id: number, index: number, round: number}} Read
- * @typedef {{next: number, match: number, round: number, resendAt: number, beatAt: number}} Peer
+ * @typedef {{next: number, match: number, round: number, leaseEnd: number, resendAt: number,
+ *   beatAt: number}} Peer
  *
  * @typedef {object} Host
  * @property {() => number} now Monotonic milliseconds.
@@ -60,6 +66,8 @@ class Raft {
   /** @type {Set<string>} */
   votes = new Set();
   electionAt = 0;
+  /** When a leader was last heard, or this node started and so forgot that time. */
+  heardAt = 0;
 
   /** @type {Snapshot} */
   snapshot = { index: 0, term: 0, pairs: [] };
@@ -81,6 +89,8 @@ class Raft {
   reads = [];
   /** @type {Map<number, {from: string, id: number, term: number}>} By log index. */
   writes = new Map();
+  /** The last term in which this process led, and the ids of the writes that it got in it. */
+  led = { term: 0, ids: new Set() };
   /** @type {Map<number, {op: Operation, respond: Respond, since: number, readIndex: number}>} */
   requests = new Map();
   nextId = Math.floor(Math.random() * 2 ** 48);
@@ -93,14 +103,16 @@ class Raft {
   syncAt = 0;
 
   /**
-   * @param {{name: string, members: string[], electionMs: number, bug: string}} settings
+   * @param {{name: string, members: string[], electionMs: number, lease: boolean,
+   *   bug: string}} settings
    * @param {Host} host
    */
-  constructor({ name, members, electionMs, bug }, host) {
+  constructor({ name, members, electionMs, lease, bug }, host) {
     this.name = name;
     this.peers = members.filter((member) => member !== name);
     this.quorum = Math.floor(members.length / 2) + 1;
     this.electionMs = electionMs;
+    this.usesLease = lease || bug === "vote-during-lease";
     this.bug = bug;
     this.host = host;
     for (const record of host.disk.load()) {
@@ -114,6 +126,7 @@ class Raft {
         this.vote = bug === "vote-not-saved" ? null : record.vote;
       }
     }
+    this.heardAt = host.now();
     this.resetTimer();
   }
 
@@ -206,6 +219,7 @@ class Raft {
 
   /** @param {Header & Payload} message @returns {void} */
   receive(message) {
+    if (message.type === "ask" && this.protectsLease()) return;
     if (message.term > this.term) this.stepDown(message.term);
     switch (message.type) {
       case "ask":
@@ -231,6 +245,12 @@ class Raft {
 
   resetTimer() {
     this.electionAt = this.host.now() + this.electionMs * (1 + Math.random());
+  }
+
+  /** A follower must not help to elect another leader while a lease may depend on its ack. */
+  protectsLease() {
+    if (!this.usesLease || this.bug === "vote-during-lease") return false;
+    return this.host.now() < this.heardAt + this.electionMs;
   }
 
   campaign() {
@@ -275,17 +295,20 @@ class Raft {
 
   /** @param {Header & Vote} message */
   onVote({ from, term, granted }) {
-    if (this.role !== "candidate" || !granted || term !== this.term) return;
+    if (this.role !== "candidate" || !granted) return;
+    if (term !== this.term && this.bug !== "old-term-vote") return;
     if (this.votes.add(from).size < this.quorum) return;
     this.role = "leader";
     this.leader = this.name;
     this.firstOwnIndex = this.last + 1;
+    this.led = { term: this.term, ids: new Set() };
+    const next = this.last + 1;
     for (const peer of this.peers) {
-      this.progress[peer] = { next: this.last + 1, match: 0, round: 0, resendAt: 0, beatAt: 0 };
+      this.progress[peer] = { next, match: 0, round: 0, leaseEnd: 0, resendAt: 0, beatAt: 0 };
     }
     const log = `last entry ${this.last} of term ${this.termAt(this.last)}`;
     this.host.log(`leads in term ${term}: ${log}, committed ${this.commit}`);
-    this.put(this.firstOwnIndex, { term });
+    this.put(this.firstOwnIndex, { term: this.term });
   }
 
   // Replication
@@ -294,12 +317,13 @@ class Raft {
     const now = this.host.now();
     const confirmsReads = this.reads.some((read) => read.round > this.round);
     if (confirmsReads) this.round++;
+    const leaseEnd = Math.floor(now + LEASE_SHARE * this.electionMs);
     for (const [name, peer] of Object.entries(this.progress)) {
       const sendsData = peer.next <= this.last && now >= peer.resendAt;
       if (!sendsData && !confirmsReads && now < peer.beatAt) continue;
       peer.beatAt = now + this.electionMs / 6;
       if (sendsData) peer.resendAt = now + this.electionMs / 2;
-      const echo = { term: this.term, round: this.round, next: peer.next };
+      const echo = { term: this.term, round: this.round, next: peer.next, leaseEnd };
       if (sendsData && peer.next <= this.base.index) {
         this.send(name, { type: "install", echo, snapshot: this.snapshot });
         continue;
@@ -320,6 +344,7 @@ class Raft {
     }
     this.role = "follower";
     this.leader = from;
+    this.heardAt = this.host.now();
     this.resetTimer();
     return true;
   }
@@ -336,7 +361,8 @@ class Raft {
     let index = prev;
     for (const entry of message.entries) {
       index++;
-      if (index > this.base.index && this.termAt(index) !== entry.term) this.put(index, entry);
+      const isNew = this.termAt(index) !== entry.term || this.bug === "append-truncates";
+      if (index > this.base.index && isNew) this.put(index, entry);
     }
     this.send(from, { type: "ack", echo, match: index });
     this.commitUpTo(Math.min(message.commit, index));
@@ -361,6 +387,7 @@ class Raft {
     if (this.role !== "leader" || echo.term !== this.term) return;
     const peer = this.progress[from];
     peer.round = Math.max(peer.round, echo.round);
+    peer.leaseEnd = Math.max(peer.leaseEnd, echo.leaseEnd);
     if (match !== undefined) {
       peer.match = Math.max(peer.match, match);
       if (match >= peer.next) Object.assign(peer, { next: match + 1, resendAt: 0 });
@@ -376,7 +403,7 @@ class Raft {
     for (const read of confirmed) this.grant(read);
   }
 
-  /** The leader is the first member of the quorum. @param {"match" | "round"} field */
+  /** The leader is the first member of the quorum. @param {"match" | "round" | "leaseEnd"} field */
   reachedByQuorum(field) {
     const reached = Object.values(this.progress).map((peer) => peer[field]);
     return reached.sort((a, b) => b - a)[this.quorum - 2];
@@ -418,7 +445,13 @@ class Raft {
   }
 
   /** @param {Header & Forward} message */
-  onForward({ from, id, op }) {
+  onForward({ from, term, id, op }) {
+    if (op.value !== undefined) {
+      // A write must not be applied twice, or be rejected after a copy of it was accepted.
+      if (term !== this.led.term) return this.send(from, { type: "result", id, status: 504 });
+      if (this.led.ids.has(id)) return;
+      this.led.ids.add(id);
+    }
     if (this.role !== "leader") {
       this.send(from, { type: "result", id, status: 503 });
     } else if (op.value !== undefined) {
@@ -427,9 +460,14 @@ class Raft {
     } else {
       const index = Math.max(this.commit, this.firstOwnIndex);
       const read = { from, id, index, round: this.round + 1 };
+      if (this.holdsLease()) return this.grant(read);
       if (this.bug === "read-without-quorum") this.grant(read);
       else this.reads.push(read);
     }
+  }
+
+  holdsLease() {
+    return this.usesLease && this.host.now() < this.reachedByQuorum("leaseEnd");
   }
 
   /** @param {Read} read */

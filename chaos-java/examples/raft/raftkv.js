@@ -4,7 +4,8 @@
 //     ./ariadne test --start chaos-java/examples/raft/raftkv.js --pace failover
 //
 // --env BUG=NAME enables a bug; "raftkv.js --bugs" lists them. The election timeout is one to two
-// times the variable ELECTION_MS.
+// times the variable ELECTION_MS. With READS=lease, the leader serves reads under a lease instead
+// of asking a quorum for each.
 "use strict";
 const fs = require("fs");
 const http = require("http");
@@ -13,6 +14,7 @@ const { StringDecoder } = require("string_decoder");
 const { BUGS, Raft } = require("./raft");
 
 const ELECTION_MS = Number(process.env.ELECTION_MS ?? 300);
+const READS = process.env.READS ?? "quorum";
 const TICK_MS = 20;
 const UPGRADE = "GET / HTTP/1.1\r\nHost: peer\r\nConnection: Upgrade\r\nUpgrade: raft\r\n\r\n";
 
@@ -161,6 +163,9 @@ function main() {
   if (bug !== "none" && !BUGS.includes(bug)) {
     throw new Error(`unknown bug ${bug}; there are: ${BUGS.join(", ")}`);
   }
+  if (READS !== "quorum" && READS !== "lease") {
+    throw new Error(`unknown READS=${READS}; choose quorum or lease`);
+  }
   const peers = LAB_PEERS.split(",").map((peer) => peer.split("="));
   const links = new Map(peers.map(([peer, where]) => [peer, new PeerLink(where)]));
   const host = {
@@ -169,7 +174,8 @@ function main() {
     send: (to, message) => links.get(to).send(message),
     disk: new WriteAheadLog(LAB_DATA),
   };
-  const settings = { name, members: [...links.keys()], electionMs: ELECTION_MS, bug };
+  const members = [...links.keys()];
+  const settings = { name, members, electionMs: ELECTION_MS, lease: READS === "lease", bug };
   serve(new Raft(settings, host), LAB_LISTEN);
 }
 
