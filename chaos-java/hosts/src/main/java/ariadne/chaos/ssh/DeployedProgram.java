@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * Ariadne's node as Ansible installed it. During a test, a drop-in in /run makes its unit run with
@@ -108,6 +109,14 @@ final class DeployedProgram implements RemoteProgram {
                     "ansible-playbook site.yml"));
       }
     }
+    CheckoutSources checkout =
+        new CheckoutSources(Path.of(System.getProperty("ariadne.home", ".")));
+    machines.stream()
+        .map(machine -> deployments.get(machines.indexOf(machine)).readSources(machine))
+        .distinct()
+        .flatMap(sources -> checkout.warning(sources).stream())
+        .findFirst()
+        .ifPresent(warning -> LogManager.getLogger(DeployedProgram.class).warn(warning));
     return programs;
   }
 

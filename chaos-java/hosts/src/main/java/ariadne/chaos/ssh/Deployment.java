@@ -1,6 +1,7 @@
 package ariadne.chaos.ssh;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.LinkedHashMap;
@@ -28,6 +29,13 @@ record Deployment(
 
   String clusterId() {
     return config.getOrDefault("cluster", "");
+  }
+
+  /** The fingerprint of the release's sources. Empty if its archive has none. */
+  String readSources(SshMachine machine) {
+    String file = program.replaceAll("/bin/[^/]*$", "/release.properties");
+    String text = machine.attempt("cat " + ShellQuotes.quote(file)).output();
+    return parseProperties(text).getOrDefault("sources", "");
   }
 
   /**
