@@ -92,6 +92,7 @@ public final class FailoverDraw {
   /** Whether the pace times these faults. Others run on their own timers, or are refused. */
   public static boolean times(NemesisChoice choice) {
     return KINDS.contains(choice.kind())
+        || choice.kind() == FaultKind.LATE
         || NemesisChoice.parse(SLOWDOWNS.getOrDefault(choice.kind(), "")).contains(choice);
   }
 
@@ -151,6 +152,72 @@ public final class FailoverDraw {
     if (nodes.remove(node)) {
       nodes.addFirst(node);
     }
+  }
+
+  /** Whether the test may keep a message between the connected nodes. */
+  boolean allowsLateMessages() {
+    return shapes.containsKey(FaultKind.LATE) && !limits.sparesMajority();
+  }
+
+  /** Whether the test may hold the data of a link between the connected nodes. */
+  boolean allowsLateReplies() {
+    return allowsLateMessages() && isolating == FaultKind.PARTITION;
+  }
+
+  /** Whether the test may cut a single link, which leaves a bridge between its ends. */
+  boolean allowsLinkCut() {
+    return !limits.sparesMajority()
+        && shapes
+            .getOrDefault(FaultKind.PARTITION, List.of())
+            .contains(new FaultShape(PartitionShape.BRIDGE.label()));
+  }
+
+  /** A step that heals all faults and pauses the writes, so that all logs become equal. */
+  FailoverStep withoutWrites() {
+    return FailoverStep.REST.withLoad(LoadMix.READS, nodes);
+  }
+
+  /**
+   * Cuts one link of the presumed leader. Writes would leave its follower too far behind to win.
+   */
+  FailoverStep linkCut() {
+    minority = List.of(nodes.getFirst());
+    String follower = oneOf(majority());
+    Fault cut =
+        new PartitionFault(
+            PartitionShape.BRIDGE.label(),
+            minority,
+            Grudge.between(minority, List.of(follower)),
+            minority.getFirst() + " apart from " + follower + " only",
+            true);
+    return new FailoverStep(minority, true, List.of(new StepFault(cut, StepFault.WHOLE_STEP)))
+        .withLoad(LoadMix.READS, nodes);
+  }
+
+  /** Cuts the other links of that leader. Its clients only read, so that no write blocks them. */
+  FailoverStep afterLinkCut() {
+    nodes.removeAll(minority);
+    nodes.addAll(minority);
+    return isolateMinority().withLoad(LoadMix.READS, minority);
+  }
+
+  /** The cut of the current step, while the clients of the connected nodes only write. */
+  FailoverStep backlog(FailoverStep cut) {
+    return cut.withLoad(LoadMix.WRITES, majority());
+  }
+
+  /** Isolates the sender of a link from its receiver, and neither crashes nor pauses a node. */
+  FailoverStep separating(DirectedLink link, boolean hasRecovered, long failoverMillis) {
+    presumeLeader(link.from());
+    rotate(true, List.of(link.to()));
+    return plainStep(hasRecovered, failoverMillis);
+  }
+
+  /** The same for any connected nodes but this one. */
+  FailoverStep sparing(String node, long failoverMillis) {
+    presumeLeader(node);
+    rotate(false);
+    return plainStep(true, failoverMillis);
   }
 
   /** A step while the cluster acknowledges writes. A crash tests whether they are durable. */
@@ -226,6 +293,10 @@ public final class FailoverDraw {
   /** A step that isolates the presumed leader, and neither crashes nor pauses a node besides. */
   FailoverStep inDuel(boolean hasRecovered, long failoverMillis) {
     rotate(true);
+    return plainStep(hasRecovered, failoverMillis);
+  }
+
+  private FailoverStep plainStep(boolean hasRecovered, long failoverMillis) {
     recoveriesUntilCrash -= hasRecovered ? 1 : 0;
     return step(Optional.empty(), false, failoverMillis);
   }
@@ -250,10 +321,15 @@ public final class FailoverDraw {
 
   /** Takes the next minority from the connected nodes, with or without the leader. */
   private void rotate(boolean isolatesLeader) {
+    rotate(isolatesLeader, List.of());
+  }
+
+  private void rotate(boolean isolatesLeader, List<String> spared) {
     String leader = nodes.getFirst();
     List<String> candidates = new ArrayList<>(majority());
     Collections.shuffle(candidates, random);
     candidates.remove(leader);
+    candidates.removeAll(spared);
     candidates.add(isolatesLeader ? 0 : candidates.size(), leader);
 
     minority = candidates.stream().limit(minoritySize()).sorted().toList();

@@ -37,7 +37,14 @@ final class FailoverOdds {
      * After a catch-up, the leader and the next two winners are cut off in turn. A crash, pause or
      * one-way cut drawn for each step would end nearly all such sequences.
      */
-    DUEL(0.5);
+    DUEL(0.5),
+    /**
+     * A late message may come from the side that accepted its connection. Only the other side can
+     * replace a connection at once, so that newer messages overtake the kept one.
+     */
+    EITHER_SIDE(0.33),
+    /** The first long cut outlasts a timeout of ten seconds. */
+    LONGER_CUT(0.25);
 
     private final double usual;
 
@@ -51,15 +58,20 @@ final class FailoverOdds {
 
   private final Map<PaceChance, Double> probabilities = new EnumMap<>(PaceChance.class);
   private final Random random;
+  private final boolean isVaried;
 
   FailoverOdds(long seed, Random random) {
     this.random = random;
+    isVaried = seed >= FaultPace.FIRST_DENSE_SEED;
     for (PaceChance chance : PaceChance.values()) {
-      double factor =
-          seed < FaultPace.FIRST_DENSE_SEED ? 1 : Math.pow(MAX_FACTOR, random.nextDouble(-1, 1));
-      double odds = factor * chance.usual / (1 - chance.usual);
+      double odds = drawFactor() * chance.usual / (1 - chance.usual);
       probabilities.put(chance, odds / (1 + odds));
     }
+  }
+
+  /** A factor by which this test differs from the usual mix; 1 outside hunts. */
+  double drawFactor() {
+    return isVaried ? Math.pow(MAX_FACTOR, random.nextDouble(-1, 1)) : 1;
   }
 
   double of(PaceChance chance) {

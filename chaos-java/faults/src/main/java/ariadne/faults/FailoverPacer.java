@@ -13,7 +13,7 @@ import java.util.function.LongBinaryOperator;
 /**
  * Decides when the failover pace isolates the next minority: soon after the other nodes have
  * acknowledged a new write, or in the middle of their election. All waits scale with the failover
- * time that it measures.
+ * time that it measures. Between those steps it runs the sequences of {@link FailoverSequences}.
  *
  * <p>It reads no clock: times are milliseconds since the start of the test. Not thread-safe.
  */
@@ -72,6 +72,17 @@ public final class FailoverPacer {
   /** Nodes that start slowly crash less often, so that their restarts take at most this share. */
   private static final double RESTART_SHARE = 0.4;
 
+  /** In this turn of an election, the first voter replies. */
+  private static final int REPLY_TURN = 2;
+
+  /** Writes pause for this long before a link is cut, so that those in flight are replicated. */
+  private static final long DRAIN_MILLIS = 200;
+
+  /** A backlog is complete after so many writes, or after this time. */
+  private static final int BACKLOG_WRITES = 800;
+
+  private static final long MAX_BACKLOG_MILLIS = 3_000;
+
   private enum StepPhase {
     /** The lab is injecting the faults of a step. */
     CHANGING,
@@ -85,6 +96,7 @@ public final class FailoverPacer {
   private final Random random;
   private final FailoverOdds odds;
   private final FailoverDraw draw;
+  private final FailoverSequences sequences;
   private final WriteGaps gaps = new WriteGaps();
   private final ObservedFailovers failovers = new ObservedFailovers();
   private final LongCuts longCuts;
@@ -111,6 +123,11 @@ public final class FailoverPacer {
   /** If so, the node that stayed connected leads, whichever sends most. */
   private boolean missedLeader;
 
+  /** When a message was kept in this step; 0 if none was. Only later writes overtake it. */
+  private long keptMillis;
+
+  private int writesInStep;
+  private boolean holdsReply;
   private boolean followsRest;
   private boolean isDuel;
   private ElectionDetector election;
@@ -155,9 +172,12 @@ public final class FailoverPacer {
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.odds = new FailoverOdds(seed, random);
     this.draw = new FailoverDraw(limits, nodes, random, odds);
+    this.sequences = new FailoverSequences(draw, odds, random, this::failoverMillis);
     this.durationMillis = durationMillis;
     timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
-    longCuts = new LongCuts(nodes.size(), timing, timeoutMillis, durationMillis);
+    longCuts =
+        new LongCuts(
+            nodes.size(), timing, timeoutMillis, durationMillis, odds.draw(PaceChance.LONGER_CUT));
     dueMillis = timeoutMillis;
   }
 
@@ -172,16 +192,33 @@ public final class FailoverPacer {
       restartMillis += (hasRecovered ? recoveredMillis : nowMillis) - beganMillis;
     }
     finishStep(nowMillis);
-    interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
-    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    if (step.pausesWrites()) { // This time counts neither for nor against the database.
+      availableMillis += (long) (AVAILABLE_SHARE * (nowMillis - beganMillis));
+    } else {
+      interruptsInARow = hasRecovered ? 0 : interruptsInARow + 1;
+    }
     draw.setTime(
         nowMillis,
         nowMillis + COVERAGE_FAILOVERS * failoverMillis()
             >= Math.min(COVERAGE_MILLIS, durationMillis) / 2);
     followsRest = isResting();
+    chooseStep(hasRecovered, nowMillis);
+    phase = StepPhase.CHANGING;
+    return Optional.of(step);
+  }
+
+  private void chooseStep(boolean hasRecovered, long nowMillis) {
+    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    boolean isIsolated = isIsolating();
     isInterlude = false;
+    Optional<FailoverSequences.NextStep> next = sequences.takeNext();
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
       step = FailoverStep.REST;
+      sequences.abandon();
+      isDuel = false;
+    } else if (next.isPresent()) {
+      step = next.get().draw(hasRecovered);
+      isInterlude = step.pausesWrites();
       isDuel = false;
     } else if (hasRecovered && longCuts.isFixedCutDue(nowMillis, longestMillis, failoverMillis())) {
       step = draw.plainIsolation();
@@ -196,17 +233,24 @@ public final class FailoverPacer {
       isDuel = false;
     } else if (isDuel && (followsRest || !hasRecovered)) {
       step = draw.inDuel(hasRecovered, failoverMillis());
+    } else if (hasRecovered && isResting() && isQuietElectionDue(nowMillis)) {
+      step = sequences.quietElection(nowMillis);
     } else if (hasRecovered) {
-      Optional<FailoverStep> interlude = step.resumed().or(() -> catchUp(mayCrash));
+      Optional<FailoverStep> interlude =
+          step.resumed()
+              .or(() -> isIsolated ? sequences.backlog(step, nowMillis) : Optional.empty())
+              .or(() -> catchUp(mayCrash, nowMillis));
       isInterlude = interlude.isPresent();
       step = interlude.orElseGet(() -> draw.afterRecovery(mayCrash, failoverMillis()));
-      isDuel = isResting() && odds.draw(PaceChance.DUEL);
+      isDuel = isResting() && !isQuietElectionDue(nowMillis) && odds.draw(PaceChance.DUEL);
     } else {
       boolean isJustWon = phase == StepPhase.ELECTION && WINNING_TURNS.contains(turnToInterrupt);
       step = draw.inElection(isJustWon, mayCrash, failoverMillis());
     }
-    phase = StepPhase.CHANGING;
-    return Optional.of(step);
+  }
+
+  private boolean isQuietElectionDue(long nowMillis) {
+    return (stalls > 0 || failovers.count() > 0) && sequences.isQuietElectionDue(nowMillis);
   }
 
   /** Learns from the step that ends whether it missed the leader, and which node leads now. */
@@ -230,9 +274,9 @@ public final class FailoverPacer {
     unusualMillis = gaps.outageMillis();
   }
 
-  private Optional<FailoverStep> catchUp(boolean mayCrash) {
+  private Optional<FailoverStep> catchUp(boolean mayCrash, long nowMillis) {
     boolean isUseful = !isResting() && !(mayCrash && draw.isQuorumCrashDue());
-    return isUseful && odds.draw(PaceChance.CATCH_UP)
+    return isUseful && (odds.draw(PaceChance.CATCH_UP) || isQuietElectionDue(nowMillis))
         ? Optional.of(FailoverStep.REST)
         : Optional.empty();
   }
@@ -246,22 +290,48 @@ public final class FailoverPacer {
     int previousTurn = turnToInterrupt;
     boolean isFollowUp = interruptsInARow == 1 && previousTurn > 0 && !step.restartsNodes();
     turnToInterrupt = 0;
-    awaitsRecovery = !isResting();
+    keptMillis = 0;
+    writesInStep = 0;
+    holdsReply = false;
+    awaitsRecovery = !isResting() && !step.pausesWrites();
     long failoverMillis = failoverMillis();
     dueMillis = nowMillis + Math.max(timeoutMillis, 3 * failoverMillis);
     if (isInterlude && !isResting()) {
       // The resumed nodes may depose the leader, and a one-way cut may then prevent an election.
       dueMillis = nowMillis + 2 * failoverMillis;
     }
-    if (!isIsolating()) {
-      return;
+    if (step.pausesWrites() && isResting()) {
+      dueMillis = nowMillis + DRAIN_MILLIS;
+    } else if (step.pausesWrites()) {
+      watchElection(1, nowMillis);
+    } else if (isIsolating()) {
+      planIsolation(isFollowUp ? previousTurn : 0, nowMillis);
     }
+  }
+
+  /** The first failover is measured undisturbed, unless all are too fast to notice. */
+  private boolean knowsFailover() {
+    return stalls > 0 || failovers.count() > 0 || recoveries >= MAX_SAMPLES;
+  }
+
+  private void watchElection(int turn, long nowMillis) {
+    turnToInterrupt = turn;
+    election = new ElectionDetector(nowMillis, Math.max(MIN_SILENCE_MILLIS, failoverMillis() / 5));
+  }
+
+  /**
+   * Decides whether the election of this step is interrupted, or else a message is kept.
+   *
+   * @param previousTurn at which the last step was interrupted, if this one follows it up; else 0
+   */
+  private void planIsolation(int previousTurn, long nowMillis) {
+    long failoverMillis = failoverMillis();
+    boolean isFollowUp = previousTurn > 0;
     isolations++;
-    // The first failover is measured undisturbed, unless all are too fast to notice.
-    boolean knowsFailover = stalls > 0 || failovers.count() > 0 || recoveries >= MAX_SAMPLES;
     boolean mayInterrupt =
-        knowsFailover
+        knowsFailover()
             && holdMillis == 0
+            && !sequences.ownsStep()
             && !draw.hasOverdueKinds()
             && interruptsInARow < (isDuel ? DUEL_INTERRUPTS : MAX_INTERRUPTS_IN_A_ROW)
             && availableMillis >= CRITICAL_SHARE * (nowMillis + failoverMillis);
@@ -275,15 +345,15 @@ public final class FailoverPacer {
             ? odds.of(PaceChance.FOLLOW_UP)
             : odds.of(PaceChance.INTERRUPT) / (1 + interruptsInARow);
     if (mayInterrupt && (isDuel || random.nextDouble() < chance)) {
-      turnToInterrupt =
-          isFollowUp
-              ? previousTurn + draw.oneOf(FURTHER_TURNS)
-              : draw.oneOf(followsRest ? TURNS_AFTER_REST : TURNS);
-      election = new ElectionDetector(nowMillis, Math.max(MIN_SILENCE_MILLIS, failoverMillis / 5));
+      holdsReply = !isFollowUp && !isDuel && sequences.isLateReplyDue(nowMillis);
+      int firstTurn = holdsReply ? REPLY_TURN : draw.oneOf(followsRest ? TURNS_AFTER_REST : TURNS);
+      watchElection(isFollowUp ? previousTurn + draw.oneOf(FURTHER_TURNS) : firstTurn, nowMillis);
       if (!seesTraffic && !step.restartsNodes()) {
         dueMillis = nowMillis + (long) (failoverMillis * random.nextDouble(0.8, 1.2));
         awaitsRecovery = false;
       }
+    } else {
+      sequences.allowStraggler(!step.isOneWay());
     }
     dueMillis = Math.min(Math.max(dueMillis, nowMillis + holdMillis), lastHealMillis());
   }
@@ -295,14 +365,17 @@ public final class FailoverPacer {
    */
   public void onWrite(String node, long invokedMillis, long nowMillis) {
     gaps.add(invokedMillis, nowMillis);
-    if (invokedMillis <= beganMillis || step.minority().contains(node)) {
+    if (invokedMillis <= Math.max(beganMillis, keptMillis) || step.minority().contains(node)) {
       return;
     }
     if (phase != StepPhase.CHANGING) {
       failovers.onWrite(node);
     }
-    if (phase == StepPhase.OUTAGE) {
+    if (phase == StepPhase.OUTAGE && !step.pausesWrites()) {
       recover(nowMillis);
+    }
+    if (phase == StepPhase.AVAILABLE && step.buildsBacklog() && ++writesInStep == BACKLOG_WRITES) {
+      dueMillis = nowMillis;
     }
     lastWriteMillis = nowMillis;
   }
@@ -327,6 +400,7 @@ public final class FailoverPacer {
         phase == StepPhase.OUTAGE
             && lastWriteMillis > 0
             && !step.isOneWay()
+            && keptMillis == 0
             && endMillis - beganMillis >= limitMillis
             && waitedMillis(beganMillis, endMillis) >= HANG_MILLIS
             && (crashMillis <= lastWriteMillis
@@ -341,11 +415,14 @@ public final class FailoverPacer {
   private void recover(long nowMillis) {
     noteOutage(nowMillis);
     phase = StepPhase.AVAILABLE;
+    boolean isFirstInStep = recoveredMillis <= beganMillis;
     recoveredMillis = nowMillis;
-    long outageMillis = nowMillis - beganMillis;
+    long outageMillis = nowMillis - Math.max(beganMillis, keptMillis);
     availableMillis += Math.min(outageMillis, UNNOTICED_MILLIS);
-    if (isIsolating()) {
+    if (isIsolating() && keptMillis == 0) {
       countRecovery(waitedMillis(beganMillis, nowMillis));
+    } else if (isIsolating() && isFirstInStep) {
+      recoveries++; // Its time says nothing, because the lab broke a connection.
     }
     double owedMillis = (AVAILABLE_SHARE * nowMillis - availableMillis) / (1 - AVAILABLE_SHARE);
     dueMillis = nowMillis + (long) (lingerMillis() + Math.max(0, owedMillis));
@@ -354,7 +431,9 @@ public final class FailoverPacer {
 
   private double lingerMillis() {
     long scaleMillis = Math.min(failoverMillis(), MAX_LINGER_MILLIS);
-    if (isInterlude) {
+    if (step.buildsBacklog()) {
+      return MAX_BACKLOG_MILLIS;
+    } else if (isInterlude) {
       // A duel needs current logs, and a busy node catches up slowly.
       return isDuel ? scaleMillis : scaleMillis * INTERLUDE_LENGTH;
     } else if (isResting()) {
@@ -397,8 +476,45 @@ public final class FailoverPacer {
     }
     phase = StepPhase.ELECTION;
     draw.presumeLeader(link.from());
+    if (holdsReply) {
+      sequences.holdReply(link, nowMillis);
+    }
     dueMillis = nowMillis;
     return true;
+  }
+
+  /**
+   * Decides whether a message that is about to pass is kept. The step then lasts until a newer
+   * write is acknowledged. The next one isolates the sender, which can then not repair what its
+   * message does.
+   *
+   * @param isFromDialer whether the sender opened the connection, or there is none
+   * @return the fault, which starts with this message and ends with the step
+   */
+  public Optional<LateFault> keep(
+      DirectedLink link, int bytes, boolean isFromDialer, long nowMillis) {
+    // The backlog of a link that has just healed comes in large parts, too.
+    if (!draw.allowsLateMessages()
+        || (phase != StepPhase.OUTAGE && phase != StepPhase.AVAILABLE)
+        || nowMillis - beganMillis <= failoverMillis() / 5
+        || step.minority().contains(link.from())
+        || step.minority().contains(link.to())) {
+      return Optional.empty();
+    }
+    Optional<LateFault> fault =
+        isIsolating() && holdMillis == 0 && knowsFailover()
+            ? sequences.keep(link, bytes, phase == StepPhase.AVAILABLE, isFromDialer, nowMillis)
+            : Optional.empty();
+    sequences.onMessage(bytes);
+    if (fault.isPresent()) {
+      availableMillis += phase == StepPhase.AVAILABLE ? nowMillis - recoveredMillis : 0;
+      phase = StepPhase.OUTAGE;
+      awaitsRecovery = false;
+      turnToInterrupt = 0;
+      keptMillis = nowMillis;
+      dueMillis = Math.min(nowMillis + 3 * failoverMillis(), lastHealMillis());
+    }
+    return fault;
   }
 
   public FailoverCounts counts(long nowMillis) {

@@ -1,7 +1,9 @@
 package ariadne.faults;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The faults that replace those of the previous step of the failover pace.
@@ -12,17 +14,41 @@ import java.util.Optional;
  * @param faults in the order in which they start
  * @param slowdown starts shortly before the step, so that its faults meet unfinished work. Slow
  *     fsyncs end when the step begins, and slow links when it ends
+ * @param loads by node; the clients of the others send their usual operations
  */
 public record FailoverStep(
-    List<String> minority, boolean isOneWay, List<StepFault> faults, Optional<Fault> slowdown) {
+    List<String> minority,
+    boolean isOneWay,
+    List<StepFault> faults,
+    Optional<Fault> slowdown,
+    Map<String, LoadMix> loads) {
   static final FailoverStep REST = new FailoverStep(List.of(), false, List.of());
 
   FailoverStep(List<String> minority, boolean isOneWay, List<StepFault> faults) {
-    this(minority, isOneWay, faults, Optional.empty());
+    this(minority, isOneWay, faults, Optional.empty(), Map.of());
   }
 
   FailoverStep after(Optional<Fault> earlier) {
-    return new FailoverStep(minority, isOneWay, faults, earlier);
+    return new FailoverStep(minority, isOneWay, faults, earlier, loads);
+  }
+
+  FailoverStep withLoad(LoadMix load, List<String> nodes) {
+    return new FailoverStep(
+        minority,
+        isOneWay,
+        faults,
+        slowdown,
+        nodes.stream().collect(Collectors.toUnmodifiableMap(node -> node, node -> load)));
+  }
+
+  /** Whether the lab itself keeps the connected nodes from getting writes. */
+  public boolean pausesWrites() {
+    return loads.entrySet().stream()
+        .anyMatch(it -> it.getValue() == LoadMix.READS && !minority.contains(it.getKey()));
+  }
+
+  boolean buildsBacklog() {
+    return loads.containsValue(LoadMix.WRITES);
   }
 
   /** The delay of each link during the step. */
@@ -40,9 +66,11 @@ public record FailoverStep(
    * after its successor's first writes has had no chance to notice its isolation.
    */
   Optional<FailoverStep> resumed() {
-    if (faults.stream().noneMatch(it -> it.fault.kind() == FaultKind.PAUSE)) {
-      return Optional.empty();
-    }
+    return onlyCut().filter(cut -> faults.stream().anyMatch(it -> it.fault instanceof PauseFault));
+  }
+
+  /** A step with only the partition of this one; empty if it has none. */
+  Optional<FailoverStep> onlyCut() {
     return faults.stream()
         .filter(it -> it.fault.kind() == FaultKind.PARTITION)
         .findFirst()

@@ -70,6 +70,19 @@ public interface FaultInjector {
   /** Drops each packet that one node sends to the other with this probability; 0 ends it. */
   void setLoss(String from, String to, double probability);
 
+  /**
+   * Keeps the next message of this size that one node sends to the other; see {@link LateFault}. It
+   * does not block, and does nothing while the link has a kept message.
+   *
+   * @throws IllegalArgumentException if that can't be done here
+   */
+  default void keepMessage(String from, String to, int minBytes) {
+    throw new IllegalArgumentException("late messages need --lab namespaces or proxy");
+  }
+
+  /** Ends {@link #keepMessage}, and delivers the kept message if there is one. */
+  default void releaseMessage(String from, String to) {}
+
   /** Changes the node's clocks now and for later starts. */
   void setClock(String node, ClockSetting setting);
 

@@ -26,7 +26,8 @@ public enum FaultKind implements NamedOption {
   LAG(LifecycleFault.LifecycleTraits.lag()),
   MAINTAIN(LifecycleFault.LifecycleTraits.maintain()),
   LEAD(LifecycleFault.LifecycleTraits.lead()),
-  UPGRADE(LifecycleFault.LifecycleTraits.upgrade());
+  UPGRADE(LifecycleFault.LifecycleTraits.upgrade()),
+  LATE(new LateFault.LateTraits());
 
   private final FaultTraits traits;
 
@@ -48,7 +49,7 @@ public enum FaultKind implements NamedOption {
 
   public FaultScope scope() {
     return switch (this) {
-      case PARTITION, DELAY, LOSS -> FaultScope.PEER_LINKS;
+      case PARTITION, DELAY, LOSS, LATE -> FaultScope.PEER_LINKS;
       case CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> FaultScope.CLIENT_LINKS;
       case KILL, POWER, CORRUPTION -> FaultScope.CRASH;
       case PAUSE, CLOCK, MEMBERSHIP, DISK, PROGRAM, RESTART, LAG, MAINTAIN, LEAD, UPGRADE ->
@@ -59,7 +60,7 @@ public enum FaultKind implements NamedOption {
   /** Whether a hunt injects it without being asked, as far as the target allows. */
   public boolean isHuntedByDefault() {
     return switch (this) {
-      case PARTITION, KILL, PAUSE, CLOCK, POWER, DISK, RESTART, LAG, MAINTAIN, LEAD -> true;
+      case PARTITION, KILL, PAUSE, CLOCK, POWER, DISK, RESTART, LAG, MAINTAIN, LEAD, LATE -> true;
       case DELAY, LOSS, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> false;
       case MEMBERSHIP, CORRUPTION, PROGRAM, UPGRADE -> false;
     };
@@ -84,7 +85,7 @@ public enum FaultKind implements NamedOption {
     return this == other
         || switch (this) {
           case RESTART, UPGRADE -> other == KILL;
-          case LAG, LEAD -> other == PARTITION;
+          case LAG, LEAD, LATE -> other == PARTITION;
           default -> false;
         };
   }

@@ -14,6 +14,11 @@ final class LongCuts {
   /** The first fixed cut is this much longer than any fault at the other paces. */
   private static final long FIXED_EXTRA_MILLIS = 2_000;
 
+  /** With this, the usual first cut of 7 s outlasts a timeout of 10 s. */
+  private static final long STRETCH_MILLIS = 5_000;
+
+  private static final long MIN_STRETCHED_TEST_MILLIS = 30_000;
+
   /** A fixed cut is followed by the next after this multiple of its length. */
   private static final int FIXED_PERIOD = 9;
 
@@ -27,6 +32,7 @@ final class LongCuts {
   private final long durationMillis;
   private final long firstMillis;
   private final long maxMillis;
+  private final long stretchMillis;
 
   private long fixedMillis;
   private long fixedDueMillis;
@@ -35,13 +41,17 @@ final class LongCuts {
   /** The isolations since the last failover or stall. */
   private int misses;
 
-  LongCuts(int nodes, FaultTiming timing, long maxMillis, long durationMillis) {
+  /**
+   * @param isLonger whether the first fixed cut is stretched, if the test has room for that
+   */
+  LongCuts(int nodes, FaultTiming timing, long maxMillis, long durationMillis, boolean isLonger) {
     this.nodes = nodes;
     this.durationMillis = durationMillis;
     this.firstMillis = (2 * timing.activeMinMillis() + timing.activeMaxMillis()) / 3;
     this.maxMillis = maxMillis;
     fixedMillis = Math.min(timing.activeMaxMillis() + FIXED_EXTRA_MILLIS, durationMillis / 3);
     fixedDueMillis = Math.min(FIRST_DUE_MILLIS, durationMillis - 3 * fixedMillis);
+    stretchMillis = isLonger && durationMillis >= MIN_STRETCHED_TEST_MILLIS ? STRETCH_MILLIS : 0;
   }
 
   /** A cluster that recovers slowly gets the first at once, or the test might end without it. */
@@ -54,10 +64,10 @@ final class LongCuts {
 
   /** Returns the length of the fixed cut that starts now, and plans the next one. */
   long startFixedCut(long nowMillis) {
-    long lengthMillis = fixedMillis;
+    long lengthMillis = fixedMillis + (hasCut ? 0 : stretchMillis);
     hasCut = true;
-    fixedDueMillis = nowMillis + FIXED_PERIOD * lengthMillis;
-    fixedMillis = Math.min(maxMillis, 2 * lengthMillis);
+    fixedDueMillis = nowMillis + FIXED_PERIOD * fixedMillis;
+    fixedMillis = Math.min(maxMillis, 2 * fixedMillis);
     return lengthMillis;
   }
 

@@ -118,6 +118,16 @@ public final class OverlappingFaults implements FaultInjector {
   }
 
   @Override
+  public void keepMessage(String from, String to, int minBytes) {
+    change.accept(List.of("late", from, to), injector -> injector.keepMessage(from, to, minBytes));
+  }
+
+  @Override
+  public void releaseMessage(String from, String to) {
+    change.accept(List.of("late", from, to), injector -> injector.releaseMessage(from, to));
+  }
+
+  @Override
   public void cutPower(String node, PowerLoss loss, String file) {
     // Until a write comes, the node may start and end.
     change.accept(

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.testing.Scale;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +84,8 @@ final class FailoverPacerTest {
     }
 
     Stream<FailoverStep> isolations() {
-      return steps.stream().filter(step -> !step.equals(FailoverStep.REST));
+      return steps.stream()
+          .filter(step -> !step.equals(FailoverStep.REST) && step.loads().isEmpty());
     }
 
     Stream<Fault> slowdowns() {
@@ -95,7 +98,7 @@ final class FailoverPacerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"300, 90, 25", "1500, 15, 2", "10000, 2, 0"})
+  @CsvSource({"300, 60, 15", "1500, 15, 2", "10000, 2, 0"})
   void thePaceAdaptsToTheFailoverTime(long timeoutMillis, int elections, int interrupted) {
     for (int seed = 0; seed < Scale.rounds(6); seed++) {
       FailoverPacer pacer = pacer(seed, ALL, THREE, false);
@@ -123,7 +126,7 @@ final class FailoverPacerTest {
     for (int seed = 0; seed < Scale.rounds(6); seed++) {
       ModelCluster cluster = new ModelCluster(pacer(seed, ALL, THREE, false), THREE, 300);
       isolations += cluster.isolations().count();
-      steps += cluster.steps.size();
+      steps += cluster.steps.stream().filter(it -> it.loads().isEmpty()).count();
       assertThat(cluster.steps).doesNotContainSequence(FailoverStep.REST, FailoverStep.REST);
     }
     // Each catch-up is drawn, so one test's share varies by several percent.
@@ -154,11 +157,14 @@ final class FailoverPacerTest {
     for (int seed = 0; seed < 100; seed++) {
       FailoverPacer pacer = pacer(seed, "partition:symmetric", THREE, false);
       List<String> minority = List.of();
-      for (int now = 0; now < 40_000 && !minority.contains("n1"); now += 8_000) {
+      for (int now = 0; now < 48_000 && !minority.contains("n1"); now += 8_000) {
         pacer.onWrite("n1", now + 1, now + 2);
         pacer.onData(new DirectedLink(minority.contains("n2") ? "n3" : "n2", "n1"), 100, now + 3);
-        minority = pacer.poll(now + 8_000).orElseThrow().minority();
-        pacer.began(now + 8_000);
+        Optional<FailoverStep> step = pacer.poll(now + 8_000);
+        if (step.isPresent()) {
+          minority = step.get().minority();
+          pacer.began(now + 8_000);
+        }
       }
       hits += minority.contains("n1") ? 1 : 0;
     }
@@ -229,7 +235,7 @@ final class FailoverPacerTest {
     pacer.onWrite(other, 4_000, 4_010);
     assertThat(pacer.counts(4_010))
         .isEqualTo(new FailoverCounts(1, 1, 2_000, 0, 2_000, 2_000, 0, 1, 0));
-    assertThat(pacer.poll(9_010).orElseThrow().minority()).doesNotContain(isolated);
+    assertThat(pacer.poll(9_010)).isPresent();
   }
 
   @Test
@@ -248,7 +254,7 @@ final class FailoverPacerTest {
     FailoverPacer pacer = pacer(1, "partition:symmetric,power:torn", THREE, false);
     assertThat(
             new ModelCluster(pacer, THREE, 300).faults().map(it -> it.text().replaceAll("\\d", "")))
-        .containsOnly("cut held n-n n-n", "power torn n");
+        .containsOnly("cut held n-n n-n", "cut held n-n", "power torn n");
   }
 
   @ParameterizedTest
@@ -444,7 +450,7 @@ final class FailoverPacerTest {
   @ParameterizedTest
   @CsvSource({"1000, 1000, false", "4000, 4000, true", "8000, 1000, true"})
   void aSlowClusterGetsItsLongCutEarlier(long longestMillis, long failoverMillis, boolean isDue) {
-    LongCuts cuts = new LongCuts(3, FaultTiming.STANDARD, 20_000, MINUTE);
+    LongCuts cuts = new LongCuts(3, FaultTiming.STANDARD, 20_000, MINUTE, false);
     assertThat(cuts.isFixedCutDue(20_000, longestMillis, failoverMillis)).isEqualTo(isDue);
     cuts.startFixedCut(20_000);
     assertThat(cuts.isFixedCutDue(30_000, longestMillis, failoverMillis)).isFalse();
@@ -458,18 +464,23 @@ final class FailoverPacerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "partition, 12000, 4000",
-    "partition:one-way, 60000, 7000",
-    "'kill,clock', 60000, 7000",
-    "'partition,pause,clock', 120000, 14000",
-    "partition, 600000, 20000"
+    "partition, 12000, 4000, 4000",
+    "partition:one-way, 60000, 7000, 12000",
+    "'kill,clock', 60000, 7000, 12000",
+    "'partition,pause,clock', 130000, 14000, 14000",
+    "partition, 600000, 20000, 20000"
   })
-  void theLongestCutDependsOnlyOnTheTimeLimit(String faults, long millis, long longest) {
+  void theLongestCutDependsOnTheTimeLimit(String faults, long millis, long usual, long stretched) {
     FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse(faults));
-    FailoverPacer pacer =
-        new FailoverPacer(1, limits, FaultTiming.STANDARD, THREE, millis, (from, to) -> 0);
-    assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3")).contains(longest);
-    assertThat(pacer.counts(millis).longestMillis()).isEqualTo(longest);
+    Set<Long> lengths = new HashSet<>();
+    for (int seed = 0; seed < 12; seed++) {
+      FailoverPacer pacer =
+          new FailoverPacer(seed, limits, FaultTiming.STANDARD, THREE, millis, (from, to) -> 0);
+      assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3"))
+          .contains(pacer.counts(millis).longestMillis());
+      lengths.add(pacer.counts(millis).longestMillis());
+    }
+    assertThat(lengths).containsOnly(usual, stretched);
   }
 
   @ParameterizedTest

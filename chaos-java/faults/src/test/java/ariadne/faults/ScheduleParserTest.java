@@ -128,6 +128,12 @@ final class ScheduleParserTest {
   }
 
   @Test
+  void lateMessages() {
+    assertThat(faults(parse("1 late leader>n2 for 0.6", "2 late 900B n2-n3", "4 heal n3"), "n1"))
+        .containsExactly("1000-1600 late n1>n2", "2000-4000 late 900B n2-n3");
+  }
+
+  @Test
   void damageLastsUntilItsNodeStartsOrAllIsHealed() {
     assertThat(faults(parse("1 corrupt bit n1", "2 corrupt bit n2", "3 start n1", "4 heal"), "n1"))
         .containsExactly("1000-3000 corrupt bit 0 n1", "2000-4000 corrupt bit 0 n2");
@@ -268,6 +274,11 @@ final class ScheduleParserTest {
           1 corrupt bit in    | in needs the name of a file
           1 client-slow 0s n1 | a link can be slow by 1ms to 60s
           1 client-slow 3s    | it names no node
+          1 late 900 n1>n2    | 900 is not a size from 1B to 32768B
+          1 late 0B n1>n2     | 0B is not a size
+          1 late 40000B n1>n2 | 40000B is not a size
+          1 late 900B         | it names no link
+          1 late n1           | n1 is not a link
           1 client-half 3 n1  | 3 is not a node
           1 clock n1          | each node needs a change
           1 clock n1 x0       | x0 is not a clock rate
@@ -333,7 +344,7 @@ final class ScheduleParserTest {
     List<NemesisChoice> all =
         NemesisChoice.parse(
             "partition,kill,pause,clock,delay,loss,membership,power,disk,corruption,client-slow,"
-                + "restart,lag,lead,upgrade,program:x,maintain:y");
+                + "late,restart,lag,lead,upgrade,program:x,maintain:y");
     List<String> spaces = List.of(" ", "\t", "  ", " \t", "\u00a0", "\u2009", "\u3000");
     for (long seed = 0; seed < Scale.rounds(60); seed++) {
       Random random = new Random(new SplittableRandom(seed).nextLong());

@@ -6,6 +6,7 @@ import ariadne.checker.model.SequentialModel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -158,13 +159,29 @@ final class RegisterWorkload implements Workload {
     }
     Long key = keys.next(random);
     int choice = random.nextInt(100);
-    if (choice < readPercent) {
-      // A long outage retires every key that has a value, and a read of a new key shows no loss.
-      boolean isBlind = !lastSeen.containsKey(key) && atRisk.isOutage(timeNanos);
-      Object read =
-          readsKeysAtRisk || isBlind ? atRisk.forRead(random, timeNanos).orElse(key) : key;
-      return Op.invoke(process, "read", read, null, timeNanos);
-    }
+    return choice < readPercent
+        ? read(process, key, random, timeNanos)
+        : update(process, key, choice >= (100 + readPercent) / 2, random, timeNanos);
+  }
+
+  @Override
+  public Optional<Op> nextRead(long process, Random random, long timeNanos) {
+    return Optional.of(read(process, keys.next(random), random, timeNanos));
+  }
+
+  @Override
+  public Op nextUpdate(long process, Random random, long timeNanos) {
+    return update(process, keys.next(random), false, random, timeNanos);
+  }
+
+  private Op read(long process, Long key, Random random, long timeNanos) {
+    // A long outage retires every key that has a value, and a read of a new key shows no loss.
+    boolean isBlind = !lastSeen.containsKey(key) && atRisk.isOutage(timeNanos);
+    Object read = readsKeysAtRisk || isBlind ? atRisk.forRead(random, timeNanos).orElse(key) : key;
+    return Op.invoke(process, "read", read, null, timeNanos);
+  }
+
+  private Op update(long process, Long key, boolean prefersCas, Random random, long timeNanos) {
     for (int draws = 0;
         readsKeysAtRisk && draws < MAX_REDRAWS && atRisk.contains(key, timeNanos);
         draws++) {
@@ -178,7 +195,7 @@ final class RegisterWorkload implements Workload {
       return Op.invoke(process, "write", key, null, timeNanos);
     }
     Long value = values.incrementAndGet();
-    if (choice < (100 + readPercent) / 2 || !hasCas) {
+    if (!prefersCas || !hasCas) {
       return Op.invoke(process, "write", key, value, timeNanos);
     }
     return Op.invoke(process, "cas", key, Arrays.asList(lastSeen.get(key), value), timeNanos);

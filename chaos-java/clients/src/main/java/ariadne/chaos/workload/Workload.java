@@ -4,6 +4,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -65,6 +66,16 @@ public interface Workload {
 
   /** The next invocation of a process. Many threads call this. */
   Op next(long process, Random random, long timeNanos);
+
+  /** Like {@link #next}, while updates pause. Empty if this workload can't choose a read. */
+  default Optional<Op> nextRead(long process, Random random, long timeNanos) {
+    return Optional.empty();
+  }
+
+  /** Like {@link #next}, but an update if this workload can choose one. */
+  default Op nextUpdate(long process, Random random, long timeNanos) {
+    return next(process, random, timeNanos);
+  }
 
   /** Like {@link #next}, after the time limit. It should not overwrite the evidence of a loss. */
   default Op nextProbe(long process, Random random, long timeNanos) {

@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.FaultSpan;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
+import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.nemesis.FaultLeak;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.report.ReportFormatter;
@@ -43,6 +44,8 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
     Optional<String> leak = leaks(fault).stream().findFirst().map(it -> it.sentence(kind));
     if (!event.notReal().isEmpty()) {
       return event.notReal();
+    } else if (kind == FaultKind.LATE) {
+      return LateText.whyIdle(lateMessages(fault));
     } else if (isOfLinks(fault)) {
       return leak.or(() -> links.doubt(kind)).orElse("");
     } else if (evidence(fault).isEmpty()) {
@@ -51,8 +54,31 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
     return kind == FaultKind.LAG ? leak.orElse("") : "";
   }
 
+  private List<LateMessage> lateMessages(OccurredFault fault) {
+    NemesisEvent event = fault.event();
+    return event.fault().kind() == FaultKind.LATE
+        ? links.lateMessages(
+            event.fault().links(), event.startNanos(), event.endNanos().orElseThrow())
+        : List.of();
+  }
+
+  /** When the fault ended. The effect of a late message must not precede that in a timeline. */
+  public long endNanos(OccurredFault fault) {
+    NemesisEvent event = fault.event();
+    return lateMessages(fault).stream()
+        .mapToLong(LateMessage::deliveredNanos)
+        .reduce(event.endNanos().orElseThrow(), Math::min);
+  }
+
+  /** The observed effect in words, where it adds to the plan; may be empty. */
+  public String measured(OccurredFault fault) {
+    return fault.event().fault().kind() == FaultKind.LATE
+        ? LateText.deliveries(lateMessages(fault))
+        : exceptions(fault);
+  }
+
   /** The nodes on which the fault held for a shorter time than planned, in words; may be empty. */
-  public String exceptions(OccurredFault fault) {
+  String exceptions(OccurredFault fault) {
     List<String> clauses = new ArrayList<>();
     Optional<InjectedFault> held = evidence(fault).filter(it -> !isOfLinks(fault));
     for (String node : held.isEmpty() ? List.<String>of() : fault.event().fault().nodes()) {

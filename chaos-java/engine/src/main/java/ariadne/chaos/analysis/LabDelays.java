@@ -4,19 +4,23 @@ import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The times during which the lab's clients could not run, because the lab got no processor or was
  * stopped. The database is not charged with them.
  *
  * @param stalls in the order of time, without overlaps
+ * @param writePauses during which the failover pace sent no writes; empty in the files of earlier
+ *     releases
  */
-public record LabDelays(List<TimeSpan> stalls) {
+public record LabDelays(List<TimeSpan> stalls, Optional<List<TimeSpan>> writePauses) {
   public static final LabDelays NONE = new LabDelays(List.of());
 
   private static final long OVERLOAD_NANOS = 1_000_000_000;
@@ -24,6 +28,28 @@ public record LabDelays(List<TimeSpan> stalls) {
 
   public LabDelays {
     stalls = List.copyOf(stalls);
+  }
+
+  public LabDelays(List<TimeSpan> stalls) {
+    this(stalls, Optional.empty());
+  }
+
+  public LabDelays with(List<TimeSpan> pauses) {
+    return new LabDelays(stalls, Optional.of(pauses));
+  }
+
+  /** The same, but each pause of the writes counts as a stall, so that it is no outage. */
+  LabDelays includingPauses() {
+    List<TimeSpan> all = new ArrayList<>(stalls);
+    writePauses.ifPresent(all::addAll);
+    all.sort(Comparator.comparingLong(TimeSpan::startNanos));
+    List<TimeSpan> merged = new ArrayList<>();
+    for (TimeSpan span : all) {
+      boolean overlaps = !merged.isEmpty() && span.startNanos() <= merged.getLast().endNanos();
+      TimeSpan first = overlaps ? merged.removeLast() : span;
+      merged.add(new TimeSpan(first.startNanos(), Math.max(first.endNanos(), span.endNanos())));
+    }
+    return new LabDelays(merged);
   }
 
   /** For how long the lab stalled between these times. */

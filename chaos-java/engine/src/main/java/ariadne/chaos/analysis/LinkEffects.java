@@ -1,8 +1,10 @@
 package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.lab.PeerTraffic;
 import ariadne.faults.FaultKind;
+import ariadne.faults.Grudge;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +18,21 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
 
   private static final String REMEDY =
       "use --lab namespaces, or let the nodes connect only to the TCP addresses in LAB_PEERS";
+
+  /** All messages that the lab kept. */
+  public List<LateMessage> lateMessages() {
+    return traffic.lateMessages().orElse(List.of());
+  }
+
+  /**
+   * The messages that a fault {@code late} kept on one of these links, and delivered at its end.
+   */
+  List<LateMessage> lateMessages(Grudge links, long startNanos, long endNanos) {
+    return lateMessages().stream()
+        .filter(it -> links.cuts().contains(it.link()))
+        .filter(it -> startNanos <= it.deliveredNanos() && it.keptNanos() <= endNanos)
+        .toList();
+  }
 
   /** Why no fault of links counts; empty if all of the nodes' traffic used the links. */
   Optional<String> doubt(FaultKind kind) {

@@ -78,11 +78,13 @@ public final class QuorumTimes {
   /** A fault may disturb a node from the moment at which the lab begins to inject it. */
   private void add(InjectedFault fault, FaultSpan span) {
     FaultKind kind = fault.kind();
-    if (kind.traits().stopsNodes() || kind == FaultKind.PARTITION || kind == FaultKind.LOSS) {
+    // After a late message, one end of a connection does not know that it is broken.
+    boolean isLossy = kind == FaultKind.LOSS || kind == FaultKind.LATE;
+    if (kind.traits().stopsNodes() || kind == FaultKind.PARTITION || isLossy) {
       disruptions.add(
           new Disruption(
               new FaultSpan(span.node(), span.peer(), fault.startNanos(), span.toNanos(), false),
-              kind == FaultKind.LOSS));
+              isLossy));
     }
   }
 

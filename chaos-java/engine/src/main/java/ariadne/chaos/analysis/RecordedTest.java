@@ -91,7 +91,7 @@ public record RecordedTest(
     QuorumTimes quorum =
         new QuorumTimes(test.nodes(), contract, faults, runs, test.workedNanos(), timeScale);
     Exercise exercise =
-        new ExerciseMeter(ops, clientNodes, quorum, delays)
+        new ExerciseMeter(ops, clientNodes, quorum, delays.includingPauses())
             .measure(
                 history,
                 test.faults(),

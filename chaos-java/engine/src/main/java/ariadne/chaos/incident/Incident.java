@@ -96,6 +96,11 @@ public record Incident(
                 it -> it.nearness() == Nearness.AT_CAUSE || it.nearness() == Nearness.POSSIBLE));
   }
 
+  /** Whether an event at this time may have caused it. */
+  public boolean mayFollow(long nanos) {
+    return causeWindow().startNanos() <= nanos && nanos <= revealedNanos;
+  }
+
   private TimeSpan around(Stream<IncidentStep> steps) {
     LongSummaryStatistics times = steps.mapToLong(IncidentStep::nanos).summaryStatistics();
     times.accept(onset.startNanos());

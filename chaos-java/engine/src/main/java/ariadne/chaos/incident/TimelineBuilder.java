@@ -162,7 +162,11 @@ public final class TimelineBuilder {
   private void addFault(FaultRecord fault) {
     long end = Math.max(fault.startNanos(), fault.endNanos());
     String name = fault.kind() + " " + fault.target();
-    if (fault.notReal().isEmpty()) {
+    if (fault.notReal().isEmpty() && fault.kind().equals(FaultKind.LATE.label())) {
+      series.add(EventRole.DETAIL, fault.lanes(), fault.startNanos(), end, name + " is kept");
+      faultRows.put(
+          fault, series.add(EventRole.FAULT, fault.lanes(), end, end, "late: " + fault.measured()));
+    } else if (fault.notReal().isEmpty()) {
       int row =
           series.add(
               fault.nodes().isEmpty() ? EventRole.FAULT : EventRole.STOP,

@@ -26,6 +26,8 @@ public final class FailoverDefaults {
 
   private static final int PROCESS_RATE = 90;
 
+  private static final int BURST_FACTOR = 4;
+
   private FailoverDefaults() {}
 
   /** A multiple of the number of nodes, so that each node has equally many clients. */
@@ -38,15 +40,24 @@ public final class FailoverDefaults {
     return target.program().defaultRate(target.program().hasCostlyClients() ? PROCESS_RATE : RATE);
   }
 
-  /** The default faults. Remote machines get clock steps and slowdowns only on request. */
+  /** The factor of the rate during a burst of writes. A rate that the user chose is kept. */
+  public static int burstFactor(TestSpec test) {
+    return test.rate() == RATE && !test.program().hasCostlyClients() ? BURST_FACTOR : 1;
+  }
+
+  /**
+   * The default faults. Remote machines get clock steps and slowdowns only on request, and no late
+   * messages.
+   */
   public static List<String> faults(Target target, boolean isRemote) {
     List<String> all =
         FailoverDraw.KINDS.stream()
             .filter(kind -> !(isRemote && kind == FaultKind.CLOCK))
             .map(kind -> kind == FaultKind.CLOCK ? "clock:jump" : kind.label())
             .toList();
-    Stream<String> slowdowns = isRemote ? Stream.empty() : FailoverDraw.SLOWDOWNS.values().stream();
-    return faults(target.contract(), Stream.concat(all.stream(), slowdowns).toList());
+    Stream<String> local =
+        Stream.concat(FailoverDraw.SLOWDOWNS.values().stream(), Stream.of(FaultKind.LATE.label()));
+    return faults(target.contract(), isRemote ? all : Stream.concat(all.stream(), local).toList());
   }
 
   /** The given faults that the pace times, and whose effects the contract does not excuse. */
@@ -54,7 +65,7 @@ public final class FailoverDefaults {
     Map<FaultKind, String> timed = new LinkedHashMap<>();
     for (String nemesis : nemeses) {
       for (NemesisChoice choice : NemesisChoice.parse(nemesis)) {
-        if (FailoverDraw.KINDS.contains(choice.kind()) || FailoverDraw.allowsSlowdown(choice)) {
+        if (FailoverDraw.times(choice) || FailoverDraw.allowsSlowdown(choice)) {
           timed.put(choice.kind(), FailoverDraw.SLOWDOWNS.getOrDefault(choice.kind(), nemesis));
         }
       }
@@ -71,6 +82,7 @@ public final class FailoverDefaults {
         contract.mayLose().seconds() > 0 || contract.mayLose().scope() == CutScope.ALONE;
     return contract.mayExit().kinds().contains(kind)
         || contract.needsRestart().kinds().contains(kind)
+        || kind == FaultKind.LATE && excuses(contract, FaultKind.PARTITION)
         || kind == FaultKind.CLOCK && contract.clockMayBreakIt()
         || kind == FaultKind.POWER && (mayLoseWrites || excuses(contract, FaultKind.KILL));
   }

@@ -7,8 +7,10 @@ import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.incident.HistoryIncidents;
+import ariadne.chaos.incident.Incident;
 import ariadne.chaos.incident.StaleOutcome;
 import ariadne.chaos.incident.StaleSequel;
+import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
@@ -30,6 +32,7 @@ import ariadne.faults.Grudge;
 import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,7 +78,28 @@ public record FailureLead(
                   case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
                   default -> Optional.<FailureLead>empty();
                 })
-        .map(lead -> lead.withRoles(test.plan().contract().roles(List.of())));
+        .map(lead -> lead.withRoles(test.plan().contract().roles(List.of())))
+        .map(lead -> lead.withLateMessage(test));
+  }
+
+  /**
+   * Adds the last late message before the failure. Its receiver need not be the node that fails.
+   */
+  private FailureLead withLateMessage(JudgedTest test) {
+    Optional<Incident> incident = test.incidents().first(test.decisive().orElseThrow());
+    Optional<FaultMention> late =
+        test.recorded().links().lateMessages().stream()
+            .filter(LateMessage::isAccepted)
+            .filter(
+                it -> incident.filter(found -> found.mayFollow(it.deliveredNanos())).isPresent())
+            .max(Comparator.comparingLong(LateMessage::deliveredNanos))
+            .map(it -> faultText(test).late(it));
+    return new FailureLead(
+        anomaly,
+        nodes,
+        observation,
+        Stream.concat(mentions.stream(), late.stream()).toList(),
+        sequel);
   }
 
   private FailureLead withRoles(NodeRoles roles) {

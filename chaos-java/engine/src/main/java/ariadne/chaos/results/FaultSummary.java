@@ -4,6 +4,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
@@ -80,6 +81,14 @@ record FaultSummary(JudgedTest result) {
       seen += " (slowest recovery: " + seconds(counts.slowestMillis() * 1_000_000) + ")";
     }
     return Optional.of(seen);
+  }
+
+  Optional<String> lateMessages() {
+    List<LateMessage> kept = result.recorded().links().lateMessages();
+    long accepted = kept.stream().filter(LateMessage::isAccepted).count();
+    return Optional.of(
+            ReportFormatter.counted(kept.size(), "message") + " kept, " + accepted + " accepted")
+        .filter(it -> !kept.isEmpty());
   }
 
   Optional<String> freezes() {

@@ -1,6 +1,8 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.analysis.LateText;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.faults.DirectedLink;
@@ -118,6 +120,17 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         .orElse(new FaultMention("No fault hit " + node + "."));
   }
 
+  FaultMention late(LateMessage message) {
+    TimeSpan kept = new TimeSpan(message.keptNanos(), message.deliveredNanos());
+    return new FaultMention(
+        "At %s, %s."
+            .formatted(ReportFormatter.time(kept.endNanos(), 1), LateText.delivery(message)),
+        faults.stream()
+            .filter(it -> it.kind() == FaultKind.LATE && it.hits(message.link().to()))
+            .filter(it -> distance(it, kept) == 0)
+            .toList());
+  }
+
   private Stream<FaultMention> sentences(String node, TimeSpan at, TimeSpan window) {
     Map<FaultKind, List<InjectedFault>> byKind = new LinkedHashMap<>();
     faults.stream()
@@ -219,6 +232,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
       case DISK -> "had a disk fault";
       case CORRUPTION -> "had its data corrupted";
       case LOSS -> "had unreliable links";
+      case LATE -> "had a broken connection";
       case MEMBERSHIP -> "was in a membership change";
       case LEAD -> "was in forced elections";
       case KILL, PAUSE, DELAY, PROGRAM, RESTART, LAG, MAINTAIN, UPGRADE ->

@@ -67,6 +67,10 @@ final class ResultsMap {
     if (judged.recorded().timeScale().isSlow()) {
       map.put(Keyword.of(RunResult.SLOW_KEY), judged.recorded().timeScale().latencyNanos());
     }
+    if (!judged.recorded().links().lateMessages().isEmpty()) {
+      map.put(
+          Keyword.of("late-messages"), EdnRecords.toEdn(judged.recorded().links().lateMessages()));
+    }
     if (judged.plan().pacesFailovers()) {
       map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
       map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().freezes()));

@@ -70,6 +70,13 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
   /** The gaps that more kinds of faults would not close. */
   List<String> unchecked(JudgedTest result) {
     List<String> gaps = new ArrayList<>(new CoverageSummary(result).untested());
+    boolean hasLate =
+        plan.choices().stream().anyMatch(it -> it.kind() == FaultKind.LATE)
+            || result.test().faults().stream()
+                .anyMatch(it -> FaultKind.of(it.kind()) == FaultKind.LATE);
+    if (hasLate && !injected.contains(FaultKind.LATE)) {
+      gaps.add("late messages (none accepted)");
+    }
     if (injected.contains(FaultKind.PARTITION)
         && result.recorded().links().hasProxies()
         && !plan.isOwnDatabase()) {

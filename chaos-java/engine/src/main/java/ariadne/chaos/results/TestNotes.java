@@ -77,6 +77,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
         statistic("operations", operations(), passed() ? NotePriority.VERBOSE : NotePriority.HIGH));
     notes.add(statistic("faults", faults.faults(), NotePriority.LOW));
     notes.add(statistic("failover", faults.failovers().orElse(""), NotePriority.HIGH));
+    notes.add(statistic("late", faults.lateMessages().orElse(""), NotePriority.LOW));
     notes.add(statistic("freezes", faults.freezes().orElse(""), NotePriority.VERBOSE));
     notes.add(statistic("exercised", exercise.events(), NotePriority.VERBOSE));
     String longest = ReportFormatter.time(result.test().unavailable().lengthNanos(), 1);

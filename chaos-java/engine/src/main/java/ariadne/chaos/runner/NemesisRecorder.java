@@ -41,6 +41,7 @@ import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
 import ariadne.faults.LifecycleFault;
+import ariadne.faults.LoadMix;
 import ariadne.faults.PowerFault;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -225,6 +226,17 @@ final class NemesisRecorder implements NemesisListener {
 
   List<TimeSpan> freezes() {
     return failover.map(FailoverWatch::freezes).orElse(List.of()).stream()
+        .map(it -> new TimeSpan(it.startNanos(), it.endNanos()))
+        .toList();
+  }
+
+  /** The operations that the clients of this node should send now. */
+  LoadMix load(String node) {
+    return failover.map(it -> it.load(node)).orElse(LoadMix.USUAL);
+  }
+
+  List<TimeSpan> writePauses() {
+    return failover.map(FailoverWatch::pauses).orElse(List.of()).stream()
         .map(it -> new TimeSpan(it.startNanos(), it.endNanos()))
         .toList();
   }
@@ -658,10 +670,10 @@ final class NemesisRecorder implements NemesisListener {
         fault.kind().traits().stopsNodes() ? hit : List.of(),
         event.mechanism(),
         event.startNanos(),
-        event.endNanos().orElseThrow(),
+        effects.endNanos(ended),
         effects.notReal(ended),
         new FaultLook(traits.letter(), traits.colour().label()),
-        effects.exceptions(ended),
+        effects.measured(ended),
         fault.links().cuts().isEmpty() ? hit : fault.links().isolated());
   }
 }

@@ -280,7 +280,7 @@ final class TestRunner {
             nemesis.freezes(),
             clockSteps(occurred.stream().map(OccurredFault::event).toList()),
             links,
-            stalls.between(0, workedNanos),
+            stalls.between(0, workedNanos).with(nemesis.writePauses()),
             serving.timeScale(),
             events.counts(),
             chains,
@@ -543,7 +543,10 @@ final class TestRunner {
     stalls.start();
     WorkerThreads workers = new WorkerThreads();
     for (int i = 0; i < plan.concurrency(); i++) {
-      workers.start(new Worker(i, plan, workload, this::open, recorder, clock, endNanos));
+      String node = clientNodes.get(i % clientNodes.size());
+      workers.start(
+          new Worker(i, plan, workload, this::open, recorder, clock, endNanos)
+              .withLoad(() -> nemesis.load(node)));
     }
     TestProgress progress =
         new TestProgress(output, plan.timeLimitSeconds(), recorder::okCount, nemesis::activeFaults);

@@ -263,7 +263,8 @@ public final class WholeTest {
   /** Only an open lab knows whether this machine lets it step clocks and cut the power. */
   private TestSpec withoutUnsupportedDefaults(Lab lab) {
     Set<FaultKind> omitted = EnumSet.noneOf(FaultKind.class);
-    for (FaultKind kind : List.of(FaultKind.CLOCK, FaultKind.POWER, FaultKind.DELAY)) {
+    for (FaultKind kind :
+        List.of(FaultKind.CLOCK, FaultKind.POWER, FaultKind.DELAY, FaultKind.LATE)) {
       if (FailoverDefaults.hasDefaultFaults(plan) && plan.faultKinds().contains(kind)) {
         try {
           lab.prepare(Set.of(kind));

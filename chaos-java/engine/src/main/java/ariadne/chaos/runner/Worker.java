@@ -2,6 +2,7 @@ package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.cluster.TestClock;
+import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.BadAnswer;
@@ -13,13 +14,16 @@ import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;
+import ariadne.faults.LoadMix;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -54,6 +58,7 @@ final class Worker implements Runnable, AutoCloseable {
   private final int concurrency;
   private final int nodes;
   private final double meanWaitNanos;
+  private final int burstFactor;
   private final LongSupplier endNanos;
   private final long first;
   private long process;
@@ -64,6 +69,7 @@ final class Worker implements Runnable, AutoCloseable {
   private boolean readsLast;
 
   private boolean readsLocally;
+  private Supplier<LoadMix> load = () -> LoadMix.USUAL;
 
   /** The outcome of the current operation, which may consist of several requests. */
   private ReplyOutcome outcome;
@@ -88,6 +94,7 @@ final class Worker implements Runnable, AutoCloseable {
     this.concurrency = plan.concurrency();
     this.nodes = plan.clientNodes();
     this.meanWaitNanos = plan.concurrency() / plan.rate() * 1e9;
+    this.burstFactor = FailoverDefaults.burstFactor(plan);
     this.random = new Random(plan.seed() * 31 + number);
     this.first = number;
     this.process = number;
@@ -106,17 +113,36 @@ final class Worker implements Runnable, AutoCloseable {
         if (!recorder.isOpen() || !isReadyInTime()) {
           return;
         }
-        perform(workload.next(process, random, clock.getAsLong()), false);
+        Optional<Op> op = next();
+        if (op.isPresent()) {
+          perform(op.get(), false);
+        }
+        double waitNanos = meanWaitNanos / (load.get() == LoadMix.WRITES ? burstFactor : 1);
         dueNanos =
             Math.max(
-                dueNanos - Math.log(1 - random.nextDouble()) * meanWaitNanos,
-                clock.getAsLong() - MAX_CATCH_UP * meanWaitNanos);
+                dueNanos - Math.log(1 - random.nextDouble()) * waitNanos,
+                clock.getAsLong() - MAX_CATCH_UP * waitNanos);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       close();
     }
+  }
+
+  /** Makes the worker ask before each operation which kind it should send. */
+  Worker withLoad(Supplier<LoadMix> current) {
+    load = current;
+    return this;
+  }
+
+  private Optional<Op> next() {
+    long now = clock.getAsLong();
+    return switch (load.get()) {
+      case USUAL -> Optional.of(workload.next(process, random, now));
+      case READS -> workload.nextRead(process, random, now);
+      case WRITES -> Optional.of(workload.nextUpdate(process, random, now));
+    };
   }
 
   /** Opens a new client if necessary. The time limit may pass while a slow one starts. */

@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
+import ariadne.chaos.lab.LateMessage;
+import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.nemesis.FaultLeak;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.verdict.Contract;
+import ariadne.faults.DirectedLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** All three nodes are paused from second 2 to second 7. */
 final class FaultSpansTest {
@@ -60,6 +66,40 @@ final class FaultSpansTest {
     return effects().evidence(fault).orElseThrow().spans().orElseThrow().stream()
         .map(it -> it.node() + " " + it.fromNanos() / SECOND + "-" + it.toNanos() / SECOND)
         .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          n2 | 2 | true  | ''
+          n2 | 2 | false | late had no effect beyond a reset: n2 did not accept the message
+          n3 | 2 | true  | late had no effect: the links carried no large message
+          n2 | 0 | true  | late had no effect: the links carried no large message
+          """)
+  void aLateFaultCountsOnlyIfItsOwnMessageWasAccepted(
+      String receiver, long keptSecond, boolean isAccepted, String notReal) {
+    long keptNanos = keptSecond * SECOND;
+    LateMessage message =
+        new LateMessage(
+            new DirectedLink("n1", receiver),
+            1_260,
+            false,
+            keptNanos,
+            keptNanos + SECOND,
+            isAccepted);
+    PeerTraffic traffic =
+        new PeerTraffic(true, Set.of(), List.of(), false, 0, Optional.of(List.of(message)));
+    FaultEffects effects = new FaultEffects(runs, new LinkEffects(traffic, false));
+
+    assertThat(effects.notReal(fault("2 late n1>n2 for 1"))).isEqualTo(notReal);
+    assertThat(effects.measured(fault("2 late n1>n2 for 1")))
+        .isEqualTo(
+            notReal.isEmpty()
+                ? "n2 received 1,260 bytes that n1 had sent 1 s earlier,"
+                    + " on a connection that n1 had lost"
+                : "");
   }
 
   @Test

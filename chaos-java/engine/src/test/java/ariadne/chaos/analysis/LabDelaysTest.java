@@ -58,6 +58,21 @@ final class LabDelaysTest {
   }
 
   @Test
+  void aPauseOfTheWritesIsNeitherAnOutageNorAnOverload() {
+    LabDelays delays = LabDelays.NONE.with(stall(5, 15).stalls());
+
+    assertThat(exercise(delays.includingPauses()).silences()).isEmpty();
+    assertThat(delays.isOverload(20 * SECOND)).isFalse();
+  }
+
+  @Test
+  void aPauseThatOverlapsAStallExcusesTheirTimeOnce() {
+    LabDelays delays = stall(3, 6).with(stall(5, 7).stalls());
+
+    assertThat(exercise(delays.includingPauses())).isEqualTo(exercise(stall(3, 7)));
+  }
+
+  @Test
   void answersDuringAStallDoNotRaiseTheAvailabilityAboveOne() {
     assertThat(exercise(stall(1, 19)).availableShare()).isEqualTo(1);
   }

@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.lab.PeerTraffic;
 import ariadne.faults.Grudge;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,7 +42,8 @@ final class LinkEffectsTest {
                     ? List.of()
                     : List.of(new PeerTraffic.SidePort("n1", sidePort, 9)),
                 isUdpIdle,
-                0),
+                0,
+                Optional.empty()),
             true);
     FaultEffects all = new FaultEffects(List.of(), effects);
     List<OccurredFault> cuts =

@@ -20,6 +20,7 @@ import ariadne.checker.history.HistoryWriter;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
+import ariadne.faults.LoadMix;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,6 +71,24 @@ final class WorkerTest {
     new Worker(2, plan(300), workload(2), Client::new, recorder, clock, endNanos).run();
     assertThat(processes()).containsExactly(2L);
     assertThat(events).endsWith("close 17");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "USUAL, 240, 16, read write cas",
+    "READS, 240, 16, read",
+    "WRITES, 240, 64, write",
+    "WRITES, 150, 10, write"
+  })
+  void theLoadSelectsTheOperationsAndOnlyTheDefaultRateHasBursts(
+      LoadMix load, int rate, int perSecond, String kinds) {
+    Workload register = Workloads.named("register", 15);
+    new Worker(0, plan(rate), register, Client::new, recorder, clock, () -> 50 * SECOND)
+        .withLoad(() -> load)
+        .run();
+
+    assertThat(completions()).extracting(Op::f).containsOnly(kinds.split(" "));
+    assertThat(completions()).hasSizeBetween(42 * perSecond, 58 * perSecond);
   }
 
   /** Else others could see a write before it began. */

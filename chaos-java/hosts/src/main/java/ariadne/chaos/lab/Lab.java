@@ -173,6 +173,7 @@ public interface Lab extends FaultInjector, AutoCloseable {
           heal(from, to);
           setDelay(from, to, 0);
           setLoss(from, to, 0);
+          releaseMessage(from, to);
         }
       }
     }

@@ -11,9 +11,12 @@ public interface TrafficSource {
     /**
      * Called just before data is delivered, by one network thread at a time. Handshakes and bare
      * acknowledgements of TCP are not data. It must not block, and may call no method of the lab
-     * but {@link TrafficSource#suspendTraffic}, which holds back this data too.
+     * but {@link TrafficSource#suspendTraffic} and {@link Lab#keepMessage}, which apply to this
+     * data too.
+     *
+     * @param isFromDialer whether the sender opened the connection, or sent a datagram
      */
-    void onData(DirectedLink link, int bytes);
+    void onData(DirectedLink link, int bytes, boolean isFromDialer);
   }
 
   /**
@@ -36,7 +39,7 @@ public interface TrafficSource {
    * The traffic so far. Takes up to a second.
    *
    * @param sinceNanos by {@link System#nanoTime}; connections that a proxy closed earlier do not
-   *     count
+   *     count, and the times of late messages count from it
    */
   PeerTraffic peerTraffic(long sinceNanos);
 }

@@ -215,7 +215,7 @@ final class LocalLab
       clocks.prepare(processes.values());
     }
     Lab.super.prepare(kinds);
-    if (kinds.contains(FaultKind.DELAY)) {
+    if (kinds.contains(FaultKind.DELAY) || kinds.contains(FaultKind.LATE)) {
       interceptTraffic();
     }
     mechanisms.prepare(kinds);
@@ -393,6 +393,18 @@ final class LocalLab
   }
 
   @Override
+  public void keepMessage(String from, String to, int minBytes) {
+    requireLink(from, to);
+    network.gate().stragglers().keepNext(new DirectedLink(from, to), minBytes);
+  }
+
+  @Override
+  public void releaseMessage(String from, String to) {
+    requireLink(from, to);
+    network.gate().stragglers().release(new DirectedLink(from, to));
+  }
+
+  @Override
   public void setClock(String node, ClockSetting setting) {
     process(node).setClock(setting);
   }
@@ -436,7 +448,8 @@ final class LocalLab
         bypasses.directLinks(),
         bypasses.sidePorts(),
         bypasses.isUdpIdle(),
-        network.takeDroppedPackets());
+        network.takeDroppedPackets(),
+        Optional.of(network.gate().stragglers().takeDelivered(sinceNanos)));
   }
 
   @Override

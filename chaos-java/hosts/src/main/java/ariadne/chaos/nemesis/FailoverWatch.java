@@ -8,9 +8,12 @@ import ariadne.faults.FailoverPacer;
 import ariadne.faults.FailoverStep;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
+import ariadne.faults.LateFault;
+import ariadne.faults.LoadMix;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -34,13 +37,24 @@ public final class FailoverWatch implements FaultGenerator {
   /** A time during which all links between nodes held their data. */
   public record LinkFreeze(long startNanos, long endNanos) {}
 
+  /** A time during which the lab's clients sent no writes. */
+  public record WritePause(long startNanos, long endNanos) {}
+
   private final FailoverPacer pacer;
+  private final Lab lab;
   private final Optional<TrafficSource> freezable;
   private final LongSupplier clockNanos;
   private final Queue<WriteAcknowledged> writes = new ConcurrentLinkedQueue<>();
   private final List<LinkFreeze> freezes = new ArrayList<>();
   private OptionalLong frozenSince = OptionalLong.empty();
-  private List<DueFault> step = List.of();
+  private final List<WritePause> pauses = new ArrayList<>();
+  private OptionalLong pausedSince = OptionalLong.empty();
+  private volatile Map<String, LoadMix> loads = Map.of();
+
+  /** The fault of a message that the network keeps already, until the runner learns of it. */
+  private Optional<DueFault> late = Optional.empty();
+
+  private List<DueFault> step = new ArrayList<>();
   private boolean isChanging;
 
   /** The step whose slowdown has started, and that fault. */
@@ -55,6 +69,7 @@ public final class FailoverWatch implements FaultGenerator {
    */
   public FailoverWatch(FailoverPacer pacer, FaultLimits limits, Lab lab, LongSupplier clockNanos) {
     this.pacer = pacer;
+    this.lab = lab;
     this.clockNanos = clockNanos;
     Optional<TrafficSource> traffic =
         lab instanceof TrafficSource source ? Optional.of(source) : Optional.empty();
@@ -76,6 +91,12 @@ public final class FailoverWatch implements FaultGenerator {
   @Override
   public synchronized FaultBatch next(long nowNanos) {
     passWrites();
+    if (late.isPresent()) {
+      List<DueFault> kept = List.of(late.get());
+      late = Optional.empty();
+      step.addAll(kept);
+      return new FaultBatch(kept, List.of());
+    }
     if (announced.isEmpty()) {
       announced = pacer.poll(nowNanos / 1_000_000);
       slowdown =
@@ -97,6 +118,7 @@ public final class FailoverWatch implements FaultGenerator {
     announced = Optional.empty();
     freeze();
     isChanging = true;
+    setLoads(next.loads(), next.pausesWrites(), nowNanos);
     List<DueFault> replaced = new ArrayList<>(step);
     List<DueFault> faults =
         next.faults().stream()
@@ -114,6 +136,21 @@ public final class FailoverWatch implements FaultGenerator {
     step = new ArrayList<>(faults);
     slowdown.ifPresent(it -> (it.fault().kind() == FaultKind.DISK ? replaced : step).add(it));
     return new FaultBatch(faults, replaced);
+  }
+
+  private void setLoads(Map<String, LoadMix> next, boolean pausesWrites, long nowNanos) {
+    loads = next;
+    if (pausesWrites && pausedSince.isEmpty()) {
+      pausedSince = OptionalLong.of(nowNanos);
+    } else if (!pausesWrites && pausedSince.isPresent()) {
+      pauses.add(new WritePause(pausedSince.getAsLong(), nowNanos));
+      pausedSince = OptionalLong.empty();
+    }
+  }
+
+  /** The operations that the clients of this node should send now. Does not block. */
+  public LoadMix load(String node) {
+    return loads.getOrDefault(node, LoadMix.USUAL);
   }
 
   @Override
@@ -144,11 +181,15 @@ public final class FailoverWatch implements FaultGenerator {
     }
   }
 
-  private synchronized void onData(DirectedLink link, int bytes) {
+  private synchronized void onData(DirectedLink link, int bytes, boolean isFromDialer) {
     long now = clockNanos.getAsLong();
     if (now < Math.min(finishedNanos, endNanos())) {
       passWrites();
-      if (pacer.onData(link, bytes, now / 1_000_000)) {
+      Optional<LateFault> fault = pacer.keep(link, bytes, isFromDialer, now / 1_000_000);
+      if (fault.isPresent()) {
+        lab.keepMessage(link.from(), link.to(), bytes);
+        late = Optional.of(new DueFault(fault.get(), "", FaultOrigin.MOMENTARY, now, endNanos()));
+      } else if (pacer.onData(link, bytes, now / 1_000_000)) {
         freeze();
       }
     }
@@ -189,6 +230,7 @@ public final class FailoverWatch implements FaultGenerator {
   public List<DueFault> finish(long nowNanos) {
     synchronized (this) {
       finishedNanos = nowNanos;
+      setLoads(Map.of(), false, nowNanos);
       passWrites();
     }
     thaw();
@@ -201,6 +243,10 @@ public final class FailoverWatch implements FaultGenerator {
 
   public synchronized List<LinkFreeze> freezes() {
     return List.copyOf(freezes);
+  }
+
+  public synchronized List<WritePause> pauses() {
+    return List.copyOf(pauses);
   }
 
   private long endNanos() {

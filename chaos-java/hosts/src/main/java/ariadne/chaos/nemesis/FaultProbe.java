@@ -26,7 +26,7 @@ public final class FaultProbe {
       case PARTITION -> carrying(lab, ((PartitionFault) fault).grudge().cuts(), clock);
       case LAG -> carrying(lab, ((LifecycleFault) fault).links(nodes), clock);
       // The lab counts the traffic or the calls that these affect.
-      case DELAY, LOSS, DISK, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> List.of();
+      case DELAY, LOSS, LATE, DISK, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> List.of();
       // The mechanisms of these report their own failure.
       case CLOCK, MEMBERSHIP, CORRUPTION, PROGRAM, RESTART, MAINTAIN, LEAD, UPGRADE -> List.of();
     };

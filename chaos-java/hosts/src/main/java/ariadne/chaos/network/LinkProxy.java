@@ -150,7 +150,8 @@ public final class LinkProxy implements AutoCloseable {
     return gate;
   }
 
-  private void transferAll() {
+  /** Makes the proxy forward what has waited. Does not block. */
+  void transferAll() {
     tasks.add(() -> connections.forEach(ProxiedConnection::transfer));
     selector.wakeup();
   }

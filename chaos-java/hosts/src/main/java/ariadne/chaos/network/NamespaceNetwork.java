@@ -457,6 +457,10 @@ public final class NamespaceNetwork implements LocalNetwork {
                     + " namespace: the kernel loses each packet, silently and in one direction"),
         FaultKind.DELAY,
         new FaultCapability.Available("a relay between the network namespaces delays each packet"),
+        FaultKind.LATE,
+        new FaultCapability.Available(
+            "a relay between the network namespaces keeps a message and resets its sender, or"
+                + " copies a datagram"),
         FaultKind.LOSS,
         filters.values().iterator().next().capability());
   }

@@ -3,8 +3,11 @@ package ariadne.chaos.network;
 import ariadne.chaos.lab.LabException;
 import ariadne.faults.DirectedLink;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,6 +25,9 @@ final class PacketRelay implements AutoCloseable {
   private static final int MAX_QUEUED_BYTES = 4 << 20;
 
   private final Map<DirectedLink, RelayedLink> links = new HashMap<>();
+  private final List<KeptPackets> kept = new ArrayList<>();
+
+  private final TcpStreams streams = new TcpStreams();
   private final TrafficGate gate = new TrafficGate(() -> deliverAfter(0));
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -49,15 +55,61 @@ final class PacketRelay implements AutoCloseable {
       while (!closed
           && !held
           && !queue.isEmpty()
-          && queue.element().dueNanos() - System.nanoTime() <= 0
-          && lane.admits(queue.element().frame().dataBytes())) {
-        RelayedFrame frame = queue.remove().frame();
+          && queue.element().dueNanos() - System.nanoTime() <= 0) {
+        RelayedFrame frame = queue.element().frame();
+        if (!isIntercepted(frame)) {
+          if (!lane.admits(
+              frame.dataBytes(), frame.segment().map(streams::isFromDialer).orElse(true))) {
+            return;
+          }
+          pass(frame);
+        }
+        queue.remove();
         lane.advance();
         queuedBytes -= frame.bytes().length;
-        if (!socket.send(frame.bytes())) {
-          dropped++;
-        }
       }
+    }
+
+    private void pass(RelayedFrame frame) {
+      kept.forEach(it -> it.onDelivery(frame));
+      boolean isNew = frame.segment().map(streams::advance).orElse(true);
+      Optional<Stragglers.Straggler> straggler =
+          lane.claim(
+              isNew ? frame.dataBytes() : 0, () -> runLocked(PacketRelay.this::deliverReleased));
+      if (straggler.isPresent()) {
+        KeptPackets packets = new KeptPackets(straggler.get(), frame, PacketRelay.this::send);
+        kept.add(packets);
+        runAfter(Stragglers.GATHER_NANOS, packets::resetSender);
+      }
+      if (straggler.isEmpty() || frame.isDatagram()) {
+        send(frame.bytes());
+      }
+    }
+  }
+
+  private void send(byte[] frame) {
+    if (!socket.send(frame)) {
+      dropped++;
+    }
+  }
+
+  private boolean isIntercepted(RelayedFrame frame) {
+    return kept.stream().anyMatch(it -> it.intercepts(frame));
+  }
+
+  private void deliverReleased() {
+    for (KeptPackets packets : kept) {
+      if (packets.deliver()) {
+        runAfter(Stragglers.READ_NANOS, () -> finish(packets));
+      }
+    }
+  }
+
+  private void finish(KeptPackets packets) {
+    if (packets.finish()) {
+      kept.remove(packets);
+    } else {
+      runAfter(Stragglers.READ_NANOS, () -> finish(packets));
     }
   }
 
@@ -124,6 +176,9 @@ final class PacketRelay implements AutoCloseable {
 
   private synchronized void enqueue(RelayedFrame frame) {
     hasReceived = true;
+    if (isIntercepted(frame)) {
+      return;
+    }
     RelayedLink link = stateOf(frame.link());
     if (link.queuedBytes < MAX_QUEUED_BYTES) {
       link.queue.add(new QueuedFrame(frame, System.nanoTime() + link.delayNanos));
@@ -137,14 +192,20 @@ final class PacketRelay implements AutoCloseable {
     }
   }
 
-  private synchronized void deliverAfter(long nanos) {
+  private void deliverAfter(long nanos) {
+    runAfter(nanos, () -> links.values().forEach(RelayedLink::deliver));
+  }
+
+  private synchronized void runAfter(long nanos, Runnable work) {
     if (!closed) {
-      var unused = timer.schedule(() -> guarded(this::deliverAll), nanos, TimeUnit.NANOSECONDS);
+      var unused = timer.schedule(() -> runLocked(work), nanos, TimeUnit.NANOSECONDS);
     }
   }
 
-  private synchronized void deliverAll() {
-    links.values().forEach(RelayedLink::deliver);
+  private synchronized void runLocked(Runnable work) {
+    if (!closed) {
+      guarded(work);
+    }
   }
 
   private void guarded(Runnable work) {

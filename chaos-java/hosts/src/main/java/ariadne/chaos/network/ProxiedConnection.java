@@ -9,6 +9,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
 
 /** One connection through a {@link LinkProxy}. Only for the proxy's thread. */
 final class ProxiedConnection {
@@ -47,7 +48,13 @@ final class ProxiedConnection {
   long dueNanos() {
     return closed || forward == null
         ? Long.MAX_VALUE
-        : Math.min(forward.dueNanos(), backward.dueNanos());
+        : kept()
+            .map(KeptConnection::dueNanos)
+            .orElseGet(() -> Math.min(forward.dueNanos(), backward.dueNanos()));
+  }
+
+  private Optional<KeptConnection> kept() {
+    return forward.kept().or(backward::kept);
   }
 
   /** Forwards whatever can be forwarded now, in both directions. */
@@ -65,9 +72,17 @@ final class ProxiedConnection {
       if (forward == null || closed) {
         return;
       }
-      forward.transfer(proxy.ruleOf(link));
-      backward.transfer(proxy.ruleOf(link.reversed()));
-      if (forward.needsReset()
+      if (kept().isEmpty()) {
+        forward.transfer(proxy.ruleOf(link));
+      }
+      if (kept().isEmpty()) {
+        backward.transfer(proxy.ruleOf(link.reversed()));
+      }
+      if (kept().isPresent()) {
+        if (!kept().orElseThrow().transfer(proxy.buffer(), selector)) {
+          abort();
+        }
+      } else if (forward.needsReset()
           || backward.needsReset()
           || (forward.sinkFailed() && backward.isDone())
           || (backward.sinkFailed() && forward.isDone())) {
@@ -114,8 +129,8 @@ final class ProxiedConnection {
       // The node is dead, so its machine refuses. The refusal obeys the rule of the way back.
       refused = true;
     }
-    forward = new ProxiedFlow(client, target, proxy.buffer(), proxy.gate().lane(link));
-    backward = new ProxiedFlow(target, client, proxy.buffer(), proxy.gate().lane(link.reversed()));
+    forward = new ProxiedFlow(client, target, proxy, link, true);
+    backward = new ProxiedFlow(target, client, proxy, link.reversed(), false);
     if (refused) {
       forward.onSinkFailure();
       backward.onSourceFailure();
@@ -130,18 +145,20 @@ final class ProxiedConnection {
 
   /** Closes both sides with a reset. */
   void abort() {
-    resetOnClose(client);
-    resetOnClose(target);
-    close();
+    closed = true;
+    reset(client);
+    reset(target);
   }
 
-  private static void resetOnClose(SocketChannel channel) {
+  /** Closes one side with a reset. */
+  static void reset(SocketChannel channel) {
     try {
       if (channel != null && channel.isOpen()) {
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
       }
     } catch (IOException e) {
-      closeQuietly(channel);
+      // It is closed in the usual way then.
     }
+    closeQuietly(channel);
   }
 }

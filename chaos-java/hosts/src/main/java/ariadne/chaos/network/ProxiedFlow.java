@@ -1,11 +1,13 @@
 package ariadne.chaos.network;
 
+import ariadne.faults.DirectedLink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** One direction of one connection through the proxy: its bytes, and then its end. */
 final class ProxiedFlow {
@@ -16,6 +18,9 @@ final class ProxiedFlow {
   private final SocketChannel sink;
   private final ByteBuffer buffer;
   private final TrafficGate.GateLane lane;
+  private final boolean isFromDialer;
+  private final Runnable onRelease;
+  private Optional<KeptConnection> kept = Optional.empty();
   private final Deque<QueuedBytes> queue = new ArrayDeque<>();
   private LinkProxy.LinkRule rule = LinkProxy.LinkRule.NORMAL;
   private long queuedBytes;
@@ -32,14 +37,20 @@ final class ProxiedFlow {
   private record QueuedBytes(ByteBuffer bytes, long dueNanos) {}
 
   /**
-   * @param buffer for reading, shared by all connections
+   * @param isFromDialer whether the source is the side that connected
    */
   ProxiedFlow(
-      SocketChannel source, SocketChannel sink, ByteBuffer buffer, TrafficGate.GateLane lane) {
-    this.lane = lane;
+      SocketChannel source,
+      SocketChannel sink,
+      LinkProxy proxy,
+      DirectedLink link,
+      boolean isFromDialer) {
+    this.lane = proxy.gate().lane(link);
+    this.isFromDialer = isFromDialer;
+    this.onRelease = proxy::transferAll;
     this.source = source;
     this.sink = sink;
-    this.buffer = buffer;
+    this.buffer = proxy.buffer();
   }
 
   /** Nothing more will be read. The sink gets a reset when the rule lets it pass. */
@@ -89,7 +100,7 @@ final class ProxiedFlow {
 
   void transfer(LinkProxy.LinkRule currentRule) throws IOException {
     rule = currentRule;
-    stalled = rule.isStalled() || !lane.admits(0);
+    stalled = rule.isStalled() || !lane.admits(0, isFromDialer);
     if (stalled) {
       return;
     }
@@ -99,6 +110,16 @@ final class ProxiedFlow {
     if (!needsReset) {
       write();
     }
+  }
+
+  /** The connection that replaces this flow and its opposite, once a message is kept. */
+  Optional<KeptConnection> kept() {
+    return kept;
+  }
+
+  private KeptConnection keep(Stragglers.Straggler straggler) {
+    return new KeptConnection(
+        straggler, source, sink, queue.stream().map(QueuedBytes::bytes).toList());
   }
 
   private void read() {
@@ -143,8 +164,12 @@ final class ProxiedFlow {
     sinkFull = false;
     while (!queue.isEmpty() && queue.getFirst().dueNanos() - System.nanoTime() <= 0) {
       ByteBuffer bytes = queue.getFirst().bytes();
-      if (!lane.admits(bytes.remaining())) {
+      if (!lane.admits(bytes.remaining(), isFromDialer)) {
         stalled = true;
+        return;
+      }
+      kept = lane.claim(bytes.remaining(), onRelease).map(this::keep);
+      if (kept.isPresent()) {
         return;
       }
       if (!bytes.hasRemaining()) {

@@ -125,6 +125,8 @@ public final class ProxyNetwork implements LocalNetwork {
             "a TCP proxy on each link holds back what is sent, each direction separately"),
         FaultKind.DELAY,
         new FaultCapability.Available("a TCP proxy on each link delays what is sent"),
+        FaultKind.LATE,
+        new FaultCapability.Available("a TCP proxy keeps a message, and resets its sender"),
         FaultKind.LOSS,
         new FaultCapability.Unavailable(
             "a TCP proxy sees no packets, and TCP repairs what is lost;"

@@ -17,13 +17,17 @@ final class RelayedFrame {
 
   private static final int DESTINATION = PacketSocket.HEADER_BYTES;
   private static final int SOURCE = DESTINATION + 6;
-  private static final int IP = DESTINATION + 14;
+  static final int IP = DESTINATION + 14;
   private static final int IP_PROTOCOL = IP + 9;
   private static final int IPV6_NEXT_HEADER = IP + 6;
   private static final int IPV6_HEADER_BYTES = 40;
   private static final int TCP_DATA_OFFSET = 12;
   private static final int UDP_HEADER_BYTES = 8;
-  private static final int TCP = 6;
+  private static final int ICMP_UNREACHABLE = 3;
+  private static final int ICMPV6_UNREACHABLE = 1;
+  private static final int ICMP = 1;
+  private static final int ICMPV6 = 58;
+  static final int TCP = 6;
   private static final int UDP = 17;
 
   private final byte[] bytes;
@@ -76,15 +80,52 @@ final class RelayedFrame {
     return bytes;
   }
 
+  boolean isIpv6() {
+    return bytes[IP] >> 4 == 6;
+  }
+
+  private int protocol() {
+    return bytes[isIpv6() ? IPV6_NEXT_HEADER : IP_PROTOCOL];
+  }
+
+  /** The offset of the TCP, UDP or ICMP header. */
+  int transport() {
+    return IP + (isIpv6() ? IPV6_HEADER_BYTES : 4 * (bytes[IP] & 15));
+  }
+
   /** The size of the TCP or UDP payload, approximate for a fragment; 0 for other protocols. */
   int dataBytes() {
-    boolean isIpv6 = bytes[IP] >> 4 == 6;
-    int protocol = bytes[isIpv6 ? IPV6_NEXT_HEADER : IP_PROTOCOL];
-    int transport = IP + (isIpv6 ? IPV6_HEADER_BYTES : 4 * (bytes[IP] & 15));
-    int length = bytes.length - transport;
-    if (protocol == TCP && length > TCP_DATA_OFFSET) {
-      return Math.max(0, length - 4 * ((bytes[transport + TCP_DATA_OFFSET] >> 4) & 15));
+    int length = bytes.length - transport();
+    if (protocol() == TCP && length > TCP_DATA_OFFSET) {
+      return Math.max(0, length - 4 * ((bytes[transport() + TCP_DATA_OFFSET] >> 4) & 15));
     }
-    return protocol == UDP ? Math.max(0, length - UDP_HEADER_BYTES) : 0;
+    return isDatagram() ? Math.max(0, length - UDP_HEADER_BYTES) : 0;
+  }
+
+  boolean isDatagram() {
+    return protocol() == UDP;
+  }
+
+  /** Empty unless the frame has a complete TCP header. */
+  Optional<TcpSegment> segment() {
+    return protocol() == TCP && bytes.length >= transport() + TcpSegment.HEADER_BYTES
+        ? Optional.of(new TcpSegment(this))
+        : Optional.empty();
+  }
+
+  /** Whether it is the ICMP error with which a kernel answers a datagram for a closed port. */
+  boolean isUnreachable() {
+    return protocol() == (isIpv6() ? ICMPV6 : ICMP)
+        && bytes.length > transport()
+        && bytes[transport()] == (isIpv6() ? ICMPV6_UNREACHABLE : ICMP_UNREACHABLE);
+  }
+
+  /** The headers before the IP packet of a frame from the relay to this frame's sender. */
+  byte[] answerHeader() {
+    byte[] header = Arrays.copyOf(bytes, IP);
+    Arrays.fill(header, 0, DESTINATION, (byte) 0); // No offloads.
+    header[DESTINATION + NUMBER] = bytes[SOURCE + NUMBER];
+    header[SOURCE + NUMBER] = bytes[DESTINATION + NUMBER];
+    return header;
   }
 }

@@ -2,11 +2,13 @@ package ariadne.chaos.network;
 
 import ariadne.chaos.lab.TrafficSource.TrafficListener;
 import ariadne.faults.DirectedLink;
+import java.util.Optional;
 
 /** The point that all data between nodes passes before delivery. Any thread may use it. */
 public final class TrafficGate {
   private final Runnable deliver;
-  private volatile TrafficListener listener = (link, bytes) -> {};
+  private final Stragglers stragglers = new Stragglers();
+  private volatile TrafficListener listener = (link, bytes, isFromDialer) -> {};
   private volatile boolean suspended;
 
   /**
@@ -31,6 +33,10 @@ public final class TrafficGate {
     }
   }
 
+  public Stragglers stragglers() {
+    return stragglers;
+  }
+
   boolean isSuspended() {
     return suspended;
   }
@@ -44,23 +50,32 @@ public final class TrafficGate {
   final class GateLane {
     private final DirectedLink link;
     private boolean reported;
+    private boolean offered;
 
     private GateLane(DirectedLink link) {
       this.link = link;
     }
 
     /** Whether the head of the queue, with so much data, may be delivered now. */
-    boolean admits(int bytes) {
+    boolean admits(int bytes, boolean isFromDialer) {
       if (!suspended && !reported && bytes > 0) {
         reported = true;
-        listener.onData(link, bytes);
+        listener.onData(link, bytes, isFromDialer);
       }
       return !suspended;
+    }
+
+    /** Returns a straggler if the admitted head must be kept; see {@link Stragglers#claim}. */
+    Optional<Stragglers.Straggler> claim(int bytes, Runnable onRelease) {
+      boolean isNew = !offered && bytes > 0;
+      offered = true;
+      return isNew ? stragglers.claim(link, bytes, onRelease) : Optional.empty();
     }
 
     /** The head has left the queue. */
     void advance() {
       reported = false;
+      offered = false;
     }
   }
 }

@@ -51,7 +51,7 @@ public final class LabTestProgram {
    * disks} {@link DisksTestProgram}, and {@code daemons} and {@code hold} are those of {@link
    * DaemonsTestProgram}.
    */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     LocalLabChoice choice = LocalLabChoice.of(args[1]);
     if (choice.lab().equals("namespaces") && !NetworkNamespaces.isInside()) {
       System.exit(OwnNamespaces.reexec(LabTestProgram.class, args));
@@ -67,6 +67,8 @@ public final class LabTestProgram {
       step("kill", program::kill);
     } else if (args[0].equals("overlap")) {
       NamespaceOverlapProgram.run();
+    } else if (args[0].equals("late")) {
+      LateMessagesProgram.run();
     } else if (args[0].equals("localhost")) {
       SharedLocalhostProgram.run(choice, Path.of(args[2]));
     } else if (args[0].equals("disks")) {
@@ -289,7 +291,7 @@ public final class LabTestProgram {
     long before = received();
     AtomicReference<DirectedLink> seen = new AtomicReference<>();
     lab.watchTraffic(
-        (link, bytes) -> {
+        (link, bytes, isFromDialer) -> {
           if (bytes == "data \n".length() + 500 && seen.compareAndSet(null, link)) {
             lab.suspendTraffic();
           }

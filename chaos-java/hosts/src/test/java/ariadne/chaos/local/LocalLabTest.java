@@ -108,6 +108,11 @@ class LocalLabTest {
     assertPassesInNamespaces("localhost");
   }
 
+  @Test
+  void aLateMessageIsOvertakenOverTcpAndUdp() throws IOException, InterruptedException {
+    assertPassesInNamespaces("late");
+  }
+
   private void assertPassesInNamespaces(String task) throws IOException, InterruptedException {
     assumeTrue(
         NetworkNamespaces.isAvailable(),

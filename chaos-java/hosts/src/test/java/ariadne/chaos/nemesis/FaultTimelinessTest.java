@@ -173,8 +173,9 @@ final class FaultTimelinessTest {
         .containsAll(interrupted);
     assertThat(lab.cutsAtResume)
         .filteredOn(cuts -> cuts > 0)
-        .hasSize(watch.counts().isolations())
-        .containsOnly(4);
+        .hasSizeGreaterThanOrEqualTo(watch.counts().isolations()) // A backlog repeats its cut.
+        .containsOnly(4, 2);
+    assertThat(lab.cutsAtResume).filteredOn(cuts -> cuts == 2).hasSameSizeAs(watch.pauses());
     assertThat(lab.isHealthy()).isTrue();
   }
 
@@ -245,7 +246,7 @@ final class FaultTimelinessTest {
     for (int i = 0; i < 3; i++) {
       DirectedLink link = new DirectedLink(lab.nodes().get(i), lab.nodes().get((i + 1) % 3));
       for (int turn = 0; turn < 10; turn++, link = link.reversed()) {
-        lab.listener.onData(link, 50 + turn);
+        lab.listener.onData(link, 50 + turn, true);
       }
     }
   }

@@ -2,8 +2,11 @@ package ariadne.chaos.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.lab.LateMessage;
+import ariadne.faults.DirectedLink;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @Timeout(60)
@@ -60,6 +65,56 @@ class LinkProxyTest {
       throw new EOFException();
     }
     return new String(bytes, StandardCharsets.US_ASCII);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aKeptMessageArrivesOnceAfterNewerOnesAndThroughACut(boolean isFromDialer)
+      throws IOException {
+    DirectedLink link = new DirectedLink("n1", "n2");
+    DirectedLink late = isFromDialer ? link : link.reversed();
+    try (Socket dialer = connect();
+        Socket acceptor = listener.accept()) {
+      Socket sender = isFromDialer ? dialer : acceptor;
+      Socket receiver = isFromDialer ? acceptor : dialer;
+      proxy.gate().stragglers().keepNext(late, 5);
+      send(sender, "tiny");
+      assertThat(receive(receiver, 4)).isEqualTo("tiny");
+      send(sender, "older");
+      assertThatThrownBy(() -> receive(sender, 1)).isInstanceOf(SocketException.class);
+      send(receiver, "lost");
+      try (Socket newDialer = connect();
+          Socket newAcceptor = listener.accept()) {
+        send(isFromDialer ? newDialer : newAcceptor, "newer");
+        assertThat(receive(isFromDialer ? newAcceptor : newDialer, 5)).isEqualTo("newer");
+      }
+      proxy.stall(late.from(), late.to());
+      assertSilent(receiver);
+
+      proxy.gate().stragglers().release(late);
+      assertThat(receive(receiver, 5)).isEqualTo("older");
+      assertThatThrownBy(() -> receive(receiver, 1)).isInstanceOf(SocketException.class);
+    }
+    assertThat(proxy.gate().stragglers().takeDelivered(0))
+        .extracting(LateMessage::link, LateMessage::bytes, LateMessage::isAccepted)
+        .containsExactly(tuple(late, 5, true));
+  }
+
+  @Test
+  void aKeptMessageIsNotAcceptedIfItsReceiverHasClosed() throws IOException {
+    DirectedLink link = new DirectedLink("n1", "n2");
+    try (Socket sender = connect()) {
+      Socket receiver = listener.accept();
+      proxy.gate().stragglers().keepNext(link, 1);
+      send(sender, "older");
+      assertThatThrownBy(() -> receive(sender, 1)).isInstanceOf(SocketException.class);
+      receiver.close();
+    }
+    proxy.gate().stragglers().release(link);
+    proxy.rule("n1", "n2"); // Waits for the proxy's thread.
+    assertThat(proxy.gate().stragglers().takeDelivered(0))
+        .extracting(LateMessage::isAccepted)
+        .containsExactly(false);
   }
 
   private static void assertSilent(Socket socket) throws IOException {

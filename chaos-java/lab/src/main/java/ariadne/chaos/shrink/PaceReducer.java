@@ -26,6 +26,7 @@ public final class PaceReducer {
       List.of(
           Set.of(
               FaultKind.CLOCK, FaultKind.PAUSE, FaultKind.DELAY, FaultKind.POWER, FaultKind.DISK),
+          Set.of(FaultKind.LATE),
           Set.of(FaultKind.CLOCK, FaultKind.PAUSE, FaultKind.DELAY),
           Set.of(FaultKind.POWER, FaultKind.DISK),
           Set.of(FaultKind.KILL),

@@ -64,14 +64,15 @@ final class FailoverOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "may-lose=0, partition kill pause clock power delay disk",
-    "may-lose=2, partition kill pause clock delay",
-    "may-lose=0 alone, partition kill pause clock delay",
-    "may-break=clock, partition kill pause power delay disk",
-    "may-exit=pause, partition kill clock power delay disk",
-    "may-exit=never, partition kill pause clock power delay disk",
-    "needs-restart=kill, partition pause clock delay",
-    "may-exit=disk, partition kill pause clock power delay",
+    "may-lose=0, partition kill pause clock power delay disk late",
+    "may-lose=2, partition kill pause clock delay late",
+    "may-lose=0 alone, partition kill pause clock delay late",
+    "may-break=clock, partition kill pause power delay disk late",
+    "may-exit=pause, partition kill clock power delay disk late",
+    "may-exit=never, partition kill pause clock power delay disk late",
+    "needs-restart=kill, partition pause clock delay late",
+    "may-exit=disk, partition kill pause clock power delay late",
+    "may-exit=partition, kill pause clock power delay disk",
     "nemesis=kill, kill"
   })
   void faultsThatTheContractExcusesAreOmitted(String property, String kinds) throws IOException {

@@ -1,0 +1,96 @@
+package ariadne.chaos.network;
+
+import ariadne.faults.DirectedLink;
+import java.nio.ByteBuffer;
+
+/** The TCP header of a relayed frame, over IPv4 or IPv6. */
+record TcpSegment(RelayedFrame frame) {
+  static final int HEADER_BYTES = 20;
+
+  private static final int SEQUENCE = 4;
+  private static final int ACKNOWLEDGEMENT = 8;
+  private static final int FLAGS = 13;
+  private static final int CHECKSUM = 16;
+  private static final int SYN = 2;
+  private static final int RST = 4;
+  private static final int ACK = 16;
+
+  private static final int IPV4_HEADER_BYTES = 20;
+  private static final int IPV4_CHECKSUM = 10;
+  private static final int IPV4_SOURCE = 12;
+  private static final int IPV6_SOURCE = 8;
+  private static final byte HOP_LIMIT = 64;
+
+  /** One direction of a connection. */
+  record TcpFlow(DirectedLink link, char fromPort, char toPort) {
+    TcpFlow reversed() {
+      return new TcpFlow(link.reversed(), toPort, fromPort);
+    }
+  }
+
+  TcpFlow flow() {
+    return new TcpFlow(frame.link(), header().getChar(0), header().getChar(2));
+  }
+
+  private ByteBuffer header() {
+    return ByteBuffer.wrap(frame.bytes()).slice(frame.transport(), HEADER_BYTES);
+  }
+
+  int sequence() {
+    return header().getInt(SEQUENCE);
+  }
+
+  private int flags() {
+    return header().get(FLAGS) & (SYN | RST | ACK);
+  }
+
+  boolean opensConnection() {
+    return flags() == SYN;
+  }
+
+  /** Whether it belongs to an open connection, and so has the number that a reset needs. */
+  boolean isEstablished() {
+    return flags() == ACK;
+  }
+
+  /** Whether its sender has received the first byte of that segment. */
+  boolean acknowledges(TcpSegment data) {
+    return isEstablished() && header().getInt(ACKNOWLEDGEMENT) - data.sequence() > 0;
+  }
+
+  /** A frame that resets the connection at this segment's sender. */
+  byte[] reset() {
+    int addressBytes = frame.isIpv6() ? 16 : 4;
+    int source = RelayedFrame.IP + (frame.isIpv6() ? IPV6_SOURCE : IPV4_SOURCE);
+    int tcp = source + 2 * addressBytes;
+    ByteBuffer out = ByteBuffer.allocate(tcp + HEADER_BYTES).put(frame.answerHeader());
+    if (frame.isIpv6()) {
+      out.putInt(6 << 28).putChar((char) HEADER_BYTES).put((byte) RelayedFrame.TCP).put(HOP_LIMIT);
+    } else {
+      out.putChar((char) 0x4500).putChar((char) (IPV4_HEADER_BYTES + HEADER_BYTES)).putInt(0);
+      out.put(HOP_LIMIT).put((byte) RelayedFrame.TCP).putChar((char) 0);
+    }
+    out.put(frame.bytes(), source + addressBytes, addressBytes);
+    out.put(frame.bytes(), source, addressBytes);
+    out.putChar(flow().toPort()).putChar(flow().fromPort());
+    out.putInt(header().getInt(ACKNOWLEDGEMENT)).putInt(0);
+    out.put((byte) (HEADER_BYTES / 4 << 4)).put((byte) RST);
+    if (!frame.isIpv6()) {
+      out.putChar(RelayedFrame.IP + IPV4_CHECKSUM, checksum(out, RelayedFrame.IP, tcp, 0));
+    }
+    // The pseudo-header consists of the addresses, the protocol and the length.
+    out.putChar(
+        tcp + CHECKSUM, checksum(out, source, out.capacity(), RelayedFrame.TCP + HEADER_BYTES));
+    return out.array();
+  }
+
+  /** The Internet checksum of RFC 1071. */
+  private static char checksum(ByteBuffer data, int from, int to, int initial) {
+    int sum = initial;
+    for (int i = from; i < to; i += 2) {
+      sum += data.getChar(i);
+      sum = (sum & 0xffff) + (sum >>> 16);
+    }
+    return (char) ~sum;
+  }
+}

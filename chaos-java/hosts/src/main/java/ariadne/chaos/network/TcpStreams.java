@@ -1,0 +1,49 @@
+package ariadne.chaos.network;
+
+import ariadne.chaos.network.TcpSegment.TcpFlow;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/** Follows the TCP connections that a {@link PacketRelay} forwards. Not thread-safe. */
+final class TcpStreams {
+  private static final int MAX_FLOWS = 4_096;
+
+  private record NodePort(String node, char port) {}
+
+  /** The ports to which any node has opened a connection. */
+  private final Set<NodePort> dialed = new HashSet<>();
+
+  /** The sequence number after the forwarded data. The least recently used flow comes first. */
+  private final SequencedMap<TcpFlow, Integer> ends = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Notes a segment that is forwarded. Returns false if its receiver has had its first byte. */
+  boolean advance(TcpSegment segment) {
+    TcpFlow flow = segment.flow();
+    if (segment.opensConnection()) {
+      dialed.add(destination(flow));
+      ends.remove(flow);
+      ends.remove(flow.reversed());
+    }
+    int bytes = segment.frame().dataBytes();
+    if (bytes == 0) {
+      return true;
+    }
+    int sequence = segment.sequence();
+    int end = ends.getOrDefault(flow, sequence);
+    ends.put(flow, sequence + bytes - end > 0 ? sequence + bytes : end); // The numbers wrap around.
+    if (ends.size() > MAX_FLOWS) {
+      ends.pollFirstEntry();
+    }
+    return sequence - end >= 0;
+  }
+
+  boolean isFromDialer(TcpSegment segment) {
+    return dialed.contains(destination(segment.flow()));
+  }
+
+  private static NodePort destination(TcpFlow flow) {
+    return new NodePort(flow.link().to(), flow.toPort());
+  }
+}
