@@ -9,11 +9,11 @@ import ariadne.chaos.report.TimelineEvent.EventRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Chooses the rows of an incident that fit on one screen. It knows no protocol: a row matters if it
@@ -29,15 +29,35 @@ final class KeyRows {
 
   private static final int NOTABLE_ROWS_PER_NODE = 2;
 
+  /** The last rare lines of a node before its wrong answer, such as those of its election. */
+  private static final int PRELUDE_ROWS = 5;
+
+  /** A row that folds so many lines is routine, like heartbeats, or else a flood. */
+  private static final int FOLD_LINES = 6;
+
+  private static final int MAX_FOLDS = 4;
+
+  /** A longer text wraps, and takes the room of further rows. */
+  private static final int ROW_CHARS = 160;
+
   private final Map<String, LineRelevance> relevances = new HashMap<>();
   private final EventSeries series;
   private final List<TimelineEvent> events;
   private final Map<Long, Long> totals;
 
+  /** Nodes log a change of state about once for each fault, and routine work more often. */
+  private final long maxRareLines;
+
   KeyRows(EventSeries series, List<TimelineEvent> events) {
     this.series = series;
     this.events = events;
     totals = countByShape(events);
+    maxRareLines =
+        FOLD_LINES
+            + 2
+                * events.stream()
+                    .filter(it -> it.role() == EventRole.FAULT || it.role() == EventRole.STOP)
+                    .count();
   }
 
   private Map<Long, Long> countByShape(List<TimelineEvent> some) {
@@ -87,6 +107,30 @@ final class KeyRows {
     }
   }
 
+  private static boolean isFold(TimelineEvent row) {
+    return row.role() == EventRole.LOG && row.count() >= FOLD_LINES;
+  }
+
+  private boolean isRare(TimelineEvent row) {
+    return row.role() == EventRole.LOG
+        && !isFold(row)
+        && totals.get(series.shape(row)) <= maxRareLines;
+  }
+
+  /** A node may have changed its role seconds before a client saw the damage. */
+  private void promotePrelude(
+      Incident incident, List<TimelineEvent> rows, Map<Integer, Double> costs) {
+    rows.stream()
+        .filter(
+            row ->
+                row.nanos() <= incident.revealedNanos()
+                    && incident.nodes().containsAll(row.nodes()))
+        .filter(row -> isRare(row) && !is(LineRelevance.VERBOSE, row))
+        .sorted(Comparator.comparingLong(TimelineEvent::nanos).reversed())
+        .limit((long) PRELUDE_ROWS * incident.nodes().size())
+        .forEach(row -> costs.put(row.series(), 0.0));
+  }
+
   private void capVerbose(List<TimelineEvent> rows, Map<Integer, Double> costs) {
     double highest = costs.values().stream().reduce(0.0, Math::max);
     rows.stream()
@@ -108,7 +152,9 @@ final class KeyRows {
     Map<Long, Long> here = countByShape(events.stream().filter(it -> it.overlaps(cause)).toList());
     Map<Integer, Double> costs = new HashMap<>();
     for (TimelineEvent row : rows) {
-      double seconds = secondsFrom(incident, row.nanos(), row.lastNanos());
+      // Heartbeats span every proof, so only the beginning of a fold says how near it is.
+      double seconds =
+          secondsFrom(incident, row.nanos(), isFold(row) ? row.nanos() : row.lastNanos());
       // Between a write and the read that missed it, any crash may have done the damage.
       boolean isSuspect =
           row.role() == EventRole.STOP
@@ -131,7 +177,8 @@ final class KeyRows {
             case FAULT, PROCESS -> 0.7;
             case DETAIL -> 4; // The row of the fault also says when it ends.
             case LOG ->
-                (0.8 + 0.2 * rank)
+                (isRare(row) ? 1 : 3)
+                    * (0.8 + 0.2 * rank)
                     * (1 - 0.7 * share)
                     / (share > 0.5 ? Math.max(1, row.count() / 20.0) : 1);
           };
@@ -142,11 +189,24 @@ final class KeyRows {
     }
     capVerbose(rows, costs);
     promoteNotable(rows, costs);
-    Stream<Integer> others =
-        rows.stream().map(TimelineEvent::series).sorted(Comparator.comparing(costs::get));
-    return Stream.concat(required.stream(), others)
-        .distinct()
-        .limit(maxRows)
-        .collect(Collectors.toSet());
+    promotePrelude(incident, rows, costs);
+    rows.sort(Comparator.comparing(row -> costs.get(row.series())));
+    return fitting(required, rows, maxRows);
+  }
+
+  /** Further folds leave their room empty, because they would push the proof down. */
+  private static Set<Integer> fitting(
+      List<Integer> required, List<TimelineEvent> bestFirst, int maxRows) {
+    Set<Integer> chosen =
+        required.stream().distinct().limit(maxRows).collect(Collectors.toCollection(HashSet::new));
+    int room = maxRows - chosen.size();
+    int folds = 0;
+    for (TimelineEvent row : bestFirst) {
+      int height = 1 + row.text().length() / ROW_CHARS;
+      if (height <= room && (!isFold(row) || folds++ < MAX_FOLDS) && chosen.add(row.series())) {
+        room -= height;
+      }
+    }
+    return chosen;
   }
 }

@@ -149,6 +149,7 @@ public final class TimelineBuilder {
     return new IncidentView(
         incident.sentence(),
         incident.onset().startNanos(),
+        incident.revealedNanos(),
         incident.shownSpan(),
         keyRows.of(incident, required, TimelineText.firstViewRows(summary, incident.sentence())));
   }

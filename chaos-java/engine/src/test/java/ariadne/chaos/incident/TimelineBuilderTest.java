@@ -119,6 +119,47 @@ final class TimelineBuilderTest {
         .isEqualTo(isShown);
   }
 
+  private static List<TimelineEvent> firstView(IncidentTimeline timeline) {
+    Set<Integer> key = timeline.incidents().getFirst().keySeries();
+    return rows(timeline).stream().filter(it -> key.contains(it.series())).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n3, 9.99", "n3, 7.2", "n2, 9.5"})
+  void heartbeatsGiveWayToAnElection(String winner, double second) throws IOException {
+    for (int tick = 500; tick < 1200; tick++) {
+      if (tick == Math.round(second * 100)) {
+        logs.log(second, winner, "wins");
+      }
+      for (int i = 1; tick % 5 == 0 && i <= 90; i++) {
+        logs.log(tick / 100.0, "n" + (1 + i % 3), "beat " + "x".repeat(i) + " " + tick);
+      }
+    }
+
+    assertThat(firstView(logs.build()))
+        .hasSizeLessThan(10)
+        .extracting(TimelineEvent::text)
+        .contains("wins");
+  }
+
+  @Test
+  void theLastRareLinesOfTheFailingNodeComeBeforeNearerLinesOfOthers() throws IOException {
+    logs.log(7.1, "n3", "wins");
+    for (int i = 1; i < 60; i++) {
+      logs.log(7.1 + i / 2.5, "n3", "answers request " + i);
+      logs.log(9.9, "n1", "a " + "x".repeat(i)).log(9.9, "n2", "b " + "x".repeat(i));
+    }
+
+    assertThat(firstView(logs.build())).extracting(TimelineEvent::text).contains("wins");
+  }
+
+  @Test
+  void aLongLineTakesTheRoomOfSeveralRows() throws IOException {
+    IntStream.range(1, 60).forEach(i -> logs.log(9.9, "n1", "x".repeat(330 + i)));
+
+    assertThat(firstView(logs.build())).hasSize(16);
+  }
+
   @Test
   void aDeclaredCrashInALogFileHasTheTimeOfItsLine() throws IOException {
     Path folder = logs.log(1, "n1", "starts").file("n1").resolveSibling(LogCopier.FOLDER);

@@ -33,11 +33,12 @@ public record IncidentTimeline(
    * One incident.
    *
    * @param nanos when it began
+   * @param revealedNanos when a client or the lab first saw it
    * @param window includes what led up to it
    * @param keySeries the series of the window that are shown first
    */
   public record IncidentView(
-      String sentence, long nanos, TimeSpan window, Set<Integer> keySeries) {}
+      String sentence, long nanos, long revealedNanos, TimeSpan window, Set<Integer> keySeries) {}
 
   /**
    * A distinct stack trace or panic of one node.

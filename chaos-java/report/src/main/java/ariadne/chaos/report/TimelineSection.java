@@ -42,6 +42,8 @@ final class TimelineSection {
         incident.sentence(),
         "at",
         incident.nanos() / 1000,
+        "revealed",
+        incident.revealedNanos() / 1000,
         "from",
         incident.window().startNanos() / 1000,
         "to",
@@ -79,6 +81,7 @@ final class TimelineSection {
         : PageTables.section(
             "Stack traces and panics",
             "<div class=\"card finding traces\">%s</div>".formatted(items)
-                + "<p class=\"soft\">They change no verdict. %s</p>\n".formatted(notes));
+                + "<p class=\"soft\">Only a trace that ended its node is a finding. %s</p>\n"
+                    .formatted(notes));
   }
 }

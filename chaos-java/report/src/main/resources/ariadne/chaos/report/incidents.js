@@ -4,12 +4,15 @@
 /**
  * @typedef {{role: string, nodes: string[], time: number, last: number, text: string,
  *   count: number, series: number}} TimelineRow
- * @typedef {{sentence: string, at: number, from: number, to: number,
+ * @typedef {{sentence: string, at: number, revealed: number, from: number, to: number,
  *   keySeries: number[]}} Incident
  */
 const Incidents = (() => {
   const MAX_ROWS = 1500;
   const FLOOD_LINES = 100;
+  const LONG_CHARS = 80;
+  // The first view keeps this many pixels of what followed the failure in sight.
+  const AFTERMATH_PIXELS = 40;
 
   /** @param {string} name */
   const element = name =>
@@ -58,6 +61,11 @@ const Incidents = (() => {
   function drawRow(row) {
     const line = add(element("rows"), "div");
     line.className = "event is-" + row.role;
+    line.dataset.time = String(row.time);
+    if (row.role === "log" && row.text.length > LONG_CHARS) {
+      line.classList.add("is-long");
+      line.title = row.text;
+    }
     add(line, "time", seconds(row.time));
     const columns = data.nodes.filter(node => row.nodes.includes(node));
     for (const node of columns) {
@@ -78,11 +86,15 @@ const Incidents = (() => {
     }
   }
 
-  /** @param {TimelineRow[]} rows */
-  function drawRows(rows) {
+  /**
+   * @param {TimelineRow[]} rows
+   * @param {boolean} isFirstView
+   */
+  function drawRows(rows, isFirstView) {
     const box = element("rows");
     const scrolled = box.scrollTop;
     box.replaceChildren();
+    box.classList.toggle("is-first-view", isFirstView);
     box.style.setProperty("--nodes", String(data.nodes.length));
     const head = add(box, "div");
     head.className = "event is-head";
@@ -106,7 +118,7 @@ const Incidents = (() => {
     const first = Math.max(0, Math.min(before - MAX_ROWS / 2, rows.length - MAX_ROWS));
     rows = rows.slice(first, first + MAX_ROWS);
 
-    drawRows(rows);
+    drawRows(rows, !query && !level);
     element("title").textContent = `Incident ${index + 1} of ${data.incidents.length}`;
     element("sentence").textContent = incident.sentence;
     element("extent").textContent = `${rows.length} of ${all.length} rows `
@@ -122,8 +134,16 @@ const Incidents = (() => {
     level = 0;
     unfolded.clear();
     element("search").value = "";
-    element("rows").scrollTop = 0;
     draw();
+    scrollToFailure();
+  }
+
+  function scrollToFailure() {
+    const box = element("rows");
+    const proof = /** @type {HTMLElement[]} */ ([...box.querySelectorAll(".is-proof")]);
+    const row = proof.find(it => Number(it.dataset.time) >= data.incidents[index].revealed);
+    box.scrollTop =
+      row ? row.offsetTop + row.offsetHeight + AFTERMATH_PIXELS - box.clientHeight : 0;
   }
 
   element("previous").onclick = () => open(index - 1);

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,9 +152,9 @@ final class ReportPageBrowserTest {
             List.of("n1", "n2"),
             "<b>two</b>",
             List.of(
-                new IncidentView("<b>one</b>", 0, new TimeSpan(0, 5_000_000_000L), Set.of(1)),
+                new IncidentView("<b>one</b>", 0, 0, new TimeSpan(0, 5_000_000_000L), Set.of(1)),
                 new IncidentView(
-                    "two", 0, new TimeSpan(29_000_000_000L, 31_000_000_000L), Set.of(4))),
+                    "two", 0, 0, new TimeSpan(29_000_000_000L, 31_000_000_000L), Set.of(4))),
             List.of(
                 line(1, "n2", "a1", 1),
                 line(2, "n2", "a2", 1),
@@ -189,6 +191,33 @@ final class ReportPageBrowserTest {
                 """));
 
     assertThat(body(dom)).contains("data-seen=\"a true aa a ab abc d a d 0\"");
+  }
+
+  @Test
+  void longLinesDoNotPushTheWrongAnswerOutOfTheFirstView() throws Exception {
+    List<TimelineEvent> events = new ArrayList<>();
+    IntStream.range(0, 40).forEach(i -> events.add(line(i, "n3", "word ".repeat(80), i)));
+    long nanos = 40_000_000_000L;
+    events.add(new TimelineEvent(EventRole.PROOF, List.of("n1"), nanos, nanos, "wrong", 1, 40));
+    events.add(line(41, "n1", "hidden", 41));
+    Set<Integer> key = IntStream.rangeClosed(0, 40).boxed().collect(Collectors.toSet());
+    IncidentView view = new IncidentView("one", 0, nanos, new TimeSpan(0, 2 * nanos), key);
+    IncidentTimeline timeline =
+        new IncidentTimeline(
+            List.of("n1", "n2", "n3"), "", List.of(view), events, List.of(), List.of());
+
+    String dom =
+        domOf(
+            withScript(
+                ReportPage.of(SampleReports.run(VerdictKind.INVALID), timeline),
+                """
+                const box = selector => document.querySelector(selector).getBoundingClientRect();
+                document.body.dataset.seen = [
+                  box(".is-proof").bottom <= box("#incident-rows").bottom,
+                  box(".is-log").height < 2.5 * box(".is-proof").height].join(" ");
+                """));
+
+    assertThat(body(dom)).contains("data-seen=\"true true\"");
   }
 
   @Test
