@@ -205,7 +205,7 @@ public final class DatabaseTrial {
     try {
       lab.startAll(seconds * 1000L, program.startOrder());
     } catch (LabException e) {
-      throw new LabException(e.getMessage() + advice.stdinHint(), e);
+      throw new LabException(e.getMessage() + advice.exitHint(), e);
     }
     advice.missingOptions().forEach(output::warn);
   }
@@ -223,7 +223,7 @@ public final class DatabaseTrial {
                     + AnyCluster.quote("it", lab.logExcerpt(node))
                     + "; see "
                     + lab.logExcerpt(node).file()
-                    + advice.stdinHint());
+                    + advice.exitHint());
   }
 
   /**

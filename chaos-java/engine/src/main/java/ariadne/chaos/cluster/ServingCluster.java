@@ -63,6 +63,7 @@ public final class ServingCluster {
     this.lab = lab;
     this.cluster = cluster;
     this.output = output;
+    this.scale = new TimeScale(0, plan.program().answerMillis());
   }
 
   public ClusterUnderTest cluster() {
@@ -100,6 +101,7 @@ public final class ServingCluster {
       if (plan.isOwnDatabase()) {
         throw e;
       }
+      advice.awaitExits();
       String node =
           lab.nodes().stream()
               .filter(it -> !lab.isRunning(it) && !lab.logExcerpt(it).lines().isEmpty())
@@ -111,8 +113,17 @@ public final class ServingCluster {
           .subList(Math.max(0, lines.size() - MAX_LOG_LINES), lines.size())
           .forEach(line -> output.out().println(FindingText.plain(line)));
       advice.afterFailure().forEach(output::warn);
-      throw new BadInput(e.getMessage() + advice.stdinHint());
+      throw new BadInput(e.getMessage() + advice.exitHint());
     }
+  }
+
+  /** Whether a runtime error has ended a node, and no node has exited without listening. */
+  public boolean hasCrashed() {
+    boolean allListened =
+        lab.nodes().stream()
+            .flatMap(node -> lab.runs(node).stream())
+            .allMatch(run -> !run.endedUnasked() || run.listeningNanos().isPresent());
+    return allListened && !new StartAdvice(lab, plan.program()).crashes().isEmpty();
   }
 
   /** Asks for an operation once. */
@@ -258,7 +269,7 @@ public final class ServingCluster {
     probes = cluster.probes(List.copyOf(served));
     capacity = cluster.measure(probes);
     SlowPlan slow = new SlowPlan(plan, capacity);
-    scale = cluster.adaptTo(slow).orElse(new TimeScale(0, plan.program().answerMillis()));
+    scale = cluster.adaptTo(slow).orElse(scale);
     plan = slow.scaled();
     if (scale.isSlow()) {
       output.report(NoteKind.ASSUMPTION.note("slow", slowRemark(slow.plan())));

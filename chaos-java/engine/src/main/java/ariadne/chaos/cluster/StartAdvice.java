@@ -1,7 +1,10 @@
 package ariadne.chaos.cluster;
 
+import ariadne.chaos.evidence.FatalTrace;
 import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.Lab;
+import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.logs.LogExcerpt;
@@ -11,7 +14,10 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** What {@code try} and {@code test} tell a user whose nodes do not start as they should. */
 record StartAdvice(Lab lab, TestedProgram program) {
@@ -20,12 +26,55 @@ record StartAdvice(Lab lab, TestedProgram program) {
       "; the database did not answer in time. If it is only slow, raise --answer-seconds and any"
           + " timeout of the client itself";
 
+  private static final Logger LOG = LogManager.getLogger(StartAdvice.class);
+  private static final long EXIT_MILLIS = 1_000;
+  private static final Pattern END_OF_INPUT =
+      Pattern.compile("EOFError|^panic: EOF|Scanner\\.|(?i:stdin|readline)");
+
   boolean hasExited(String node) {
     return !lab.isRunning(node) && !lab.runs(node).isEmpty();
   }
 
+  /** A request fails a moment before the lab sees the exit of its node. Blocks for that long. */
+  void awaitExits() {
+    for (String node : lab.nodes()) {
+      try {
+        if (lab.runs(node).stream().anyMatch(run -> run.listeningNanos().isPresent())) {
+          lab.awaitReady(node, EXIT_MILLIS);
+        }
+      } catch (LabException e) {
+        LOG.debug("{} no longer listens", node, e);
+      }
+    }
+  }
+
+  /** The processes that a runtime error has ended, unless the closed input may have caused it. */
+  List<NodeRun> crashes() {
+    return lab.nodes().stream()
+        .flatMap(node -> lab.runs(node).stream())
+        .filter(run -> run.fatalTrace().filter(it -> !mayNeedStdin(it)).isPresent())
+        .toList();
+  }
+
+  private boolean mayNeedStdin(FatalTrace trace) {
+    return !program.io().keepsStdin()
+        && trace.lines().stream().anyMatch(END_OF_INPUT.asPredicate());
+  }
+
   /** The end of a message about a failed start; empty unless a node has exited. */
-  String stdinHint() {
+  String exitHint() {
+    return crashes().stream()
+        .findFirst()
+        .map(
+            run ->
+                "; %s crashed with a runtime error: %s"
+                    .formatted(
+                        lab.roles().label(run.node()),
+                        FindingText.quoted(run.fatalTrace().orElseThrow())))
+        .orElseGet(this::stdinHint);
+  }
+
+  private String stdinHint() {
     // The shell exits with 126 or 127 if it cannot run the program at all.
     boolean neverRan =
         lab.nodes().stream()

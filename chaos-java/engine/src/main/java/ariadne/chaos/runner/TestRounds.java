@@ -15,6 +15,7 @@ import ariadne.chaos.report.RunNote;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
+import ariadne.command.BadInput;
 import java.io.IOException;
 import java.util.List;
 
@@ -73,9 +74,19 @@ final class TestRounds implements ClusterListener {
     try (LogRecorder logs = new LogRecorder(local.stream().map(lab::logFile).toList(), copiers);
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, requests, output);
-      serving.start(clock);
-      TestSpec next = serving.plan();
       RoundRuns runs = new RoundRuns(lab);
+      try {
+        serving.start(clock);
+      } catch (BadInput e) {
+        if (!serving.hasCrashed()) {
+          throw e;
+        }
+        output.warn("the workload did not begin: " + e.getMessage());
+        RoundRecord round = unstarted(serving, runs, copiers);
+        store(logs);
+        return round;
+      }
+      TestSpec next = serving.plan();
       NodeOperator operator = new NodeOperator(next, lab, serving, this);
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
@@ -98,6 +109,18 @@ final class TestRounds implements ClusterListener {
         next = next.next();
       }
     }
+  }
+
+  /** A crash before the workload gets a verdict too. */
+  private RoundRecord unstarted(ServingCluster serving, RoundRuns runs, List<LogCopier> copiers)
+      throws InterruptedException {
+    TestSpec first = plan.withWorkload(plan.workloads().getFirst());
+    Workload workload = first.newWorkload(operation -> true);
+    NodeOperator operator = new NodeOperator(first, lab, serving, this);
+    RecordedTest recorded =
+        new TestRunner(first, lab, serving, operator, 0, workload, clock, runs, copiers, output)
+            .recordUnstarted();
+    return new RoundRecord(0, first, workload, recorded, plan.workloads(), List.of());
   }
 
   private List<String> logFiles() {

@@ -180,18 +180,7 @@ final class TestRunner {
             RoundDatabase.of(serving.client(RequestPurpose.SET_UP, clientNodes.get(node)), round));
     InterruptHandler.onFirst(this::interrupt);
     syncDisks();
-    NemesisRecorder nemesis =
-        new NemesisRecorder(
-            plan,
-            faults(),
-            lab,
-            cluster,
-            serving.timeScale(),
-            operator,
-            recorder,
-            clock,
-            stalls,
-            this::event);
+    NemesisRecorder nemesis = nemesis(faults());
     RunningCheck check =
         new RunningCheck(plan, lab, workload, recorder, clock, labState(nemesis), output);
     if (round > 0) {
@@ -230,6 +219,30 @@ final class TestRunner {
     serving.prober().close();
     copiers.forEach(LogCopier::flush);
     return record(nemesis, workedNanos, finalStates, chains);
+  }
+
+  private NemesisRecorder nemesis(FaultSchedule faults) {
+    return new NemesisRecorder(
+        plan,
+        faults,
+        lab,
+        cluster,
+        serving.timeScale(),
+        operator,
+        recorder,
+        clock,
+        stalls,
+        this::event);
+  }
+
+  /** Records a test in which a node crashed before the workload. */
+  RecordedTest recordUnstarted() throws InterruptedException {
+    stoppedEarly = true;
+    finalReads = FinalReadPhase.SKIPPED;
+    long nanos = clock.getAsLong();
+    start = Instant.now().minusNanos(nanos);
+    copiers.forEach(LogCopier::flush);
+    return record(nemesis(new FaultSchedule(List.of())), nanos, List.of(), List.of());
   }
 
   /** Only the user's machines must be left in working order. */

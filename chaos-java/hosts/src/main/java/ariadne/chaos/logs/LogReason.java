@@ -1,5 +1,6 @@
 package ariadne.chaos.logs;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,9 @@ public final class LogReason {
 
   /** The same for a fatal error, after which a program may log a long shutdown. */
   private static final int FATAL_SURVIVAL_LINES = 50;
+
+  /** A runtime exits within this time after it has printed a fatal trace. */
+  private static final Duration MAX_EXIT_DELAY = Duration.ofSeconds(2);
 
   /** The number of the process, as Redis, PostgreSQL and syslog put it before the text. */
   private static final Pattern SPEAKER =
@@ -80,6 +84,15 @@ public final class LogReason {
 
   private String signal = "";
 
+  /** Null before the first trace. */
+  private LogTrace lastTrace;
+
+  /** The last trace that does not only pass on an earlier one. */
+  private LogTrace originalTrace;
+
+  private boolean followsError;
+  private int linesSinceTrace;
+
   /**
    * @param log the lines since the program's start
    * @param isNeighbour whether a pid belongs to another program, which shares the log and runs on
@@ -116,16 +129,31 @@ public final class LogReason {
 
   /** The message of the last stack trace. */
   public static Optional<String> ofLastTrace(Collection<String> log) {
-    List<LogTrace> traces = new ArrayList<>();
-    LogReader reader = new LogReader(line -> {}, traces::add);
-    long number = 0;
-    for (String line : log) {
-      reader.accept(number++, line);
-    }
-    reader.finish();
-    return traces.reversed().stream()
-        .findFirst()
+    return Optional.ofNullable(new LogReason(log, pid -> false).lastTrace)
         .map(trace -> text(new LogEntry(LogSeverity.ERROR, trace.message())));
+  }
+
+  /**
+   * The trace with which a runtime ended the program. Empty if the program may have caught that
+   * error, or survived it.
+   *
+   * @param silence the time from the last line to the exit; empty if it is unknown
+   */
+  public static Optional<LogTrace> ofCrash(
+      Collection<String> log, LongPredicate isNeighbour, int exitCode, Optional<Duration> silence) {
+    LogReason reason = new LogReason(log, isNeighbour);
+    LogTrace trace = reason.lastTrace;
+    if (trace == null || exitCode <= 0 || !trace.format.explainsExit(trace, exitCode)) {
+      return Optional.empty();
+    }
+    // Rust runs destructors after a panic, and has an exit code for that alone.
+    boolean isLast = reason.linesSinceTrace == 0 || trace.format == TraceFormat.RUST;
+    boolean isRecent =
+        silence
+            .map(it -> it.compareTo(MAX_EXIT_DELAY) <= 0)
+            .orElse(!trace.format.maySurvive(trace));
+    boolean wasCaught = trace.format == TraceFormat.PYTHON && reason.followsError;
+    return Optional.of(reason.originalTrace).filter(it -> isLast && isRecent && !wasCaught);
   }
 
   /** Whether the program has reported that it, or one of its threads, cannot continue. */
@@ -183,6 +211,7 @@ public final class LogReason {
       addDetail(LogSeverity.ERROR, line.text().substring(CAUSED_BY.length()));
     } else if (entry.severity() != LogSeverity.DECORATION) {
       lastLine = entry;
+      linesSinceTrace++;
       add(
           entry.severity().isAtLeast(LogSeverity.ERROR) && HARMLESS.matcher(entry.message()).find()
               ? new LogEntry(LogSeverity.ROUTINE, entry.message())
@@ -198,15 +227,22 @@ public final class LogReason {
     if (trace.format == TraceFormat.NATIVE || message.startsWith("{")) {
       message = LogEntry.of(message).message();
     }
+    originalTrace =
+        lastTrace != null && CONSEQUENCE.matcher(message).find() ? originalTrace : trace;
+    lastTrace = trace;
+    linesSinceTrace = 0;
+    followsError = endsWithError();
     addDetail(severity, message);
+  }
+
+  private boolean endsWithError() {
+    return !errors.isEmpty() && errors.getLast().equals(lastLine);
   }
 
   /** A logger prints an exception below its own line, which has the level and less detail. */
   private void addDetail(LogSeverity own, String message) {
     LogSeverity severity = own;
-    if (!errors.isEmpty()
-        && errors.getLast().equals(lastLine)
-        && own.isAtLeast(LogSeverity.ERROR)) {
+    if (endsWithError() && own.isAtLeast(LogSeverity.ERROR)) {
       severity = severity == LogSeverity.FATAL ? LogSeverity.SEVERE : severity; // It was caught.
       severity = severity.isAtLeast(lastLine.severity()) ? severity : lastLine.severity();
       errors.removeLast();

@@ -17,6 +17,8 @@ enum TraceFormat {
     private static final String FAULT = "Fatal Python error: ";
     private static final Pattern EXCEPTION =
         Pattern.compile("(?: +\\| )?(((?:[\\w<>]+\\.)++\\w+|_?[A-Z]\\w*[a-z]\\w*)(?:: .*|:?))");
+    private static final Pattern TOP_LEVEL =
+        Pattern.compile(", line \\d+(?:, in (?:<module>|_run_module_as_main))?$");
     private static final Pattern GROUP_MARGIN = Pattern.compile(" +[|+]");
 
     @Override
@@ -70,6 +72,24 @@ enum TraceFormat {
           : trace.lines().stream().anyMatch(it -> it.endsWith("in <module>"))
               ? LogSeverity.FATAL
               : LogSeverity.SEVERE;
+    }
+
+    /** A traceback ends at the frame that caught it, so an uncaught one begins at the top level. */
+    @Override
+    boolean explainsExit(LogTrace trace, int exitCode) {
+      String outermost = "";
+      for (String line : trace.lines().reversed()) {
+        if (line.equals(TRACEBACK) || line.startsWith("  + Exception Group")) {
+          break;
+        }
+        outermost = line;
+      }
+      return exitCode == 1 && TOP_LEVEL.matcher(outermost).find();
+    }
+
+    @Override
+    boolean maySurvive(LogTrace trace) {
+      return true;
     }
   },
 
@@ -129,6 +149,16 @@ enum TraceFormat {
     LogSeverity severity(LogTrace trace) {
       return isPanic(trace.first()) ? LogSeverity.CRASH : LogSeverity.ERROR;
     }
+
+    /** The command {@code go run} exits with 1. A handler that recovers prints its own stack. */
+    @Override
+    boolean explainsExit(LogTrace trace, int exitCode) {
+      return exitCode <= 2
+          && isPanic(trace.first())
+          && !trace.first().startsWith("SIGQUIT")
+          && trace.lines().stream().anyMatch(it -> opensStack(it))
+          && trace.lines().stream().noneMatch(it -> it.startsWith("runtime/debug.Stack("));
+    }
   },
 
   /** A place and a message, and then an optional backtrace. */
@@ -165,6 +195,11 @@ enum TraceFormat {
     LogSeverity severity(LogTrace trace) {
       return trace.first().startsWith("thread 'main'") ? LogSeverity.CRASH : LogSeverity.SEVERE;
     }
+
+    @Override
+    boolean explainsExit(LogTrace trace, int exitCode) {
+      return exitCode == 101;
+    }
   },
 
   /** Java and Node.js: a message and frames. Node.js adds the error's properties in braces. */
@@ -181,6 +216,8 @@ enum TraceFormat {
     LogLine firstLine(LogLine line, List<LogLine> before) {
       if (line.begins(UNCAUGHT)) {
         return line;
+      } else if (line.begins("(Use `node --trace-uncaught")) { // A thrown string has no frames.
+        return before.isEmpty() ? line : before.getLast();
       } else if (!line.isIndented() || !line.begins(FRAME)) {
         return null;
       }
@@ -236,6 +273,17 @@ enum TraceFormat {
       return trace.last().startsWith("Node.js v") || trace.first().startsWith(UNCAUGHT + "main\"")
           ? LogSeverity.CRASH
           : trace.first().startsWith(UNCAUGHT) ? LogSeverity.SEVERE : LogSeverity.ERROR;
+    }
+
+    @Override
+    boolean explainsExit(LogTrace trace, int exitCode) {
+      return severity(trace) == LogSeverity.CRASH && (exitCode == 1 || !maySurvive(trace));
+    }
+
+    /** A JVM outlives its main thread. */
+    @Override
+    boolean maySurvive(LogTrace trace) {
+      return trace.first().startsWith(UNCAUGHT);
     }
   },
 
@@ -327,6 +375,12 @@ enum TraceFormat {
       }
       return line.begins(WHAT) || line.begins(FRAME);
     }
+
+    /** Other fatal messages of glog are deliberate, as when a node has lost its lease. */
+    @Override
+    boolean explainsExit(LogTrace trace, int exitCode) {
+      return !GLOG.matcher(trace.first()).lookingAt() || trace.first().contains("Check failed");
+    }
   };
 
   /**
@@ -349,5 +403,15 @@ enum TraceFormat {
 
   LogSeverity severity(LogTrace trace) {
     return LogSeverity.CRASH;
+  }
+
+  /** Whether the runtime prints this trace when it ends a program with this positive exit code. */
+  boolean explainsExit(LogTrace trace, int exitCode) {
+    return severity(trace) == LogSeverity.CRASH;
+  }
+
+  /** Whether a program can print the same trace and keep running. */
+  boolean maySurvive(LogTrace trace) {
+    return false;
   }
 }

@@ -1,5 +1,6 @@
 package ariadne.chaos.process;
 
+import ariadne.chaos.evidence.FatalTrace;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.logs.LogCopier;
@@ -7,6 +8,7 @@ import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.LogSection;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
 /** Records every process of a local node, with its part of the log. Times are of nanoTime. */
 public final class RunLog {
   private static final int LAST_LINES = 20;
+  private static final int TRACE_LINES = 30;
   private static final int MAX_LINE_CHARS = 300;
 
   private final String node;
@@ -115,15 +118,18 @@ public final class RunLog {
     if (end == RunEnd.EXITED) {
       copier.ifPresent(LogCopier::flush);
     }
-    LogExcerpt excerpt =
-        LogExcerpt.of(
-            section,
-            end == RunEnd.EXITED,
-            pid ->
-                end != RunEnd.STILL_RUNNING
-                    && ProcessHandle.of(pid).isPresent()
-                    && own.computeIfAbsent(pid, isOwnProcess::test));
-    return withReason(run, excerpt.reason(), excerpt.lines());
+    LongPredicate isNeighbour =
+        pid ->
+            end != RunEnd.STILL_RUNNING
+                && ProcessHandle.of(pid).isPresent()
+                && own.computeIfAbsent(pid, isOwnProcess::test);
+    long nowMillis = System.currentTimeMillis();
+    LogExcerpt excerpt = LogExcerpt.of(section, end == RunEnd.EXITED, isNeighbour);
+    Duration silence = Duration.ofMillis(nowMillis - excerpt.file().toFile().lastModified());
+    return run.withLog(
+        excerpt.reason(),
+        lastLines(excerpt.lines()),
+        fatalTrace(run, excerpt.lines(), isNeighbour, Optional.of(silence)));
   }
 
   /**
@@ -137,18 +143,31 @@ public final class RunLog {
         run.end() == RunEnd.EXITED
             ? LogReason.of(lines, isNeighbour)
             : LogReason.ofFailure(lines, isNeighbour);
-    return withReason(run, reason, lines);
+    return run.withLog(
+        reason, lastLines(lines), fatalTrace(run, lines, isNeighbour, Optional.empty()));
   }
 
-  private static NodeRun withReason(NodeRun run, String reason, List<String> lines) {
-    return run.withLog(
-        reason,
-        lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
-            .map(
-                line ->
-                    line.length() <= MAX_LINE_CHARS
-                        ? line
-                        : line.substring(0, MAX_LINE_CHARS) + "...")
-            .toList());
+  private static Optional<FatalTrace> fatalTrace(
+      NodeRun run, List<String> lines, LongPredicate isNeighbour, Optional<Duration> silence) {
+    return run.exitCode()
+        .filter(code -> run.end() == RunEnd.EXITED && run.signal().isEmpty())
+        .flatMap(code -> LogReason.ofCrash(lines, isNeighbour, code, silence))
+        .map(
+            trace ->
+                new FatalTrace(
+                    shortened(trace.message()),
+                    trace.source(),
+                    trace.lines().stream().limit(TRACE_LINES).map(RunLog::shortened).toList()));
+  }
+
+  private static List<String> lastLines(List<String> lines) {
+    return lines.stream()
+        .skip(Math.max(0, lines.size() - LAST_LINES))
+        .map(RunLog::shortened)
+        .toList();
+  }
+
+  private static String shortened(String line) {
+    return line.length() <= MAX_LINE_CHARS ? line : line.substring(0, MAX_LINE_CHARS) + "...";
   }
 }

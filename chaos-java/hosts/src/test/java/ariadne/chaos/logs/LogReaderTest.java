@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.commons.io.IOUtils;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LogReaderTest {
   private static final List<String> SURVIVED =
@@ -126,5 +129,90 @@ final class LogReaderTest {
     assertThat(LogExcerpt.of(LogSection.whole(output), true, pid -> false).quoted(""))
         .isEqualTo("\"debug.c:530 '1 == 2' is not true\", see " + copy);
     assertThat(LogExcerpt.of(LogSection.fromNow(output), true, pid -> false).reason()).isEmpty();
+  }
+
+  private static Optional<String> crash(List<String> log, int exitCode, Integer silentSeconds) {
+    return LogReason.ofCrash(
+            log,
+            pid -> false,
+            exitCode,
+            Optional.ofNullable(silentSeconds).map(Duration::ofSeconds))
+        .map(LogTrace::source);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "asan, 1, kv.cc:12",
+    "glog, 1, cc.cc:6",
+    "go-deadlock, 2, main.go:10",
+    "go-library, 1, main.go:7",
+    "go-lines, 2, main.go:11",
+    "go-nil, 2, main.go:9",
+    "java-cause, 1, Kv.java:4",
+    "node-assert, 1, kv.js:2",
+    "node-string, 1, ''",
+    "node-survived, 7, kv.js:4",
+    "python-chain, 1, kv.py:15",
+    "python-colour, 1, kv.py:15",
+    "python-group, 1, kv.py:3",
+    "python-survived, 1, kv.py:10",
+    "python-syntax, 1, bad.py:1",
+    "redis-assert, 1, debug.c:530",
+    "rust-assert, 101, kv.rs:3",
+    "rust-hook, 101, rs.rs:23",
+    "rust-join, 101, kv.rs:6"
+  })
+  void aTraceEndedTheProgramUnlessItRanOn(String name, int exitCode, String source)
+      throws IOException {
+    List<String> log = new ArrayList<>(sample(name));
+    log.removeIf("Aborted"::equals);
+    log.addAll(0, SURVIVED);
+
+    assertThat(crash(log, exitCode, 0)).contains(source);
+    assertThat(crash(log, 0, 0)).as("a clean exit").isEmpty();
+    assertThat(crash(log, exitCode, 3)).as("a later exit").isEmpty();
+    assertThat(crash(log, exitCode, null).isEmpty())
+        .as("an unknown delay")
+        .isEqualTo(name.matches("(java|python).*"));
+    log.add("lost the quorum, exiting");
+    assertThat(crash(log, 1, 0)).as("a deliberate exit").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "go-exit, 1",
+    "go-nil, 75",
+    "go-race, 66",
+    "go-recovered, 2",
+    "java-cause, 75",
+    "java-exit, 1",
+    "python-chain, 75",
+    "python-thread, 1",
+    "rust-exit, 1",
+    "tsan, 66",
+    "ubsan, 1"
+  })
+  void aTraceThatTheRuntimeDidNotExitWithIsNoCrash(String name, int exitCode) throws IOException {
+    List<String> log = sample(name);
+
+    assertThat(crash(log, exitCode, 0)).isEmpty();
+    assertThat(crash(log.subList(0, log.size() - 1), exitCode, 0)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Traceback (most recent call last):;  File \"kv.py\", line 8, in beat;OSError: no quorum",
+        "ERROR:root:stops;Traceback (most recent call last):;"
+            + "  File \"kv.py\", line 8, in <module>;OSError: no quorum",
+        "java.io.IOException: no quorum;\tat Kv.main(Kv.java:4)",
+        "Error: no quorum;    at beat (/app/kv.js:3:33)",
+        "panic: no quorum",
+        "panic: no quorum;goroutine 1 [running]:;runtime/debug.Stack();\t/go/stack.go:24",
+        "SIGQUIT: quit;goroutine 1 [running]:;main.main();\t/app/main.go:11",
+        "F0102 18:02:02.231199 15890 main.go:6] leaderelection lost"
+      })
+  void aLoggedErrorBeforeADeliberateExitIsNoCrash(String log) {
+    assertThat(crash(List.of(log.split(";")), 1, 0)).isEmpty();
   }
 }

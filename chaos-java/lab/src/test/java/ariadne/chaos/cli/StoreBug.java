@@ -27,6 +27,7 @@ enum StoreBug {
   CLIENT_DIES("", "PROTOCOL=program"),
   EXIT("unexplained-exit", "FAULTS=none"),
   FATAL_SIGNAL("fatal-signal", "FAULTS=none,cut"),
+  RUNTIME_ERROR("runtime-error", "FAULTS=cut ROUNDS=1"),
   LOGGED_CRASH("logged-crash", "FAULTS=none,cut,pause"),
   FAILS_TO_START("fails-to-start", "FAULTS=RESTARTS"),
   NO_RECOVERY("no-recovery", "FAULTS=RESTARTS CONTRACT=none,may-lag"),

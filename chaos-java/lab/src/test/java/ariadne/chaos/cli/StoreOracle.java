@@ -212,6 +212,7 @@ final class StoreOracle {
     if (EnumSet.of(
             StoreBug.EXIT,
             StoreBug.FATAL_SIGNAL,
+            StoreBug.RUNTIME_ERROR,
             StoreBug.LOGGED_CRASH,
             StoreBug.FAILS_TO_START,
             StoreBug.ROLE_FAILS_TO_START,

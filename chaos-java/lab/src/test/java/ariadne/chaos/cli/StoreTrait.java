@@ -43,6 +43,8 @@ enum StoreTrait {
   LOCAL_READ("no yes"),
   APPEND_ORDER("no yes"),
   FAIL_FAST("no yes"),
+  /** Nodes may log the stack traces of exceptions that they have caught. */
+  TRACES("no no yes"),
   VERBOSE("no no no yes");
 
   private final String choices;

@@ -21,8 +21,10 @@ import re
 import signal
 import socket
 import socketserver
+import sys
 import threading
 import time
+import traceback
 import uuid
 import zlib
 
@@ -259,6 +261,9 @@ def is_exposed():
 
 def crash():
     note("crashes")
+    if BUG == "runtime-error":
+        sys.stdout = None  # The other threads run until the interpreter has shut down.
+        raise IndexError("the index is corrupt")
     print("panic: the index is corrupt", flush=True)
     if BUG == "fatal-signal":
         os.kill(os.getpid(), signal.SIGSEGV)
@@ -280,15 +285,25 @@ def lose_tail():
             note("wakes")
 
 
+def log_caught_exception():
+    try:
+        raise LookupError("nothing to compact")
+    except LookupError:
+        print(traceback.format_exc(), end="")
+
+
 def watch_bugs():
-    is_doomed = OWN_BUG in ("exit", "fatal-signal", "logged-crash") and not IS_RESTARTED
+    is_doomed = (OWN_BUG in ("exit", "fatal-signal", "runtime-error", "logged-crash")
+                 and not IS_RESTARTED)
     while True:
         time.sleep(BEAT_SECONDS)
         note("runs")
         data.catch_up()
         if is_exposed():
             note("exposed")
-        if is_doomed and data.age() > 1:
+        if trait("TRACES") == "yes" and random.random() < 0.1:
+            log_caught_exception()
+        if is_doomed and data.age() > (1.5 if BUG == "runtime-error" else 1):
             is_doomed = False
             crash()
 
@@ -459,7 +474,7 @@ class Connection(socketserver.StreamRequestHandler):
 
 
 class Server(socketserver.ThreadingTCPServer):
-    allow_reuse_address = True
+    allow_reuse_address = daemon_threads = True
     request_queue_size = 128
 
 

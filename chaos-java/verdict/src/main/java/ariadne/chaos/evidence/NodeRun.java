@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param exitCode as a shell reports it, so 128 plus the number of a fatal signal
  * @param reason the log line that most likely says why it failed; may be empty
  * @param lastLines the end of what it logged
+ * @param fatalTrace present if its log and its exit code show that a runtime error ended it
  */
 public record NodeRun(
     String node,
@@ -22,7 +23,31 @@ public record NodeRun(
     RunEnd end,
     Optional<Integer> exitCode,
     String reason,
-    List<String> lastLines) {
+    List<String> lastLines,
+    Optional<FatalTrace> fatalTrace) {
+
+  public NodeRun(
+      String node,
+      long startNanos,
+      Optional<Long> listeningNanos,
+      Optional<Long> lastWriteNanos,
+      long endNanos,
+      RunEnd end,
+      Optional<Integer> exitCode,
+      String reason,
+      List<String> lastLines) {
+    this(
+        node,
+        startNanos,
+        listeningNanos,
+        lastWriteNanos,
+        endNanos,
+        end,
+        exitCode,
+        reason,
+        lastLines,
+        Optional.empty());
+  }
 
   /** How a process ended. */
   public enum RunEnd {
@@ -62,15 +87,25 @@ public record NodeRun(
         end,
         exitCode,
         reason,
-        lastLines);
+        lastLines,
+        fatalTrace);
   }
 
   public NodeRun withLastWrite(Optional<Long> nanos) {
     return new NodeRun(
-        node, startNanos, listeningNanos, nanos, endNanos, end, exitCode, reason, lastLines);
+        node,
+        startNanos,
+        listeningNanos,
+        nanos,
+        endNanos,
+        end,
+        exitCode,
+        reason,
+        lastLines,
+        fatalTrace);
   }
 
-  public NodeRun withLog(String newReason, List<String> lines) {
+  public NodeRun withLog(String newReason, List<String> lines, Optional<FatalTrace> trace) {
     return new NodeRun(
         node,
         startNanos,
@@ -80,7 +115,8 @@ public record NodeRun(
         end,
         exitCode,
         newReason,
-        lines);
+        lines,
+        trace);
   }
 
   /**

@@ -65,17 +65,23 @@ record ExitRules(Evidence evidence, Contract contract) {
           !contract.mayExit().never() && FaultWindows.anotherWasDown(run, evidence);
       return mayHaveLostQuorum ? withoutPeer(run) : finding(FindingType.UNEXPLAINED_EXIT, run);
     }
-    TestFinding finding =
-        finding(FindingType.EXIT_UNDER_FAULT, run).after(faults.stream().findFirst());
+    TestFinding finding = underFault(run).after(faults.stream().findFirst());
     return contract.mayExit().never() ? finding.proved() : declared(finding, faults);
+  }
+
+  /** A fault is a reason to exit deliberately, but no reason to panic. */
+  private static TestFinding underFault(NodeRun run) {
+    return finding(
+        run.fatalTrace().isPresent() ? FindingType.RUNTIME_ERROR : FindingType.EXIT_UNDER_FAULT,
+        run);
   }
 
   /** To its peers, a node that is down for any reason looks like one that was killed. */
   private TestFinding withoutPeer(NodeRun run) {
-    TestFinding finding = finding(FindingType.EXIT_UNDER_FAULT, run);
+    TestFinding finding = underFault(run);
     return contract.mayExit().kinds().contains(FaultKind.KILL)
         ? finding.allowedBy(contract.declared(ContractKey.MAY_EXIT))
-        : finding.declarableBy(allowing(FaultKind.KILL));
+        : declarable(finding, FaultKind.KILL);
   }
 
   private TestFinding declared(TestFinding finding, List<InjectedFault> faults) {
@@ -87,11 +93,15 @@ record ExitRules(Evidence evidence, Contract contract) {
                 finding
                     .after(Optional.of(fault))
                     .allowedBy(contract.declared(ContractKey.MAY_EXIT)))
-        .orElseGet(() -> finding.declarableBy(allowing(faults.getFirst().kind())));
+        .orElseGet(() -> declarable(finding, faults.getFirst().kind()));
   }
 
-  private Contract.Declaration allowing(FaultKind kind) {
-    return contract.proposed(ContractKey.MAY_EXIT, contract.mayExit().extendedBy(kind));
+  /** The contract can allow a runtime error too, but the verdict does not suggest that. */
+  private TestFinding declarable(TestFinding finding, FaultKind kind) {
+    return finding.type() == FindingType.RUNTIME_ERROR
+        ? finding
+        : finding.declarableBy(
+            contract.proposed(ContractKey.MAY_EXIT, contract.mayExit().extendedBy(kind)));
   }
 
   /** Corruption has no window: it stays on the disk until the node reads it. */

@@ -2,6 +2,7 @@ package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.FatalSignal;
+import ariadne.chaos.evidence.FatalTrace;
 import ariadne.chaos.evidence.HistoryEvidence.MissingWrites;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
@@ -53,6 +54,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case FAILS_TO_START -> "a node fails to start" + after;
       case NO_RECOVERY -> "a node does not recover" + after;
       case FATAL_SIGNAL -> "a node crashes with " + ending(((ExitBasis) finding.basis()).run());
+      case RUNTIME_ERROR -> "a node crashes with a runtime error";
       case UNEXPLAINED_EXIT -> "a node exits, and no fault explains it";
       case LOGGED_CRASH -> "a node logs a crash";
       case OUTSIDE_RESTART -> "a node is restarted from outside the lab";
@@ -77,7 +79,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case INVALID_HISTORY ->
           FindingGroup.anomaly(title(finding)).map(FindingText::name).orElse(title(finding));
       case LOST_WRITES -> "lost write";
-      case FATAL_SIGNAL, UNEXPLAINED_EXIT, EXIT_UNDER_FAULT -> "crash";
+      case FATAL_SIGNAL, RUNTIME_ERROR, UNEXPLAINED_EXIT, EXIT_UNDER_FAULT -> "crash";
       case FAILS_TO_START, NO_RECOVERY, NEEDS_RESTART -> "failed recovery";
       default -> finding.type().label().replace('-', ' ');
     };
@@ -171,6 +173,7 @@ public record FindingText(Evidence evidence, Contract contract) {
           case OUTSIDE_KILL ->
               " got a " + ending(run) + when + " that the lab did not send" + oomKills();
           case FATAL_SIGNAL -> " crashed with " + ending(run) + when + fault;
+          case RUNTIME_ERROR -> " crashed with a runtime error" + when + fault;
           case EXIT_UNDER_FAULT ->
               " exited with "
                   + ending(run)
@@ -210,7 +213,14 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private static String logged(NodeRun run) {
-    return run.reason().isEmpty() ? "" : " Its log says: " + closed(run.reason());
+    return run.fatalTrace()
+        .map(it -> " Its stack trace says: " + closed(quoted(it)))
+        .orElse(run.reason().isEmpty() ? "" : " Its log says: " + closed(run.reason()));
+  }
+
+  /** The message of a trace, with its source line. */
+  public static String quoted(FatalTrace trace) {
+    return plain(trace.message() + (trace.source().isEmpty() ? "" : " (" + trace.source() + ")"));
   }
 
   private String recovery(TestFinding finding, ProbeBasis basis) {
@@ -426,8 +436,15 @@ public record FindingText(Evidence evidence, Contract contract) {
     };
   }
 
-  /** The end of the node's log up to that process; an earlier one may have logged the trouble. */
+  /**
+   * The fatal trace of that process. Without one, the end of the node's log up to that process,
+   * because an earlier one may have logged the trouble.
+   */
   public List<String> log(TestFinding finding, int maxLines) {
+    Optional<FatalTrace> trace = run(finding).flatMap(NodeRun::fatalTrace);
+    if (trace.isPresent()) {
+      return trace.orElseThrow().lines().stream().limit(maxLines).map(FindingText::plain).toList();
+    }
     List<String> lines =
         run(finding).stream()
             .flatMap(

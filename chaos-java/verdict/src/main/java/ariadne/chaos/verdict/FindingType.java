@@ -14,6 +14,7 @@ public enum FindingType {
   FAILS_TO_START(FindingKind.RECOVERY, Standing.PROVED, ContractKey.MAY_LOSE),
   NO_RECOVERY(FindingKind.RECOVERY, Standing.PROVED, ContractKey.MAY_LOSE),
   FATAL_SIGNAL(FindingKind.CRASH, Standing.PROVED, ContractKey.MAY_EXIT),
+  RUNTIME_ERROR(FindingKind.CRASH, Standing.PROVED, ContractKey.MAY_EXIT),
   UNEXPLAINED_EXIT(FindingKind.CRASH, Standing.PROVED),
   LOGGED_CRASH(FindingKind.CRASH, Standing.PROVED),
   OUTSIDE_RESTART(FindingKind.CRASH, Standing.PROVED),

@@ -238,4 +238,44 @@ final class ExitRulesTest {
     assertThat(new Scenario().fault(kind, node, 10, 11).exit(1, 11, lastWrite, at).verdict())
         .startsWith("unknown; suspected exit-under-fault n1");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # fault of n1 | may-exit | verdict
+          PARTITION    | ''        | invalid; proved runtime-error n1
+          PAUSE        | partition | invalid; proved runtime-error n1
+          PARTITION    | never     | invalid; proved runtime-error n1
+          PARTITION    | partition | valid; allowed runtime-error n1 may-exit=partition
+          CORRUPTION   | ''        | valid; allowed rejects-damaged-data n1
+          CLIENT_RESET | ''        | invalid; proved unexplained-exit n1
+          """)
+  void aRuntimeErrorIsProvedUnlessItHasAnExcuse(FaultKind kind, String mayExit, String verdict) {
+    Scenario scenario = new Scenario().declaring("may-exit", mayExit).fault(kind, "n1", 10, 15);
+
+    assertThat(scenario.exit(2, 12).panicked().verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void aDiskErrorAndAnAllowedLossExcuseARuntimeError() {
+    assertThat(new Scenario().diskError(10, 10.5, 12).exit(2, 10.6).panicked().verdict())
+        .isEqualTo("valid; allowed exit-on-disk-error n1");
+    Scenario lost =
+        new Scenario().declaring("may-lose", "all").fault(FaultKind.POWER, "n1", 10, 11);
+    assertThat(lost.exit(2, 11, -1, 12).panicked().probed("++ ++ ++", "down ++ ++").verdict())
+        .isEqualTo("valid; allowed fails-to-start n1 may-lose=all");
+  }
+
+  @Test
+  void aRuntimeErrorWhileAnotherNodeIsDownIsQuoted() {
+    Scenario alone = new Scenario().peerDown(10, 20).exit(2, 22).panicked();
+
+    assertThat(alone.sentence())
+        .isEqualTo(
+            "n1 crashed with a runtime error at 22.0 s."
+                + " Its stack trace says: panic: index out of range (log.go:7).");
+    assertThat(alone.declaring("may-exit", "kill").verdict()).contains("allowed runtime-error n1");
+  }
 }

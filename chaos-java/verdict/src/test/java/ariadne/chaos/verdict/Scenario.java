@@ -2,6 +2,7 @@ package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.Availability;
+import ariadne.chaos.evidence.FatalTrace;
 import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.HistoryEvidence.MissingWrites;
@@ -97,6 +98,14 @@ final class Scenario {
   /** A process of n1; with a negative last write it never listened. */
   Scenario exit(int code, double start, double lastWrite, double end) {
     runs.add(run("n1", start, lastWrite, end, RunEnd.EXITED, Optional.of(code)));
+    return this;
+  }
+
+  /** A runtime error ended the last process that was added. */
+  Scenario panicked() {
+    NodeRun run = runs.removeLast();
+    FatalTrace trace = new FatalTrace("panic: index out of range", "log.go:7", List.of("panic"));
+    runs.add(run.withLog(run.reason(), run.lastLines(), Optional.of(trace)));
     return this;
   }
 
