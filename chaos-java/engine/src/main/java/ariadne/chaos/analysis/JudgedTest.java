@@ -88,7 +88,8 @@ public record JudgedTest(
             recorded.unsynced(),
             plan.rate() == 0 ? Availability.UNMEASURED : availability(recorded),
             recorded.host(),
-            Optional.of(obstacles(plan, recorded, checks.whole().report())));
+            Optional.of(obstacles(plan, recorded, checks.whole().report())),
+            Optional.of(QuorumWrites.trials(recorded)));
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
     long finalReadsNanos = recorded.finalReads().startNanos();

@@ -94,7 +94,9 @@ public record RecordedTest(
         new ExerciseMeter(ops, clientNodes, quorum, delays.includingPauses())
             .measure(
                 history,
-                test.faults(),
+                test.faults().stream()
+                    .filter(it -> it.startNanos() < replicas.quorumsNanos())
+                    .toList(),
                 test.leaders().isEmpty() ? Exercise.UNKNOWN : test.leaders().size() - 1,
                 (int) runs.stream().filter(run -> run.startNanos() > 0).count());
     List<RecordedRequest> late =

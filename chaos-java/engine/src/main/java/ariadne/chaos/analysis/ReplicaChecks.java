@@ -1,5 +1,6 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.evidence.QuorumTrial.QuorumIsolation;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,9 +9,26 @@ import java.util.Optional;
  *
  * @param rotation empty if the lab forced no further failovers
  * @param copies one for each node if the database has local reads; otherwise none
+ * @param quorums the isolations after the final reads; empty if there were none
  */
-public record ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy> copies) {
+public record ReplicaChecks(
+    Optional<RotationResult> rotation,
+    List<ComparedCopy> copies,
+    Optional<List<QuorumIsolation>> quorums) {
   public static final ReplicaChecks NONE = new ReplicaChecks(Optional.empty(), List.of());
+
+  public ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy> copies) {
+    this(rotation, copies, Optional.empty());
+  }
+
+  /** When the lab began to check the quorums; never if it did not. */
+  public long quorumsNanos() {
+    return quorums.stream()
+        .flatMap(List::stream)
+        .mapToLong(QuorumIsolation::startNanos)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
 
   /** Why the test cannot pass, as a clause, even if its history does not prove the difference. */
   Optional<String> obstacle() {

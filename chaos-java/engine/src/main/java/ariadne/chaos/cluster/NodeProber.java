@@ -184,7 +184,8 @@ public final class NodeProber implements AutoCloseable {
     return answers;
   }
 
-  private ProbeAnswer ask(String node, NodeProbe probe, RequestPurpose purpose)
+  /** Sends one probe to one node. Blocks until the answer or the client's timeout. */
+  public ProbeAnswer ask(String node, NodeProbe probe, RequestPurpose purpose)
       throws InterruptedException {
     AtomicLong sentNanos = new AtomicLong(clock.getAsLong());
     AtomicReference<Database> used = new AtomicReference<>();

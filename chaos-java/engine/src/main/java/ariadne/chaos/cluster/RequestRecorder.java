@@ -36,7 +36,9 @@ public final class RequestRecorder {
 
   /** Adds a request that has just ended. */
   public synchronized void add(RequestPurpose purpose, SentRequest sent) {
-    if (requests.size() < MAX_UNJUDGED || purpose == RequestPurpose.RECOVERY) {
+    if (requests.size() < MAX_UNJUDGED
+        || purpose == RequestPurpose.RECOVERY
+        || purpose == RequestPurpose.QUORUM) {
       long now = clock.getAsLong();
       String asked = Objects.toString(sent.asked(), "");
       String error = sent.error().substring(0, Math.min(sent.error().length(), MAX_ERROR_CHARS));

@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -210,6 +211,11 @@ public final class ServingCluster {
     } finally {
       prober.close();
     }
+  }
+
+  /** The write with which a whole node is probed, if the database has one. */
+  public Optional<NodeProbe> writeProbe() {
+    return probes.stream().findFirst().filter(it -> probes.size() > 1);
   }
 
   /** Whether clients can read the own copy of a node. */

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /** Reads one log in a single pass, for its stack traces and the lines of the timeline. */
@@ -35,6 +36,7 @@ final class LogDigest implements AutoCloseable {
   private final int pageBytes;
   private final LogSampler sampler;
   private final long incidentNanos;
+  private final LongPredicate isCalm;
 
   /** A cache by frames, so that a flood of traces needs few regular expressions. */
   private final Map<List<String>, String> sources = new HashMap<>();
@@ -59,12 +61,19 @@ final class LogDigest implements AutoCloseable {
     long shape;
     long nanos;
     long count;
+    long lastNanos;
+
+    /** The occurrences that no fault explains. */
+    long calmCount;
   }
 
   /**
    * @param pageBytes how much of the page its lines may take
+   * @param isCalm whether no fault disturbed the nodes at a time
    */
-  LogDigest(TimedLog log, List<Incident> incidents, int pageBytes) throws IOException {
+  LogDigest(TimedLog log, List<Incident> incidents, int pageBytes, LongPredicate isCalm)
+      throws IOException {
+    this.isCalm = isCalm;
     this.log = log;
     this.pageBytes = pageBytes;
     incidentNanos = incidents.isEmpty() ? 0 : incidents.getFirst().window().startNanos();
@@ -105,15 +114,17 @@ final class LogDigest implements AutoCloseable {
         shape,
         nanos,
         shortened(trace.message(), MAX_CHARS) + (source.isEmpty() ? "" : " (" + source + ")"));
-    if (traces.containsKey(shape)) {
-      traces.get(shape).count++;
-    } else if (traces.size() < MAX_TRACES
-        && messageCounts.merge(List.of(source, nanos >= incidentNanos), 1, Integer::sum)
-            <= MAX_MESSAGES_PER_SOURCE) {
-      traces.put(shape, tally(trace, shape, nanos));
-    } else {
+    if (!traces.containsKey(shape)
+        && (traces.size() >= MAX_TRACES
+            || messageCounts.merge(List.of(source, nanos >= incidentNanos), 1, Integer::sum)
+                > MAX_MESSAGES_PER_SOURCE)) {
       unreadTraces++;
+      return;
     }
+    TraceTally tally = traces.computeIfAbsent(shape, it -> tally(trace, shape, nanos));
+    tally.count++;
+    tally.lastNanos = nanos;
+    tally.calmCount += isCalm.test(nanos) ? 1 : 0;
   }
 
   private TraceTally tally(LogTrace trace, long shape, long nanos) {
@@ -126,7 +137,6 @@ final class LogDigest implements AutoCloseable {
     tally.node = log.node();
     tally.shape = shape;
     tally.nanos = nanos;
-    tally.count = 1;
     tally.text =
         shortened(
             trace.lines().stream()

@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
 import ariadne.chaos.incident.Incident.Nearness;
@@ -16,6 +17,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.checker.history.Op;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
@@ -45,6 +47,9 @@ public final class NodeIncidents {
                   .formatted(name, run.node(), ReportFormatter.time(run.endNanos(), 3)),
               text.title(finding)));
     }
+    if (finding.basis() instanceof QuorumBasis(QuorumTrial trial)) {
+      return Optional.of(deadReplica(finding, name, trial));
+    }
     if (!(finding.basis() instanceof ProbeBasis probe)) {
       return Optional.empty();
     }
@@ -54,6 +59,29 @@ public final class NodeIncidents {
             .partialFailure()
             .map(failed -> partialFailure(finding, failed, text, acknowledgedWrites))
             .orElseGet(() -> nodeFailure(finding, text, acknowledgedWrites)));
+  }
+
+  private static Incident deadReplica(TestFinding finding, String name, QuorumTrial trial) {
+    long worked = trial.workedNanos().orElseThrow();
+    return new Incident(
+        IncidentKind.NODE_FAILURE,
+        "%s: %s was part of a quorum at %s, but no longer at %s."
+            .formatted(
+                name,
+                ReportFormatter.listed(finding.nodes()),
+                ReportFormatter.time(worked, 3),
+                ReportFormatter.time(finding.nanos(), 1)),
+        finding.nodes(),
+        new TimeSpan(worked, trial.isolation().startNanos()),
+        finding.nanos(),
+        List.of(
+            new IncidentStep(
+                trial.quorum(), worked, "these nodes alone acknowledge a write", Nearness.AT_CAUSE),
+            new IncidentStep(
+                trial.quorum(),
+                finding.nanos(),
+                "they still acknowledge none",
+                Nearness.AFTERMATH)));
   }
 
   private static Incident nodeFailure(

@@ -40,6 +40,10 @@ public final class TimelineBuilder {
   private static final int LOG_PAGE_BYTES = 1_800_000;
   private static final int MAX_INCIDENTS = 50;
   private static final int MAX_TRACES = 40;
+  private static final int MIN_RECURRENCES = 3;
+
+  /** Requests that a fault has broken may fail this much later. */
+  private static final long SETTLING_NANOS = 1_000_000_000L;
 
   private final TestRecord test;
   private final NodeFacts facts;
@@ -212,7 +216,8 @@ public final class TimelineBuilder {
             .filter(it -> it.node().equals(log.node()))
             .map(ProcessRow::startNanos)
             .collect(Collectors.toCollection(TreeSet::new));
-    try (LogDigest scan = new LogDigest(log, incidents, LOG_PAGE_BYTES / logs.size())) {
+    try (LogDigest scan =
+        new LogDigest(log, incidents, LOG_PAGE_BYTES / logs.size(), this::isCalm)) {
       List<LogDigest.ScannedLine> lines = scan.read();
       if (log.source() == LogTimeSource.RECORDED) {
         List<FaultRecord> skews =
@@ -245,7 +250,14 @@ public final class TimelineBuilder {
       boolean isNew = !incidents.isEmpty() && isNew(it, first, incidents.getFirst());
       all.add(
           new LoggedTrace(
-              it.node, it.trace.message(), it.trace.source(), it.count, it.nanos, it.text, isNew));
+              it.node,
+              it.trace.message(),
+              it.trace.source(),
+              it.count,
+              it.nanos,
+              it.text,
+              isNew,
+              recurs(it)));
     }
     // New traces come first, ordered by their distance from the crash or wrong response.
     all.sort(
@@ -253,12 +265,26 @@ public final class TimelineBuilder {
             it ->
                 it.isNew()
                     ? Math.abs(it.nanos() - incidents.getFirst().revealedNanos())
-                    : Long.MAX_VALUE));
+                    : Long.MAX_VALUE - (it.recurs() ? 1 : 0)));
     omitted.merge(
         "stack trace",
         all.stream().skip(MAX_TRACES).mapToLong(LoggedTrace::count).sum(),
         Long::sum);
     return all.stream().limit(MAX_TRACES).toList();
+  }
+
+  private boolean isCalm(long nanos) {
+    return nanos >= 0
+        && test.faults().stream()
+            .noneMatch(it -> it.startNanos() <= nanos && nanos <= it.endNanos() + SETTLING_NANOS);
+  }
+
+  /** Whether a trace also occurs without faults, and had not stopped when the workload ended. */
+  private boolean recurs(TraceTally tally) {
+    long meanGap = (tally.lastNanos - tally.nanos) / Math.max(1, tally.count - 1);
+    return tally.calmCount >= MIN_RECURRENCES
+        && !tally.trace.isOfConnection()
+        && test.workedNanos() - tally.lastNanos <= Math.max(SETTLING_NANOS, 2 * meanGap);
   }
 
   /** Traces from before the workload are routine. So are broken connections, unless a node dies. */

@@ -37,6 +37,7 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
     return Stream.of(
             incidents(timeline),
             notes("stack trace", timeline.traceLines(), NotePriority.HIGH),
+            timeline.recurringTraces().stream().map(NoteKind.WARNING::note).toList(),
             log(),
             keyNotes(),
             answers(),

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes what the faults of a test did, and where the lab itself fell short. */
 record FaultSummary(JudgedTest result) {
@@ -27,10 +28,16 @@ record FaultSummary(JudgedTest result) {
   /** The usual faults leave a database this much time to recover. */
   private static final long SLOW_RESTART_NANOS = 5_000_000_000L;
 
+  /** The faults before the check of the quorums, during which no client works. */
+  private Stream<FaultRecord> tested() {
+    long untilNanos = result.recorded().replicas().quorumsNanos();
+    return result.test().faults().stream().filter(it -> it.startNanos() < untilNanos);
+  }
+
   /** The number of effective faults, by the name of their kind. */
   Map<String, Integer> counts() {
     Map<String, Integer> counts = new LinkedHashMap<>();
-    result.test().faults().stream()
+    tested()
         .filter(fault -> fault.notReal().isEmpty())
         .forEach(fault -> counts.merge(fault.kind(), 1, Integer::sum));
     return counts;
@@ -39,7 +46,7 @@ record FaultSummary(JudgedTest result) {
   String faults() {
     List<String> counts = new ArrayList<>();
     counts().forEach((kind, count) -> counts.add(kind + " " + count));
-    long idle = result.test().faults().stream().filter(fault -> !fault.notReal().isEmpty()).count();
+    long idle = tested().filter(fault -> !fault.notReal().isEmpty()).count();
     if (idle > 0) {
       counts.add(idle + " without effect");
     }
@@ -50,7 +57,7 @@ record FaultSummary(JudgedTest result) {
         result.plan().choices().stream()
             .filter(choice -> !isSlowdown(choice))
             .map(choice -> choice.kind().label())
-            .filter(kind -> result.test().faults().stream().noneMatch(it -> it.kind().equals(kind)))
+            .filter(kind -> tested().noneMatch(it -> it.kind().equals(kind)))
             .toList();
     if (!absent.isEmpty()) {
       counts.add(
@@ -116,7 +123,7 @@ record FaultSummary(JudgedTest result) {
   String slowRestart() {
     TimeSpan outage = result.test().unavailable();
     boolean hasFaultSeconds = !result.plan().isOwnDatabase() && result.plan().schedule().isEmpty();
-    return result.test().faults().stream()
+    return tested()
         .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
         .map(FaultRecord::endNanos)
         .filter(
@@ -165,8 +172,7 @@ record FaultSummary(JudgedTest result) {
   /** Everything that makes the test weaker than its options suggest. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>(skippedLines());
-    if (result.test().faults().stream()
-            .anyMatch(it -> FaultKind.of(it.kind()).scope() == FaultKind.FaultScope.PEER_LINKS)
+    if (tested().anyMatch(it -> FaultKind.of(it.kind()).scope() == FaultKind.FaultScope.PEER_LINKS)
         && !explainsVerdictByLeak()) {
       result.recorded().links().remark().ifPresent(warnings::add);
     }

@@ -1,12 +1,19 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.FindingType;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Describes how far the copies of the nodes were checked. */
 record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
@@ -46,6 +53,45 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
       }
     }
     return notes;
+  }
+
+  /** The outcome of the check of the quorums, unless it is a finding. */
+  static Optional<RunNote> ofQuorums(JudgedTest test) {
+    List<QuorumTrial> trials = test.evidence().quorums().orElse(List.of());
+    List<String> silent = QuorumTrial.silentNodes(trials);
+    if (trials.isEmpty()
+        || test.findings().stream().anyMatch(it -> it.type() == FindingType.DEAD_REPLICA)) {
+      return Optional.empty();
+    } else if (trials.stream().allMatch(it -> it.hasFailed() && it.workedNanos().isEmpty())) {
+      return Optional.of(
+          NoteKind.NOT_TESTED.note(
+              "the health of replicas (no majority acknowledged a write by itself)"));
+    } else if (silent.isEmpty()) {
+      return Optional.of(
+          NoteKind.STATISTIC
+              .note(
+                  "quorums",
+                  "a bare majority acknowledged a write in %d of %s after the final reads"
+                      .formatted(
+                          trials.stream().filter(it -> !it.hasFailed()).count(),
+                          ReportFormatter.counted(trials.size(), "isolation")))
+              .with(RunNote.NotePriority.VERBOSE));
+    }
+    QuorumTrial longest =
+        trials.stream()
+            .filter(it -> !Collections.disjoint(it.quorum(), silent))
+            .max(Comparator.comparingLong(it -> it.isolation().lengthNanos()))
+            .orElseThrow();
+    return Optional.of(
+        NoteKind.WARNING.note(
+            "%s may be dead, because no quorum with %s works: %s%s"
+                .formatted(
+                    ReportFormatter.listed(silent),
+                    silent.size() == 1 ? "it" : "them",
+                    FindingText.failure(longest),
+                    longest.workedNanos().isEmpty()
+                        ? ". That proves nothing, because this quorum was not seen to work earlier"
+                        : "")));
   }
 
   private String rotation(ReplicaChecks.RotationResult result) {

@@ -89,7 +89,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
                 result.recorded().replicas(),
                 plan.contract().roles(result.test().nodes()).clientNodes())
             .unchecked();
-    if (result.recorded().replicas().equals(ReplicaChecks.NONE)) {
+    ReplicaChecks checks = result.recorded().replicas();
+    if (checks.rotation().isEmpty() && checks.copies().isEmpty()) {
       if (plan.pace() == FaultPace.FAILOVER && !plan.isOwnDatabase()) {
         gaps.add("replicas that only forward requests");
       }

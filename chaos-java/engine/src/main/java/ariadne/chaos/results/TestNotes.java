@@ -143,6 +143,9 @@ record TestNotes(JudgedTest result, TestSummary summary) {
       notes.add(passed() ? note : note.with(NotePriority.LOW));
     }
     notes.addAll(new ReplicaSummary(result.recorded().replicas(), result.test().nodes()).notes());
+    ReplicaSummary.ofQuorums(result)
+        .filter(it -> passed() || it.kind() != NoteKind.NOT_TESTED)
+        .ifPresent(notes::add);
     if (passed()) {
       gaps.forEach(it -> notes.add(NoteKind.NOT_TESTED.note(it)));
     }

@@ -27,6 +27,7 @@ final class FaultMeter {
   private final Map<String, AffectedCalls> before;
 
   private volatile Optional<Long> effectNanos = Optional.empty();
+  private volatile Optional<Long> healingNanos = Optional.empty();
 
   FaultMeter(Lab lab, Fault fault) {
     this.lab = lab;
@@ -62,6 +63,11 @@ final class FaultMeter {
     effectNanos = Optional.of(nanos);
   }
 
+  /** The lab begins to end the fault at this time of the test. */
+  void healingAt(long nanos) {
+    healingNanos = healingNanos.or(() -> Optional.of(nanos));
+  }
+
   /** Whether it is a disk fault that neither failed nor delayed any call. */
   boolean affectedNoCall() {
     return !before.isEmpty() && sinceStart().isEmpty();
@@ -95,7 +101,8 @@ final class FaultMeter {
         fault.kind().traits().aftermath(fault),
         errors,
         effectNanos,
-        Optional.empty());
+        Optional.empty(),
+        healingNanos);
   }
 
   private List<String> nodesHit() {

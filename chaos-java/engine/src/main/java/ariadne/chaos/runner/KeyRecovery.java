@@ -151,7 +151,7 @@ final class KeyRecovery {
   }
 
   /** The updates of each key. Lost and disputed keys get none, so that their evidence stays. */
-  private List<List<NodeProbe>> updates(long workedNanos, long finalReadsNanos) {
+  List<List<NodeProbe>> updates(long workedNanos, long finalReadsNanos) {
     List<Op> ops = reads.recorder().ops();
     Set<Object> lost = new HashSet<>(LostWrites.of(ops, finalReadsNanos).keys());
     return new FinalKeys(ops, workedNanos, finalReadsNanos)

@@ -12,8 +12,8 @@ import ariadne.faults.FailoverDraw;
 import ariadne.faults.FailoverStep;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
+import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,14 +59,23 @@ final class LeaderRotation {
    * compared by their state, and {@code may-lag} would excuse all these reads.
    */
   static Optional<FaultLimits> limits(TestSpec plan) {
-    TestSpec allowed =
-        plan.with(it -> it.nemeses = FailoverDefaults.faults(plan.contract(), plan.nemeses()));
+    return isolations(plan)
+        .filter(it -> plan.pacesFailovers() && plan.contract().mayLagSeconds() == 0);
+  }
+
+  /** The faults that may isolate nodes after the time limit: the test's own, unless excused. */
+  static Optional<FaultLimits> isolations(TestSpec plan) {
+    List<NemesisChoice> allowed =
+        NemesisChoice.parse(
+            String.join(",", FailoverDefaults.faults(plan.contract(), plan.nemeses())));
     boolean applies =
-        plan.pacesFailovers()
+        plan.schedule().isEmpty()
+            && !plan.hasRoles()
             && !plan.isOwnDatabase()
-            && plan.contract().mayLagSeconds() == 0
-            && !Collections.disjoint(allowed.faultKinds(), FailoverDraw.ISOLATING);
-    return applies ? Optional.of(allowed.limits()) : Optional.empty();
+            && plan.nodes() >= FailoverDefaults.NODES
+            && allowed.stream().anyMatch(it -> FailoverDraw.ISOLATING.contains(it.kind()));
+    return Optional.of(new FaultLimits(plan.nodes(), plan.sparesMajority(), allowed))
+        .filter(it -> applies);
   }
 
   ReplicaChecks.RotationResult run(FaultLimits limits, CommandedIsolation isolation)
@@ -197,6 +206,10 @@ final class LeaderRotation {
   }
 
   private List<String> quorum(FailoverStep step) {
+    return quorum(step, nodes);
+  }
+
+  static List<String> quorum(FailoverStep step, List<String> nodes) {
     return nodes.stream().filter(node -> !step.minority().contains(node)).toList();
   }
 

@@ -490,6 +490,9 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public synchronized void onFaultEnding(NemesisEvent start) {
+    if (unfinished.containsKey(start)) {
+      unfinished.get(start).healingAt(System.nanoTime() + offsetNanos);
+    }
     String idleBecause = procedures.containsKey(start) ? procedures.remove(start).finish() : "";
     if (!idleBecause.isEmpty()) {
       notReal(start, shortText(start.fault()) + " had no effect: " + idleBecause);

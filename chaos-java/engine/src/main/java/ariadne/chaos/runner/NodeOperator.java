@@ -223,7 +223,7 @@ final class NodeOperator {
     return plan.program().timing().activeMaxMillis() / 1000 + 2;
   }
 
-  private boolean awaitHealthy(long seconds) throws InterruptedException {
+  boolean awaitHealthy(long seconds) throws InterruptedException {
     return await(seconds, () -> !allRun() || serving.unavailableNodes().isEmpty()) && allRun();
   }
 

@@ -5,11 +5,14 @@ import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.OccurredFault;
+import ariadne.chaos.analysis.QuorumWrites;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.analysis.RequestLog;
+import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.cluster.RecoveryWatch;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
@@ -17,6 +20,7 @@ import ariadne.chaos.cluster.Supervisor;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.QuorumTrial.QuorumIsolation;
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.RequestPurpose;
@@ -53,6 +57,7 @@ import ariadne.checker.history.Op;
 import ariadne.disk.SyncForwarder;
 import ariadne.disk.UnforcedFile;
 import ariadne.faults.ClockSkewFault;
+import ariadne.faults.FailoverStep;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
@@ -103,6 +108,13 @@ final class TestRunner {
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
   private RecoveryWatch watch;
+
+  /** The faults before the check of the quorums, which a replay could not repeat. */
+  private Optional<String> schedule = Optional.empty();
+
+  /** A write for each key that the lab may overwrite after the final reads. */
+  private final List<NodeProbe> keyWrites = new ArrayList<>();
+
   private boolean stoppedEarly;
   private volatile boolean interrupted;
 
@@ -216,6 +228,8 @@ final class TestRunner {
     if (!interrupted && !recovery.afterFaults().isEmpty()) {
       attempt(() -> recovery = supervisor.restartStuckNodes(recovery));
     }
+    schedule = Optional.of(nemesis.schedule());
+    attempt(() -> checkQuorums(nemesis));
     serving.prober().close();
     copiers.forEach(LogCopier::flush);
     return record(nemesis, workedNanos, finalStates, chains);
@@ -286,7 +300,7 @@ final class TestRunner {
             ops,
             serving.requests().all(),
             cluster.answers(),
-            nemesis.schedule(),
+            schedule.orElseGet(nemesis::schedule),
             stoppedEarly ? List.of() : nemesis.missedEvents(),
             nemesis.skipped(),
             nemesis.failovers(),
@@ -430,7 +444,10 @@ final class TestRunner {
           return mayProbe() && health().isAcceptable();
         };
     if (!nodes.isEmpty()) {
-      new KeyRecovery(reads(), watch, nodes, wait).run(workedNanos, finalReads.startNanos());
+      KeyRecovery keys = new KeyRecovery(reads(), watch, nodes, wait);
+      keys.run(workedNanos, finalReads.startNanos());
+      keys.updates(workedNanos, finalReads.startNanos())
+          .forEach(it -> it.stream().limit(1).forEach(keyWrites::add));
     }
   }
 
@@ -487,6 +504,63 @@ final class TestRunner {
     serving.prober().close();
     supervisor.startAll();
     awaitRecovery(nemesis.injected());
+  }
+
+  /** Only a cluster whose nodes all answer as before the faults can hide a dead one. */
+  private void checkQuorums(NemesisRecorder nemesis) throws InterruptedException {
+    Optional<FaultLimits> limits = LeaderRotation.isolations(plan);
+    List<NodeProbe> writes =
+        keyWrites.isEmpty() ? serving.writeProbe().stream().toList() : keyWrites;
+    if (limits.isEmpty()
+        || !(cluster instanceof AnyCluster)
+        || writes.isEmpty()
+        || round + 1 < plan.rounds()
+        || nemesis.injected().isEmpty()
+        || stoppedEarly
+        || !mayProbe()
+        || !health().shortfalls().isEmpty()) {
+      return;
+    }
+    List<FailoverStep> steps = QuorumCheck.steps(plan, limits.get(), lab.nodes());
+    if (steps.isEmpty()) {
+      return;
+    }
+    output.status("checking that each node can be part of a quorum");
+    FaultEffects effects = new FaultEffects(roundRuns.peek(clock, List.of()), links);
+    QuorumWrites earlier =
+        new QuorumWrites(
+            lab.nodes(),
+            nemesis.occurred().stream().flatMap(it -> effects.evidence(it).stream()).toList(),
+            Doubts.clearRequestsSoFar(recorder.ops(), cluster.answers(), clientNodes));
+    List<QuorumIsolation> isolations =
+        new QuorumCheck(reads(), isolated(nemesis, limits.get()), earlier, writes).run(steps);
+    replicas = new ReplicaChecks(replicas.rotation(), replicas.copies(), Optional.of(isolations));
+  }
+
+  private QuorumCheck.IsolatedCluster isolated(NemesisRecorder nemesis, FaultLimits limits) {
+    return new QuorumCheck.IsolatedCluster() {
+      @Override
+      public void isolate(NemesisRecorder.IsolatedWork<Boolean> work) throws InterruptedException {
+        var unused = nemesis.withIsolations(limits, work);
+      }
+
+      @Override
+      public boolean awaitRecovery() throws InterruptedException {
+        serving.prober().close();
+        boolean isHealthy = operator.awaitHealthy(plan.startSeconds());
+        if (!isHealthy) {
+          output.warn(
+              "the nodes did not recover from an isolation after the final reads, so the lab"
+                  + " could not check that each can be part of a quorum");
+        }
+        return isHealthy;
+      }
+
+      @Override
+      public boolean isCancelled() {
+        return interrupted;
+      }
+    };
   }
 
   /** The files that were unsynced at the power cuts of this round, except followed logs. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class StackTracesTest {
@@ -151,5 +152,28 @@ final class StackTracesTest {
           .isNotEmpty()
           .allMatch(it -> it.text().chars().noneMatch(Character::isISOControl));
     }
+  }
+
+  /** The workload ends at second 20. */
+  @ParameterizedTest
+  @CsvSource({
+    "TypeError: bad, 6, 20, 0.2, true",
+    "TypeError: bad, 6, 18, 4, true",
+    "TypeError: bad, 6, 17, 0.2, false",
+    "TypeError: bad, 19, 20, 1, false",
+    "TypeError: bad, -40, 5, 15, false",
+    "Error: connect ECONNREFUSED, 6, 20, 0.2, false"
+  })
+  void aTraceThatStillRecursIsQuotedWithItsNode(
+      String message, double from, double to, double gap, boolean recurs) throws IOException {
+    for (int i = 0; from + i * gap <= to; i++) {
+      logs.log(from + i * gap, "n2", message + "\n    at apply (/app/raft.js:88:13)");
+    }
+
+    assertThat(String.join("", logs.build().recurringTraces()))
+        .matches(
+            recurs
+                ? "a stack trace still recurs at the end, on n2 .* raft.js:88: TypeError: bad"
+                : "");
   }
 }

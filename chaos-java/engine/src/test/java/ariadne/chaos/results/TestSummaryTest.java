@@ -54,9 +54,9 @@ final class TestSummaryTest {
             List.of(),
             List.of(),
             List.of(
-                new LoggedTrace("n1", "Connection refused", "", 9, 1, "", false),
-                new LoggedTrace("n2", "Traceback", "", 1, 1, "", false),
-                new LoggedTrace("n3", "KeyError: 7", "kv.py:12", 2, 2, "", false)),
+                new LoggedTrace("n1", "Connection refused", "", 9, 1, "", false, false),
+                new LoggedTrace("n2", "Traceback", "", 1, 1, "", false, false),
+                new LoggedTrace("n3", "KeyError: 7", "kv.py:12", 2, 2, "", false, false)),
             List.of());
 
     assertThat(summary(TestFixture.unanswered()).result(List.of(), timeline).sentence())

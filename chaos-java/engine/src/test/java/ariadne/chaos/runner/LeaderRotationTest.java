@@ -2,11 +2,18 @@ package ariadne.chaos.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.analysis.QuorumWrites;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ManualClock;
+import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.cluster.RequestRecorder;
 import ariadne.chaos.cluster.ServingCluster;
+import ariadne.chaos.evidence.FaultSpan;
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.QuorumTrial.QuorumIsolation;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.nemesis.CommandedIsolation;
 import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisListener;
@@ -24,8 +31,10 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultAims;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
@@ -37,8 +46,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,11 +58,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Rotates the leaders of a store in memory, whose lowest connected node leads. */
 @Timeout(60)
 final class LeaderRotationTest {
+  private static final FaultLimits PAUSES = new FaultLimits(3, false, NemesisChoice.parse("pause"));
+
   private final ManualClock clock = new ManualClock();
   private final RecordingLab lab = new RecordingLab(3);
   private final Map<String, String> data = new ConcurrentHashMap<>();
   private final Set<String> readKeys = ConcurrentHashMap.newKeySet();
   private volatile String behaviour = "forwards";
+
+  /** Whether a write succeeds while this node is paused. */
+  private volatile Predicate<String> worksWithout = node -> true;
 
   @ParameterizedTest
   @CsvSource({
@@ -63,55 +80,157 @@ final class LeaderRotationTest {
       throws Exception {
     FinalReads reads = startedCluster();
     behaviour = store;
-    FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("pause"));
+
+    ReplicaChecks.RotationResult result =
+        isolated(it -> new LeaderRotation(reads, lab.nodes()).run(PAUSES, it));
+
+    assertThat(result.completed()).isEqualTo(completed);
+    assertThat(String.join(" ", result.leaders())).isEqualTo(leaders);
+  }
+
+  /** Each isolation is given as its paused node and its seconds. */
+  @ParameterizedTest
+  @CsvSource({
+    "healthy, n1 n2 n3, '', n2:0 n3:0",
+    "n1 leads for good, n2 n3, '', n2:0 n3:0",
+    "writes to all, '', '', n2:1 n3:1 n1:1",
+    "needs all nodes by now, '', n3, n2:1 n3:1 n1:1 n3:60",
+    "writes without n1 or n3, n1 n3, n2, n2:1 n3:0 n1:0",
+    "n3 is no voter, n3, '', n2:1 n3:0 n1:1 n2:5 n1:5",
+    "n3 has died, n3, n2, n2:1 n3:0 n1:1 n2:5 n1:5 n2:60"
+  })
+  void onlyANodeInNoWorkingQuorumCostsTime(
+      String store, String dispensable, String earlier, String expected) throws Exception {
+    FinalReads reads = startedCluster();
+    worksWithout = dispensable::contains;
+    clock.waitUntil(clock.getAsLong() + 1);
+    reads.serving().client(RequestPurpose.SET_UP, "n1").put("r1", "6");
+    NodeProbe write = new NodeProbe("write", "1", (node, client) -> client.get().put("r1", "7"));
+    InjectedFault pause =
+        new InjectedFault(
+            FaultKind.PAUSE,
+            List.of(earlier),
+            -9,
+            -5,
+            "",
+            "",
+            List.of(),
+            Optional.of(-9L),
+            Optional.of(List.of(FaultSpan.ofNode(earlier, -9, -5))),
+            Optional.of(-5L));
+    RecordedRequest acknowledged =
+        new RecordedRequest(
+            RequestPurpose.WORKLOAD, "write", "1", "n1", "n1", -8, -7, ReplyOutcome.DONE, "");
+    QuorumWrites writes = new QuorumWrites(lab.nodes(), List.of(pause), List.of(acknowledged));
+
+    List<QuorumIsolation> isolations =
+        new QuorumCheck(reads, new PausedCluster(), writes, List.of(write))
+            .run(QuorumCheck.steps(reads.plan(), PAUSES, lab.nodes()));
+
+    assertThat(isolations.stream().map(this::described))
+        .as(store)
+        .containsExactly(expected.split(" "));
+  }
+
+  private String described(QuorumIsolation it) {
+    String paused =
+        lab.nodes().stream().filter(node -> !it.quorum().contains(node)).findAny().orElseThrow();
+    return paused + ":" + (it.endNanos() - it.startNanos()) / 1_000_000_000;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, kill partition, quorum=majority, PARTITION",
+    "5, kill partition, may-exit=partition, KILL",
+    "4, pause, quorum=3, PAUSE",
+    "3, pause, needs-restart=pause,",
+    "3, partition, quorum=all,",
+    "3, clock power, quorum=majority,",
+    "5, kill:one, quorum=majority,",
+    "2, partition, quorum=majority,",
+    "1, kill, quorum=majority,"
+  })
+  void theCheckUsesOnlyTheFaultsOfTheTest(
+      int nodes, String nemeses, String declared, FaultKind kind) {
+    Contract contract =
+        Contract.of(Map.of(declared.replaceAll("=.*", ""), declared.replaceAll(".*=", "")));
+    TestSpec plan = plan(nodes, List.of(nemeses.split(" ")), contract, FaultPace.SPACED);
+    List<String> names = new RecordingLab(nodes).nodes();
+
+    assertThat(
+            LeaderRotation.isolations(plan).stream()
+                .flatMap(limits -> QuorumCheck.steps(plan, limits, names).stream())
+                .map(step -> step.isolation().orElseThrow().kind())
+                .distinct())
+        .containsExactlyElementsOf(Stream.ofNullable(kind).toList());
+  }
+
+  private final class PausedCluster implements QuorumCheck.IsolatedCluster {
+    @Override
+    public void isolate(NemesisRecorder.IsolatedWork<Boolean> work) throws InterruptedException {
+      var unused = isolated(work);
+    }
+
+    @Override
+    public boolean awaitRecovery() throws InterruptedException {
+      clock.waitUntil(clock.getAsLong() + 1);
+      return true;
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return false;
+    }
+  }
+
+  private <T> T isolated(NemesisRecorder.IsolatedWork<T> work) throws InterruptedException {
     CommandedIsolation isolation = new CommandedIsolation();
     NemesisRunner runner =
         new NemesisRunner(
             lab,
             new FaultSchedule(List.of()),
-            limits,
+            PAUSES,
             List::of,
             new NemesisListener() {},
             NemesisClock.system());
     runner.add(isolation);
     runner.start();
     try {
-      ReplicaChecks.RotationResult result =
-          new LeaderRotation(reads, lab.nodes()).run(limits, isolation);
-
-      assertThat(result.completed()).isEqualTo(completed);
-      assertThat(String.join(" ", result.leaders())).isEqualTo(leaders);
+      return work.run(isolation);
     } finally {
       runner.stop();
     }
   }
 
-  private FinalReads startedCluster() throws Exception {
+  private TestSpec plan(int nodes, List<String> nemeses, Contract contract, FaultPace pace) {
     TestedProgram program =
         TestedProgram.of(
             "memory", site -> new MemoryClient(site.node()), 60_000, FaultTiming.STANDARD);
-    TestSpec plan =
-        new TestSpec(
-            "register",
-            3,
-            1,
-            300,
-            30,
-            List.of(),
-            FaultAims.NONE,
-            false,
-            "",
-            42,
-            new TestSpec.TestHosts("auto", null, false),
-            new ExternalTarget(program, Contract.NONE),
-            List.of(),
-            Path.of("store"),
-            IsolationLevel.STRICT_SERIALIZABLE,
-            TestSpec.DEFAULT_START_SECONDS,
-            1,
-            FaultPace.FAILOVER,
-            StopGoal.NONE,
-            TestTempo.FIXED);
+    return new TestSpec(
+        "register",
+        nodes,
+        1,
+        300,
+        30,
+        nemeses,
+        FaultAims.NONE,
+        false,
+        "",
+        42,
+        new TestSpec.TestHosts("auto", null, false),
+        new ExternalTarget(program, contract),
+        List.of(),
+        Path.of("store"),
+        IsolationLevel.STRICT_SERIALIZABLE,
+        TestSpec.DEFAULT_START_SECONDS,
+        1,
+        pace,
+        StopGoal.NONE,
+        TestTempo.FIXED);
+  }
+
+  private FinalReads startedCluster() throws Exception {
+    TestSpec plan = plan(3, List.of(), Contract.NONE, FaultPace.FAILOVER);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
@@ -119,8 +238,8 @@ final class LeaderRotationTest {
         new ServingCluster(
             plan,
             lab,
-            new AnyCluster(lab, program, 3, event -> {}),
-            new RequestRecorder(System::nanoTime),
+            new AnyCluster(lab, plan.program(), 3, event -> {}),
+            new RequestRecorder(clock),
             output);
     serving.start(clock);
     Workload workload = Workloads.named("register", plan.concurrency());
@@ -148,6 +267,9 @@ final class LeaderRotationTest {
 
     @Override
     public Reply put(String key, String value) {
+      if (!lab.nodes().stream().filter(lab::isPaused).allMatch(worksWithout)) {
+        return new Reply(ReplyStatus.FAILED, null, "no quorum");
+      }
       data.put(key, value);
       return new Reply(ReplyStatus.OK, null, "");
     }

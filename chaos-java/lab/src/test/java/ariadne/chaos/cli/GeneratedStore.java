@@ -59,6 +59,11 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (faults.matches("silent-power|blackout")) {
       traits.put(StoreTrait.LAB, "namespaces");
     }
+    if (!faults.matches("dense|failover")
+        || !traits.get(StoreTrait.TOPOLOGY).equals("fixed")
+        || (bug != StoreBug.NONE && bug != StoreBug.DEAD_FOLLOWER)) {
+      traits.put(StoreTrait.REPLICATION, "none");
+    }
     if (!keepsContract(traits)) {
       traits.put(StoreTrait.CONTRACT, "none");
     }
@@ -191,6 +196,9 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
 
   /** The wording of answers is paired only with the traits that decide who gives which answer. */
   private static boolean interact(String trait, String other) {
+    if (Stream.of(trait, other).anyMatch(it -> it.startsWith("REPLICATION="))) {
+      return false; // Only a fixed leader under drawn faults has it.
+    }
     String wording = "(ACK|ABSENCE|VALUE|FAILURE)=.*";
     return Stream.of(trait, other).noneMatch(it -> it.matches(wording))
         || Stream.of(trait, other).allMatch(it -> it.matches(wording + "|(PROTOCOL|ROUTE)=.*"));

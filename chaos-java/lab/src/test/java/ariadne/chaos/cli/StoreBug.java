@@ -32,6 +32,10 @@ enum StoreBug {
   FAILS_TO_START("fails-to-start", "FAULTS=RESTARTS"),
   NO_RECOVERY("no-recovery", "FAULTS=RESTARTS CONTRACT=none,may-lag"),
   DEAD_CONNECTION("no-recovery", "FAULTS=silent-power"),
+  /** The failure is proved only if a drawn fault has left the victim in a bare majority. */
+  DEAD_FOLLOWER(
+      "dead-replica",
+      "FAULTS=dense,failover TOPOLOGY=fixed REPLICATION=majority NODES=3 ROLES=none ROUNDS=1"),
   READ_ONLY("no-recovery", ""),
   FULL_SHARD("no-recovery", "TOPOLOGY=sharded WORKLOAD=failover"),
   UNREADABLE_KEY("no-recovery", "WORKLOAD=register"),

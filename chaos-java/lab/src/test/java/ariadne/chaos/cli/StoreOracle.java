@@ -218,6 +218,7 @@ final class StoreOracle {
             StoreBug.ROLE_FAILS_TO_START,
             StoreBug.ROLE_STAYS_UNREADY,
             StoreBug.NO_RECOVERY,
+            StoreBug.DEAD_FOLLOWER,
             StoreBug.SPLIT_BRAIN,
             StoreBug.DIVERGED_COPY)
         .contains(store.bug())) {
@@ -266,6 +267,9 @@ final class StoreOracle {
     }
     if (store.bug() == StoreBug.REORDER && !store.forbidsBug()) {
       assertThat(output).as("unnamed gap").contains("--append-order");
+    }
+    if (store.bug() == StoreBug.DEAD_FOLLOWER) {
+      assertThat(output).as("unnamed node").contains(store.victim() + " may be dead");
     }
     if (store.bug() == StoreBug.NO_RECOVERY && store.has(StoreTrait.TOPOLOGY, "moving")) {
       assertThat(output).as("unnamed node").contains(store.victim() + " rejected a write");

@@ -10,6 +10,8 @@ enum StoreTrait {
   /** A fixed or moving leader, none, or shards, which keep moving if they are rebalanced. */
   TOPOLOGY("fixed moving leaderless sharded rebalanced"),
 
+  /** The followers that must confirm each update of a fixed leader under drawn faults. */
+  REPLICATION("none majority standby"),
   /** How a node treats a request for a key that it does not own. */
   ROUTE("forward redirect refuse-updates refuse"),
   PROTOCOL("http http redis program command"),

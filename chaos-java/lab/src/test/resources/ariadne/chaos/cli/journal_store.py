@@ -147,6 +147,17 @@ def has_quorum():
     return TOPOLOGY != "leaderless" or 2 * alive > len(PEERS)
 
 
+def is_replicated():
+    """Asks the followers to confirm an update. The standby is always the last node."""
+    kind = trait("REPLICATION", "none")
+    needed = {"none": 0, "standby": 1, "majority": len(PEERS) // 2}[kind]
+    followers = sorted(heard, key=heard.get, reverse=True)
+    for peer in list(PEERS)[-1:] if kind == "standby" else followers:
+        if needed:
+            needed -= journal_protocols.call(endpoint(PEERS[peer]), "CONFIRM", [], 0.2)[0] == "ok"
+    return not needed
+
+
 def endpoint(address):
     host, _, port = address.rpartition(":")
     return host, int(port)
@@ -395,6 +406,8 @@ def execute(request):
     time.sleep(journal_protocols.LATENCY)
     if not has_quorum():
         return UNCLEAR
+    if f not in READS and not is_replicated():
+        return REFUSED
     if f not in READS and refuses_updates() or f in stuck_kinds():
         return wrong(*REFUSED, False)
     if not WORKLOAD_KEY.fullmatch(key):
@@ -462,6 +475,9 @@ class Connection(socketserver.StreamRequestHandler):
         if word == "BEATS":
             receive_heartbeats(self.rfile)
             return ""
+        if word == "CONFIRM":
+            is_dead = OWN_BUG == "dead-follower" and data.age() > int(trait("WORKLOAD_SECONDS")) - 1
+            return json.dumps(wrong(*REFUSED, False) if is_dead else ("ok", None)) + "\n"
         if word == "SESSION":
             return load("process-" + NODE)
         if word in ("CALL", "FORWARD"):

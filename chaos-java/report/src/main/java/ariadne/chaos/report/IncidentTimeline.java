@@ -1,6 +1,7 @@
 package ariadne.chaos.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +12,7 @@ import java.util.Set;
  * @param summary how many incidents there were, and what they share
  * @param incidents that of the verdict, other failures in the order of time, and then outages
  * @param events in the order of time
- * @param traces the new ones first, and otherwise in the order of time
+ * @param traces the new ones first, then the recurring ones, and otherwise in the order of time
  * @param notes which times are estimates, and what was left out
  */
 public record IncidentTimeline(
@@ -46,6 +47,7 @@ public record IncidentTimeline(
    * @param source file and line; empty if the trace names none
    * @param text the beginning of its first occurrence
    * @param isNew whether it first occurred at the first incident
+   * @param recurs whether the node still logged it at the end, and no fault explains that
    */
   public record LoggedTrace(
       String node,
@@ -54,7 +56,8 @@ public record IncidentTimeline(
       long count,
       long nanos,
       String text,
-      boolean isNew) {
+      boolean isNew,
+      boolean recurs) {
     public String sentence() {
       return "%s %s %s%s: %s"
           .formatted(
@@ -66,12 +69,24 @@ public record IncidentTimeline(
     }
   }
 
+  /** Warnings that quote the most frequent recurring traces, each from another source line. */
+  public List<String> recurringTraces() {
+    Set<String> sources = new HashSet<>();
+    return traces.stream()
+        .filter(LoggedTrace::recurs)
+        .sorted(Comparator.comparingLong(it -> -it.count))
+        .filter(it -> sources.add(it.source))
+        .limit(2)
+        .map(it -> "a stack trace still recurs at the end, on " + it.sentence())
+        .toList();
+  }
+
   /** The new traces for a terminal, and how many others there are. */
   public List<String> traceLines() {
     Set<String> sources = new HashSet<>();
     List<String> lines = new ArrayList<>();
     for (LoggedTrace trace : traces) {
-      if (trace.isNew && lines.size() < 2 && sources.add(trace.source)) {
+      if (trace.isNew && !trace.recurs && lines.size() < 2 && sources.add(trace.source)) {
         lines.add(trace.sentence());
       }
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param unsynced what the nodes had not synced at each power cut
  * @param obstacles those that the other components do not show; empty in the files of earlier
  *     releases
+ * @param quorums in the order of time; empty in the files of earlier releases
  */
 public record Evidence(
     List<String> nodes,
@@ -26,7 +27,8 @@ public record Evidence(
     List<UnsyncedFile> unsynced,
     Availability availability,
     HostState host,
-    Optional<List<Obstacle>> obstacles) {
+    Optional<List<Obstacle>> obstacles,
+    Optional<List<QuorumTrial>> quorums) {
   public Evidence(
       List<String> nodes,
       List<InjectedFault> faults,
@@ -47,6 +49,7 @@ public record Evidence(
         unsynced,
         availability,
         host,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -117,7 +120,8 @@ public record Evidence(
         unsynced,
         availability,
         host,
-        Optional.of(all));
+        Optional.of(all),
+        quorums);
   }
 
   /** The processes of one node, in the order of their starts. */

@@ -16,6 +16,7 @@ import java.util.TreeSet;
  * @param effectNanos by when the lab had injected all of it; empty in the files of earlier releases
  * @param spans where and when it held; empty while the test runs, and in the files of earlier
  *     releases
+ * @param healingNanos when the lab began to end it; empty in the files of earlier releases
  */
 public record InjectedFault(
     FaultKind kind,
@@ -26,7 +27,32 @@ public record InjectedFault(
     String aftermath,
     List<DiskErrors> diskErrors,
     Optional<Long> effectNanos,
-    Optional<List<FaultSpan>> spans) {
+    Optional<List<FaultSpan>> spans,
+    Optional<Long> healingNanos) {
+
+  public InjectedFault(
+      FaultKind kind,
+      List<String> nodes,
+      long startNanos,
+      long endNanos,
+      String description,
+      String aftermath,
+      List<DiskErrors> diskErrors,
+      Optional<Long> effectNanos,
+      Optional<List<FaultSpan>> spans) {
+    this(
+        kind,
+        nodes,
+        startNanos,
+        endNanos,
+        description,
+        aftermath,
+        diskErrors,
+        effectNanos,
+        spans,
+        Optional.empty());
+  }
+
   public InjectedFault(
       FaultKind kind,
       List<String> nodes,
@@ -70,7 +96,8 @@ public record InjectedFault(
         aftermath,
         diskErrors,
         effectNanos,
-        Optional.of(held));
+        Optional.of(held),
+        healingNanos);
   }
 
   /** The fault as one node experienced it: a pause ends with the process that it stopped. */
@@ -90,7 +117,8 @@ public record InjectedFault(
         aftermath,
         diskErrors,
         effectNanos,
-        spans);
+        spans,
+        healingNanos);
   }
 
   /** The links of a partition; empty if they are not known, or if any of them leaked. */

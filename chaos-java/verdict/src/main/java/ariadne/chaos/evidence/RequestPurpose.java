@@ -28,5 +28,8 @@ public enum RequestPurpose {
   FINAL_READ,
 
   /** To compare the copies of the nodes. */
-  COMPARISON
+  COMPARISON,
+
+  /** To learn whether a node can still be part of a quorum. */
+  QUORUM
 }

@@ -103,7 +103,8 @@ public final class ClusterHealth {
     return unmet.get(node.node()).stream().flatMap(it -> it.onset().stream());
   }
 
-  private Stream<InjectedFault> excuses(String node) {
+  /** The faults that may have destroyed the data of a node. */
+  Stream<InjectedFault> excuses(String node) {
     Stream<InjectedFault> damage =
         faults.stream()
             .filter(it -> it.kind() == FaultKind.CORRUPTION || it.kind() == FaultKind.MEMBERSHIP);

@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.chaos.verdict.TestFinding.TallyBasis;
@@ -63,6 +64,7 @@ public final class FindingGroup {
           case QuoteBasis quote -> quote.text();
           case ShareBasis share -> "";
           case TallyBasis tally -> "";
+          case QuorumBasis quorum -> "";
         };
     return (said.isEmpty() ? finding.type().label() : generalized(said))
         + (finding.standing() == Standing.ALLOWED ? ALLOWED : "");

@@ -9,12 +9,14 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.Contract.Declaration;
 import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.chaos.verdict.TestFinding.TallyBasis;
@@ -53,6 +55,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case BROKEN_INVARIANT -> "the state of the nodes is inconsistent";
       case FAILS_TO_START -> "a node fails to start" + after;
       case NO_RECOVERY -> "a node does not recover" + after;
+      case DEAD_REPLICA -> "a node can no longer be part of a quorum";
       case FATAL_SIGNAL -> "a node crashes with " + ending(((ExitBasis) finding.basis()).run());
       case RUNTIME_ERROR -> "a node crashes with a runtime error";
       case UNEXPLAINED_EXIT -> "a node exits, and no fault explains it";
@@ -80,7 +83,7 @@ public record FindingText(Evidence evidence, Contract contract) {
           FindingGroup.anomaly(title(finding)).map(FindingText::name).orElse(title(finding));
       case LOST_WRITES -> "lost write";
       case FATAL_SIGNAL, RUNTIME_ERROR, UNEXPLAINED_EXIT, EXIT_UNDER_FAULT -> "crash";
-      case FAILS_TO_START, NO_RECOVERY, NEEDS_RESTART -> "failed recovery";
+      case FAILS_TO_START, NO_RECOVERY, DEAD_REPLICA, NEEDS_RESTART -> "failed recovery";
       default -> finding.type().label().replace('-', ' ');
     };
   }
@@ -112,6 +115,13 @@ public record FindingText(Evidence evidence, Contract contract) {
               + history.check().doubt().map(it -> " This assumes that " + closed(it)).orElse("");
       case ExitBasis exit -> exit(finding, exit.run());
       case ProbeBasis probe -> recovery(finding, probe);
+      case QuorumBasis(var trial) ->
+          format(
+              "%s did not recover as a replica. %s. The same quorum had acknowledged a write"
+                  + " at %.1f s, and the other nodes still do.",
+              labels(finding.nodes()),
+              capitalized(failure(trial)),
+              trial.workedNanos().orElseThrow() / 1e9);
       case QuoteBasis quote ->
           finding.nodes().isEmpty()
               ? quote.text()
@@ -186,6 +196,15 @@ public record FindingText(Evidence evidence, Contract contract) {
     boolean logSaysWhy =
         finding.type() != FindingType.OUTSIDE_KILL && finding.type() != FindingType.OUTSIDE_RESTART;
     return contract.nodeLabel(run.node()) + what + "." + (logSaysWhy ? logged(run) : "");
+  }
+
+  /** The failure of a quorum, as a clause. */
+  public static String failure(QuorumTrial trial) {
+    return format(
+        "the quorum of %s acknowledged no write for %.0f s after the faults (%s)",
+        String.join(" and ", trial.quorum()),
+        trial.isolation().lengthNanos() / 1e9,
+        plain(trial.error().orElseThrow()));
   }
 
   private String oomKills() {
@@ -432,6 +451,7 @@ public record FindingText(Evidence evidence, Contract contract) {
     return switch (finding.basis()) {
       case ExitBasis exit -> Optional.of(exit.run());
       case ProbeBasis probe -> evidence.runAt(probe.shortfall().node(), finding.nanos());
+      case QuorumBasis quorum -> evidence.runAt(finding.nodes().getFirst(), finding.nanos());
       default -> Optional.empty();
     };
   }

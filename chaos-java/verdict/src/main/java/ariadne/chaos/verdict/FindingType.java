@@ -13,6 +13,7 @@ public enum FindingType {
   BROKEN_INVARIANT(FindingKind.CONSISTENCY, Standing.PROVED),
   FAILS_TO_START(FindingKind.RECOVERY, Standing.PROVED, ContractKey.MAY_LOSE),
   NO_RECOVERY(FindingKind.RECOVERY, Standing.PROVED, ContractKey.MAY_LOSE),
+  DEAD_REPLICA(FindingKind.RECOVERY, Standing.PROVED, ContractKey.NEEDS_RESTART),
   FATAL_SIGNAL(FindingKind.CRASH, Standing.PROVED, ContractKey.MAY_EXIT),
   RUNTIME_ERROR(FindingKind.CRASH, Standing.PROVED, ContractKey.MAY_EXIT),
   UNEXPLAINED_EXIT(FindingKind.CRASH, Standing.PROVED),

@@ -5,13 +5,16 @@ import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
+import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +70,48 @@ final class RecoveryRules {
       findings.add(
           ((ProbeBasis) finding.basis()).damage().isPresent() ? finding.suspected() : finding);
     }
+    deadReplica().ifPresent(findings::add);
     return findings;
+  }
+
+  /**
+   * A node is dead if a quorum without it works, and none with it does. A failed quorum alone could
+   * lack a leader that the database does not replace.
+   */
+  private Optional<TestFinding> deadReplica() {
+    List<QuorumTrial> trials = evidence.quorums().orElse(List.of());
+    List<String> silent = QuorumTrial.silentNodes(trials);
+    if (trials.stream().allMatch(QuorumTrial::hasFailed)
+        || silent.stream().flatMap(health::excuses).findAny().isPresent()
+        || evidence.runs().stream()
+            .anyMatch(
+                run ->
+                    run.endedUnasked()
+                        && run.endNanos() >= trials.getFirst().isolation().startNanos())) {
+      return Optional.empty();
+    }
+    return trials.stream()
+        .filter(it -> it.isolation().hadFullTime() && it.workedNanos().isPresent())
+        .filter(it -> !Collections.disjoint(it.quorum(), silent))
+        .findFirst()
+        .map(
+            trial ->
+                TestFinding.of(
+                    FindingType.DEAD_REPLICA,
+                    trial.quorum().stream().filter(silent::contains).toList(),
+                    trial.isolation().endNanos(),
+                    new QuorumBasis(trial)))
+        .map(
+            finding ->
+                contract
+                    .needsRestart()
+                    .firstOf(evidence.faults())
+                    .map(
+                        it ->
+                            finding
+                                .after(Optional.of(it))
+                                .allowedBy(contract.declared(ContractKey.NEEDS_RESTART)))
+                    .orElse(finding));
   }
 
   private TestFinding excused(List<Shortfall> nodes) {

@@ -5,6 +5,7 @@ import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.Contract.Declaration;
 import java.math.BigDecimal;
@@ -59,6 +60,9 @@ public record TestFinding(
       List<FailureOnset> onsets,
       Optional<InjectedFault> damage)
       implements FindingBasis {}
+
+  /** A quorum that no longer acknowledges writes. */
+  public record QuorumBasis(QuorumTrial trial) implements FindingBasis {}
 
   /** A line of a log, or a sentence of the checker. */
   public record QuoteBasis(String text) implements FindingBasis {}

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** See {@link Scenario#probed} for the notation. Every error has the same text. */
 final class RecoveryRulesTest {
+  private static final String DEAD_N3 = "12+ 13-w 23- 13-wf";
 
   @ParameterizedTest
   @CsvSource(
@@ -313,5 +314,32 @@ final class RecoveryRulesTest {
         new ClusterHealth(
             new Baseline(recovery.baseline(), Contract.NONE), recovery.last(), List.of());
     assertThat(health.worthRestarting()).hasSize(restarts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    DEAD_N3 + ", invalid; proved dead-replica n3",
+    "12+ 13+, valid",
+    "23-wf 12+ 13+, valid",
+    "12+ 23- 13-f, valid",
+    "12+ 23- 13-w, valid",
+    "12-wf 13-w 23-w, valid"
+  })
+  void aReplicaIsDeadIfOnlyItsQuorumsFailAndOneHadWorked(String quorums, String verdict) {
+    assertThat(new Scenario().quorums(quorums).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void aDeadReplicaIsNamedUnlessItHasAnExcuse() {
+    Scenario cut = new Scenario().fault(FaultKind.PARTITION, "n3", 20, 25).quorums(DEAD_N3);
+
+    assertThat(cut.sentence())
+        .startsWith("n3 did not recover as a replica. The quorum of n1 and n3");
+    assertThat(cut.declaring("needs-restart", "partition").verdict())
+        .isEqualTo("valid; allowed dead-replica n3 needs-restart=partition");
+    assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n3", 20, 21).quorums(DEAD_N3).verdict())
+        .isEqualTo("valid");
+    assertThat(new Scenario().quorums(DEAD_N3).exit(137, 180).verdict())
+        .isEqualTo("unknown; suspected outside-kill n1");
   }
 }

@@ -14,6 +14,7 @@ import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
+import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.Validity;
 import ariadne.checker.history.ReplyOutcome;
@@ -49,6 +50,7 @@ final class Scenario {
   private String after = "++ ++ ++";
   private List<String> restarted = List.of();
   private String afterRestart = "";
+  private final List<QuorumTrial> quorums = new ArrayList<>();
   private HistoryEvidence history = history(Validity.VALID, Optional.empty(), List.of());
   private HostState host = new HostState(1, 2, 0, "", false);
   private final List<Evidence.LoggedCrash> crashes = new ArrayList<>();
@@ -145,6 +147,22 @@ final class Scenario {
   Scenario probed(String beforeFaults, String afterFaults) {
     before = beforeFaults;
     after = afterFaults;
+    return this;
+  }
+
+  /**
+   * A word for each quorum that the lab tried, from second 170 on: the numbers of its nodes, then +
+   * for a write or - for none, w if it had worked earlier, and f if it had the full time.
+   */
+  Scenario quorums(String words) {
+    for (String word : words.split(" ")) {
+      List<String> nodes = List.of("n" + word.charAt(0), "n" + word.charAt(1));
+      quorums.add(
+          new QuorumTrial(
+              new QuorumTrial.QuorumIsolation(nodes, nanos(170), nanos(230), word.contains("f")),
+              Optional.of("n1: timeout").filter(it -> word.contains("-")),
+              Optional.of(nanos(12)).filter(it -> word.contains("w"))));
+    }
     return this;
   }
 
@@ -254,7 +272,17 @@ final class Scenario {
             observations(afterRestart, 220));
     return new EvidenceFile(
         new Evidence(
-            NODES, faults, runs, crashes, recovery, history, List.of(), availability, host),
+            NODES,
+            faults,
+            runs,
+            crashes,
+            recovery,
+            history,
+            List.of(),
+            availability,
+            host,
+            Optional.empty(),
+            Optional.of(quorums)),
         Contract.of(contract));
   }
 
