@@ -65,9 +65,10 @@ public final class RunLog {
     startNanos = System.nanoTime();
     listeningNanos = Optional.empty();
     killed = false;
-    current = starter.get();
-    var unused = current.onExit().thenRun(this::recordEnd);
-    return current;
+    Process started = starter.get();
+    current = started;
+    var unused = started.onExit().thenRun(this::recordEnd); // At once, if it has already exited.
+    return started;
   }
 
   /** This process has accepted a connection. */

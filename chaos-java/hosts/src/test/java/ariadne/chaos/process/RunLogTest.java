@@ -67,4 +67,11 @@ final class RunLogTest {
   void aProcessThatOutlivedItsTraceDidNotDieOfIt(String ending) throws Exception {
     assertThat(trace(start(PANIC + ending))).isEmpty();
   }
+
+  @Test
+  void aProcessThatHasAlreadyExitedIsStillReturned() throws Exception {
+    Process process = new ProcessBuilder("true").start().onExit().get();
+
+    assertThat(runs.start(() -> process)).isSameAs(process);
+  }
 }
