@@ -29,7 +29,7 @@ public record StoredSettings(
     boolean asksForServed,
     boolean hasImpliedLevel,
     boolean sparesMajority) {
-  static final String FILE = "test.edn";
+  public static final String FILE = "test.edn";
 
   /**
    * Reads the directory of a test.

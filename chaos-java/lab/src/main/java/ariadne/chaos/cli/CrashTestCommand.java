@@ -57,13 +57,13 @@ import picocli.CommandLine.Spec;
             + " each state that a kill, a power loss or a failed call may leave.")
 public final class CrashTestCommand implements Subcommand {
   private static final Set<String> FOR_MERGE =
-      Set.of("--merge", "--store", "--junit-xml", "--min-coverage");
+      Set.of("--merge", "--store", "--junit-xml", "--markdown", "--min-coverage");
 
   /** They say how much is tried and where results go, not what the program is. */
   private static final Set<String> NOT_FOR_REPLAY =
       Set.of(
           ("--time-limit --store --junit-xml --part --workers --writes --worker --replay"
-                  + " --min-coverage --resume --merge --max-states")
+                  + " --min-coverage --resume --merge --max-states --markdown")
               .split(" "));
 
   @Spec private CommandSpec spec;
@@ -208,6 +208,8 @@ public final class CrashTestCommand implements Subcommand {
       description = "Also write the result in JUnit's XML format.")
   private Path junitXml;
 
+  @Mixin private MarkdownOption markdown = new MarkdownOption();
+
   /** In a worker's process: the arguments of {@link CrashWorker}. */
   @Option(names = "--worker", arity = "3", hidden = true)
   private List<String> worker;
@@ -245,7 +247,9 @@ public final class CrashTestCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
-    return new JunitReport(worker == null && replay == null ? junitXml : null, "crash-test")
+    boolean isReported = worker == null && replay == null;
+    return new JunitReport(isReported ? junitXml : null, "crash-test")
+        .withMarkdown(isReported ? markdown.file : null)
         .run(this::execute);
   }
 
@@ -403,6 +407,7 @@ public final class CrashTestCommand implements Subcommand {
               result.summary(),
               TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
               result));
+      report.show(result);
       TestProcess.tell(result.directory());
       return exitCode;
     }

@@ -49,6 +49,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -137,6 +138,8 @@ public final class HuntCommand implements Subcommand {
       description = "Also write the result as JUnit XML, with a test case for each cause.")
   private Path junitXml;
 
+  @Mixin private MarkdownOption markdown = new MarkdownOption();
+
   @Option(
       names = "--seed",
       paramLabel = "S",
@@ -161,7 +164,9 @@ public final class HuntCommand implements Subcommand {
 
   @Override
   public Integer call() throws Exception {
-    return new JunitReport(fetchOnly ? null : junitXml, "hunt").run(this::execute);
+    return new JunitReport(fetchOnly ? null : junitXml, "hunt")
+        .withMarkdown(fetchOnly ? null : markdown.file)
+        .run(this::execute);
   }
 
   private int execute(JunitReport report) throws Exception {
@@ -170,7 +175,7 @@ public final class HuntCommand implements Subcommand {
     if (merged != null) {
       require(
           others.isEmpty() && failoverEnv.isEmpty() && !recheck,
-          "--merge accepts no other option than --store DIR and --junit-xml FILE");
+          "--merge accepts no other option than --store, --junit-xml and --markdown");
       Path folder = store.resolve("hunts");
       return reported(report, "hunts", output -> new HuntMerge(merged).write(folder, output));
     }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import javax.xml.stream.XMLStreamWriter;
 
 /**
  * The file of {@code --junit-xml}. Until the run has finished, its last case is an error that says
- * so, in case the process is killed.
+ * so, in case the process is killed. It passes the outcome on to a {@link MarkdownSummary}.
  */
 final class JunitReport {
   private final Path file;
@@ -31,6 +32,8 @@ final class JunitReport {
   private boolean isFinal;
   private final List<JunitCase> results = new ArrayList<>();
   private Supplier<List<RunNote>> notes = List::of;
+  private Optional<MarkdownSummary> markdown = Optional.empty();
+  private Optional<RunResult> shown = Optional.empty();
 
   /**
    * A test of the report.
@@ -91,11 +94,22 @@ final class JunitReport {
     }
   }
 
+  /** Also appends the outcome to this file, unless that is null. */
+  JunitReport withMarkdown(Path summary) {
+    markdown = Optional.ofNullable(summary).map(MarkdownSummary::new);
+    return this;
+  }
+
+  /** Sets the result that stands for the whole run. */
+  synchronized void show(RunResult result) {
+    shown = Optional.of(result);
+  }
+
   /**
    * Runs the work, and writes its cases. A failure becomes an error, unless the last case is one.
    */
   int run(ReportedWork work) throws Exception {
-    if (file != null) {
+    if (file != null || markdown.isPresent()) {
       Runtime.getRuntime().addShutdownHook(new Thread(this::writeOnExit, "write the JUnit report"));
     }
     try {
@@ -116,9 +130,18 @@ final class JunitReport {
   private void writeOnExit() {
     try {
       writeUnfinished();
+      appendMarkdown(Optional.of("a signal ended the run"));
     } catch (IOException e) {
-      System.err.println(
-          "ariadne: warning: --junit-xml " + file + " can't be written: " + Main.message(e));
+      System.err.println("ariadne: warning: a report can't be written: " + Main.message(e));
+    }
+  }
+
+  /** Does nothing after the first call. */
+  private synchronized void appendMarkdown(Optional<String> error) throws IOException {
+    Optional<MarkdownSummary> summary = markdown;
+    markdown = Optional.empty();
+    if (summary.isPresent()) {
+      summary.get().append(shown, error);
     }
   }
 
@@ -127,6 +150,7 @@ final class JunitReport {
     if (result.findings().stream().anyMatch(StoredFinding::affectsVerdict)) {
       add(result);
     }
+    show(result);
     add(new JunitCase(suite, Main.FAILED, result.summary(), 0, result));
     write();
   }
@@ -148,6 +172,7 @@ final class JunitReport {
 
   /** Adds a case for each cause of a hunt or a recheck, or one for a run without causes. */
   void add(RunResult result) {
+    show(result);
     int number = 0;
     for (StoredFinding finding : result.findings()) {
       if (finding.affectsVerdict() || finding.status() == FindingStatus.NOT_REPRODUCED) {
@@ -196,6 +221,11 @@ final class JunitReport {
       isFinal = true;
       write(results);
     }
+    appendMarkdown(
+        results.stream()
+            .filter(it -> it.exitCode() > (shown.isEmpty() ? Main.DONE : Main.UNKNOWN))
+            .map(JunitCase::sentence)
+            .findFirst());
   }
 
   private void write(List<JunitCase> cases) throws IOException {

@@ -87,7 +87,7 @@ final class RepeatedTest {
       } while (result.exitCode() == Main.DONE
           && !isCancelled()
           && System.nanoTime() - startNanos < TimeUnit.MINUTES.toNanos(minutes));
-      printResult();
+      printResult(report);
       if (result.exitCode() == Main.DONE && isCancelled()) {
         report.add(report.error("a signal ended the run"));
         return INTERRUPTED;
@@ -105,7 +105,7 @@ final class RepeatedTest {
   }
 
   /** Prints the verdict of the last test. A pass speaks for all tests; warnings always do. */
-  private void printResult() {
+  private void printResult(JunitReport report) {
     if (last.isEmpty()) {
       printWarnings();
       return;
@@ -116,12 +116,14 @@ final class RepeatedTest {
             result.validity() == Validity.VALID
                 ? RunNotes.qualifies(it)
                 : it.kind() == NoteKind.WARNING;
-    printer.print(
+    RunResult merged =
         result.withNotes(
             Stream.concat(
                     result.notes().stream().filter(isMerged.negate()),
                     notes.notes().stream().filter(isMerged))
-                .toList()));
+                .toList());
+    report.show(merged);
+    printer.print(merged);
   }
 
   private void printWarnings() {

@@ -38,9 +38,13 @@ public final class TestCommand implements Subcommand {
       description = "Also write the result as JUnit XML.")
   private Path junitXml;
 
+  @Mixin private MarkdownOption markdown = new MarkdownOption();
+
   @Override
   public Integer call() throws Exception {
-    return new JunitReport(fetchOnly ? null : junitXml, "test").run(this::test);
+    return new JunitReport(fetchOnly ? null : junitXml, "test")
+        .withMarkdown(fetchOnly ? null : markdown.file)
+        .run(this::test);
   }
 
   private int test(JunitReport report) throws Exception {
@@ -53,7 +57,7 @@ public final class TestCommand implements Subcommand {
     if (fetchOnly) {
       return LabLauncher.fetch(test);
     }
-    if (budget != null || junitXml != null) {
+    if (budget != null || junitXml != null || markdown.file != null) {
       RepeatedTest repeated =
           new RepeatedTest(
               test,

@@ -59,7 +59,7 @@ public final class TestOptions {
           ("--target --workload --nodes --time-limit --rate --concurrency --nemesis --schedule"
                   + " --spare-majority --seed --store --start-seconds --rounds --pace --budget"
                   + " --junit-xml --fetch-only --verbose --fail-fast --stop-at --fault-interval"
-                  + " --scalable")
+                  + " --scalable --markdown")
               .split(" "));
 
   @Spec private CommandSpec spec;
