@@ -376,7 +376,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
       return List.of(
           timeLimit,
           "--pace=" + faults,
-          "--nemesis=partition,kill,pause" + (hasRoles() ? ":data" : ""),
+          "--nemesis=partition,kill,pause" + (hasRoles() ? ":data" : ",late"),
           "--fault-seconds=1-2");
     }
     String others = allExcept(victim());
