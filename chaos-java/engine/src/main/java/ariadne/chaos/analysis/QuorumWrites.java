@@ -103,6 +103,15 @@ public record QuorumWrites(
     return ProbeAnswer.name(request.kind(), request.key());
   }
 
+  /**
+   * Whether the check isolates by silence. A kill is no precedent for that, because a database may
+   * replace a node that refuses connections, and wait for a silent one.
+   */
+  private boolean hasSilentFaults() {
+    return faults.stream()
+        .anyMatch(it -> it.kind() == FaultKind.PARTITION || it.kind() == FaultKind.PAUSE);
+  }
+
   /** The time in which a fault kept all other nodes from helping the quorum. */
   private Optional<TimeSpan> isolation(InjectedFault fault, List<String> quorum) {
     List<String> others = nodes.stream().filter(it -> !quorum.contains(it)).toList();
@@ -112,7 +121,7 @@ public record QuorumWrites(
             .map(Grudge::cuts)
             .anyMatch(it -> it.containsAll(Grudge.between(others, quorum).cuts()));
     boolean isStopped =
-        (fault.kind() == FaultKind.PAUSE || fault.kind() == FaultKind.KILL)
+        (fault.kind() == FaultKind.PAUSE || (fault.kind() == FaultKind.KILL && !hasSilentFaults()))
             && spans.stream().map(FaultSpan::node).toList().containsAll(others);
     if ((!isCut && !isStopped) || fault.effectNanos().isEmpty()) {
       return Optional.empty();

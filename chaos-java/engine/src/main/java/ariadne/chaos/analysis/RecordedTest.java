@@ -94,9 +94,7 @@ public record RecordedTest(
         new ExerciseMeter(ops, clientNodes, quorum, delays.includingPauses())
             .measure(
                 history,
-                test.faults().stream()
-                    .filter(it -> it.startNanos() < replicas.quorumsNanos())
-                    .toList(),
+                testedFaults(),
                 test.leaders().isEmpty() ? Exercise.UNKNOWN : test.leaders().size() - 1,
                 (int) runs.stream().filter(run -> run.startNanos() > 0).count());
     List<RecordedRequest> late =
@@ -142,6 +140,11 @@ public record RecordedTest(
         logWarnings,
         host,
         failure);
+  }
+
+  /** The faults before the check of the quorums, during which no client works. */
+  public List<FaultRecord> testedFaults() {
+    return test.faults().stream().filter(it -> it.startNanos() < replicas.quorumsNanos()).toList();
   }
 
   /** The evidence of a fault; empty if it had no effect. */

@@ -28,10 +28,8 @@ record FaultSummary(JudgedTest result) {
   /** The usual faults leave a database this much time to recover. */
   private static final long SLOW_RESTART_NANOS = 5_000_000_000L;
 
-  /** The faults before the check of the quorums, during which no client works. */
   private Stream<FaultRecord> tested() {
-    long untilNanos = result.recorded().replicas().quorumsNanos();
-    return result.test().faults().stream().filter(it -> it.startNanos() < untilNanos);
+    return result.recorded().testedFaults().stream();
   }
 
   /** The number of effective faults, by the name of their kind. */

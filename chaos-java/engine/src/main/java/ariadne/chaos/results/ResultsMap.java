@@ -86,7 +86,7 @@ final class ResultsMap {
   Map<Keyword, Object> round(List<String> workloads) {
     Exercise exercise = judged.test().exercise();
     Map<Keyword, Long> kinds = new LinkedHashMap<>();
-    judged.test().faults().stream()
+    judged.recorded().testedFaults().stream()
         .filter(fault -> fault.notReal().isEmpty())
         .forEach(fault -> kinds.merge(Keyword.of(fault.kind()), 1L, Long::sum));
     Map<Keyword, Object> map = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ final class ResultsMap {
   }
 
   private List<String> shapes(boolean hadEffect) {
-    return judged.test().faults().stream()
+    return judged.recorded().testedFaults().stream()
         .filter(fault -> fault.notReal().isEmpty() == hadEffect)
         .map(fault -> fault.kind() + ":" + fault.shape())
         .distinct()

@@ -85,6 +85,19 @@ final class QuorumWritesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"PARTITION, n3 / n1 n2, false", "PAUSE, n3, false", "KILL, n3, true"})
+  void aKillIsNoPrecedentForSilence(FaultKind other, String target, boolean hasWorked) {
+    List<InjectedFault> faults = List.of(fault(FaultKind.KILL, "n2"), fault(other, target));
+    RecordedRequest earlier =
+        new RecordedRequest(
+            RequestPurpose.WORKLOAD, "write", "1", "n1", "n1", 13, 14, ReplyOutcome.DONE, "");
+
+    assertThat(trial(faults, List.of(earlier), "n1", ReplyOutcome.NO_ANSWER))
+        .map(it -> it.workedNanos().isPresent())
+        .contains(hasWorked);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "n3, DONE, false",
     "n2, DONE, true",

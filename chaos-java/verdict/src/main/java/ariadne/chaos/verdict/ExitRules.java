@@ -69,11 +69,15 @@ record ExitRules(Evidence evidence, Contract contract) {
     return contract.mayExit().never() ? finding.proved() : declared(finding, faults);
   }
 
-  /** A fault is a reason to exit deliberately, but no reason to panic. */
-  private static TestFinding underFault(NodeRun run) {
-    return finding(
-        run.fatalTrace().isPresent() ? FindingType.RUNTIME_ERROR : FindingType.EXIT_UNDER_FAULT,
-        run);
+  /** A fault is a reason to exit deliberately. Only a loss of all data is a reason to panic. */
+  private TestFinding underFault(NodeRun run) {
+    boolean mayHaveLostData =
+        ExcusedCuts.of(contract, evidence.faults(), evidence.nodes()).all().stream()
+            .filter(ExcusedCuts.ExcusedCut::givesUpEverything)
+            .map(ExcusedCuts.ExcusedCut::fault)
+            .anyMatch(cut -> cut.hits(run.node()) && cut.startNanos() <= run.startNanos());
+    boolean isProved = run.fatalTrace().isPresent() && !mayHaveLostData;
+    return finding(isProved ? FindingType.RUNTIME_ERROR : FindingType.EXIT_UNDER_FAULT, run);
   }
 
   /** To its peers, a node that is down for any reason looks like one that was killed. */

@@ -83,6 +83,7 @@ final class RecoveryRules {
     List<String> silent = QuorumTrial.silentNodes(trials);
     if (trials.stream().allMatch(QuorumTrial::hasFailed)
         || silent.stream().flatMap(health::excuses).findAny().isPresent()
+        || silent.stream().anyMatch(this::runsSinceDiskError)
         || evidence.runs().stream()
             .anyMatch(
                 run ->
@@ -112,6 +113,14 @@ final class RecoveryRules {
                                 .after(Optional.of(it))
                                 .allowedBy(contract.declared(ContractKey.NEEDS_RESTART)))
                     .orElse(finding));
+  }
+
+  /** A node may stop replicating after an I/O error, as it may exit. */
+  private boolean runsSinceDiskError(String node) {
+    return evidence.runsOf(node).reversed().stream()
+        .limit(1)
+        .anyMatch(
+            run -> evidence.faults().stream().anyMatch(it -> FaultWindows.gaveDiskError(it, run)));
   }
 
   private TestFinding excused(List<Shortfall> nodes) {

@@ -268,6 +268,18 @@ final class ExitRulesTest {
         .isEqualTo("valid; allowed fails-to-start n1 may-lose=all");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "all, n1, unknown; suspected exit-under-fault n1 may-exit=power",
+    "all, n2, invalid; proved runtime-error n1",
+    "2, n1, invalid; proved runtime-error n1"
+  })
+  void aPanicAfterItsNodeMayHaveLostAllDataIsNotProved(String loss, String cut, String verdict) {
+    Scenario lost = new Scenario().declaring("may-lose", loss).fault(FaultKind.POWER, cut, 10, 11);
+
+    assertThat(lost.exit(2, 11, -1, 12).panicked().verdict()).isEqualTo(verdict);
+  }
+
   @Test
   void aRuntimeErrorWhileAnotherNodeIsDownIsQuoted() {
     Scenario alone = new Scenario().peerDown(10, 20).exit(2, 22).panicked();

@@ -330,6 +330,16 @@ final class RecoveryRulesTest {
   }
 
   @Test
+  void onlyADiskErrorOfItsOwnProcessExcusesADeadReplica() {
+    String deadN1 = "23+ 13-w 12- 13-wf";
+
+    assertThat(new Scenario().running("n1", 99).diskError(10, 11, 12).quorums(deadN1).verdict())
+        .isEqualTo("valid");
+    assertThat(new Scenario().running("n1", 99).diskError(10, 11, 12).quorums(DEAD_N3).verdict())
+        .isEqualTo("invalid; proved dead-replica n3");
+  }
+
+  @Test
   void aDeadReplicaIsNamedUnlessItHasAnExcuse() {
     Scenario cut = new Scenario().fault(FaultKind.PARTITION, "n3", 20, 25).quorums(DEAD_N3);
 
