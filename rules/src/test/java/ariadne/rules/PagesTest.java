@@ -83,7 +83,7 @@ class PagesTest {
     assertThat(rows("docs/databases.md", "Keys of target.properties"))
         .containsExactlyInAnyOrderElementsOf(constants(lab, "PROPERTIES"));
     String node = "node-java/node/src/main/java/ariadne/settings/NodeConfig.java";
-    assertThat(rows("docs/database.md", "The file of a node"))
+    assertThat(rows("docs/database/README.md", "The file of a node"))
         .contains("member.NAME")
         .containsAll(constants(node, "SETTINGS"));
   }

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The files of a backup directory, which docs/backup.md lists. It is locked while it is open. */
+/** The files that docs/database/backup.md lists. The directory is locked while it is open. */
 public final class BackupDirectory implements Closeable {
   static final String EXTENSION = ".chain";
   static final String KEPT = ".kept";

@@ -25,7 +25,7 @@ class ClientExampleTest {
   private static String program() throws IOException {
     List<String> snippets =
         Pattern.compile("(?s)```java\n(.*?)```")
-            .matcher(Files.readString(Path.of("../../docs/java-client.md")))
+            .matcher(Files.readString(Path.of("../../docs/database/java-client.md")))
             .results()
             .map(snippet -> snippet.group(1))
             .toList();
