@@ -5,7 +5,7 @@
 //
 // --env BUG=NAME enables a bug; "raftkv.js --bugs" lists them. The election timeout is one to two
 // times the variable ELECTION_MS. With READS=lease, the leader serves reads under a lease instead
-// of asking a quorum for each.
+// of asking a quorum for each. A new leader writes its name to LEADER_FILE, if that is set.
 "use strict";
 const fs = require("fs");
 const http = require("http");
@@ -113,6 +113,17 @@ class PeerLink {
   }
 }
 
+let announcedTerm = 0;
+
+/** Names a new leader for the program "primaries". @param {Raft} raft */
+function announce(raft) {
+  const { LEADER_FILE: file, LAB_NODE: name } = process.env;
+  if (!file || raft.role !== "leader" || raft.term === announcedTerm) return;
+  announcedTerm = raft.term;
+  fs.writeFileSync(`${file}.${name}`, `${name}\n`);
+  fs.renameSync(`${file}.${name}`, file);
+}
+
 /** Serves clients and peers on one port. @param {Raft} raft @param {string} listen HOST:PORT */
 function serve(raft, listen) {
   let flush = null;
@@ -120,6 +131,7 @@ function serve(raft, listen) {
     flush ??= setImmediate(() => {
       flush = null;
       raft.flush();
+      announce(raft);
     });
   };
   setInterval(() => {
