@@ -12,7 +12,7 @@ final class ContractOptions {
       paramLabel = "N",
       description =
           "Number of nodes that the database needs to be available: majority, all, or a number"
-              + " (default: no assumption).")
+              + " (default: undeclared; availability assumes a majority).")
   private String quorum;
 
   @Option(
