@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
-/** The last write of a disk. It may be in the middle of it when the power fails. */
+/** The most recent write to a disk. A power cut can tear it, so that only a prefix survives. */
 record LastWrite(RegularFile file, long offset, int length) {
   private static final int SECTOR = 512;
 
-  /** Up to a random border between two sectors; all of it if it is within one. */
+  /** Returns the data up to a random sector boundary, or all of it if it lies in one sector. */
   ByteBuffer part(SplittableRandom random) throws IOException {
     long first = offset / SECTOR;
     int borders = (int) ((offset + length - 1) / SECTOR - first);

@@ -67,6 +67,9 @@ final class LogSampler {
     ShapeSlot slot = slot(shape);
     slot.total++;
     if (slot.inSlice++ < MAX_SIMILAR_PER_SLICE) {
+      // The cheapest lines are kept. The cost grows with the distance from an incident, with the
+      // repeats of this shape in the slice, and with the logarithm of its count in the whole log.
+      // A stack trace is cheaper than any line at an incident, wherever it occurs.
       double cost =
           (trace == null ? sliceCost : 0.2)
               * slot.inSlice

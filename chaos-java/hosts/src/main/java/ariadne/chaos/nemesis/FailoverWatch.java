@@ -34,7 +34,7 @@ public final class FailoverWatch implements FaultGenerator {
   /** A slowdown starts this long before its step, which is enough for several writes. */
   private static final long SLOWDOWN_LEAD_NANOS = 200_000_000;
 
-  /** A time during which all links between nodes held their data. */
+  /** A time in which all links held their data, so that no message slips between two cuts. */
   public record LinkFreeze(long startNanos, long endNanos) {}
 
   /** A time during which the lab's clients sent no writes. */

@@ -15,7 +15,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Names what findings have in common that may have one cause, so that a hunt can group them. */
+/**
+ * Derives the key by which a hunt groups findings that may share a cause, such as {@code "wrong
+ * answers: lost writes"}. Keys are text because hunts store them and compare them on resuming, so
+ * rewording one splits a stored cause.
+ */
 public final class FindingGroup {
   /** The prefix of the groups of invalid histories. Before release 0.4 it was their only group. */
   private static final String WRONG_ANSWERS = "wrong answers";

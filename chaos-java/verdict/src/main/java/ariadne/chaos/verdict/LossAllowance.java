@@ -27,14 +27,15 @@ public record LossAllowance(double seconds, CutScope scope) {
   /** An fsync that is in progress takes a while. */
   private static final double MIN_UNSYNCED_SECONDS = 1;
 
-  /** The word behind the seconds. */
+  /** The power cuts in which a loss is allowed: the optional second word of the value. */
   public enum CutScope {
+    /** Every power cut. This is the default. */
     ANY,
-    /** Of a node without others. A cluster may lose more, since it replicates later. */
+    /** A cut in a single-node test. A cluster may lose more, since it replicates later. */
     ALONE,
-    /** Of a majority at the same time: the other nodes may lack what it had. */
+    /** A cut of a majority at once, after which the other nodes may lack its writes. */
     MAJORITY,
-    /** Of all nodes at the same time: each has copies of the others' data. */
+    /** A cut of all nodes at once. Otherwise another node has a copy of the data. */
     TOGETHER
   }
 
@@ -58,7 +59,10 @@ public record LossAllowance(double seconds, CutScope scope) {
     return parse(Contract.ContractKey.MAY_LOSE.label(), text);
   }
 
-  /** Parses the value of a key such as {@code may-lose.cache}, which an error then names. */
+  /**
+   * Parses the value of a key such as {@code may-lose.cache}, which an error then names. An empty
+   * text means that the key is not declared.
+   */
   public static LossAllowance parse(String label, String text) {
     Matcher words = FORMAT.matcher(text);
     if (text.isEmpty()) {
