@@ -76,8 +76,8 @@ record MarkdownPage(Path file, List<String> lines, Node document) {
         inSection = plainText(node).equals(heading);
       } else if (inSection
           && node.getParent() instanceof TableBody
-          && node.getFirstChild().getFirstChild() instanceof Code name) {
-        names.add(name.getLiteral());
+          && node.getFirstChild().getFirstChild() instanceof Code) {
+        find(node.getFirstChild(), Code.class).forEach(name -> names.add(name.getLiteral()));
       }
     }
     return names;
