@@ -27,7 +27,10 @@ import java.util.stream.Stream;
  */
 final class RegisterWorkload implements Workload {
   private static final int LEAST_ACTIVE_KEYS = 6;
+
+  /** Few clients share a key, so that compare-and-sets can succeed. */
   private static final int CLIENTS_PER_KEY = 3;
+
   private static final int USES_PER_KEY = 120;
   private static final long PROBE_KEY = 999_999_999;
   private static final int UPDATES_PER_DELETE = 3;
