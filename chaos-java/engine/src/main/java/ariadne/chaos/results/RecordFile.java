@@ -180,9 +180,13 @@ public record RecordFile(
             ending.finalStates,
             Silence.NONE.span(),
             Exercise.NOT_MEASURED);
+    Path history = directory.resolve("history.edn");
+    // A test has no operations if a node crashed before the workload.
+    boolean isEmpty =
+        ending.finalReads.extent() == FinalReadPhase.ReadExtent.SKIPPED && Files.size(history) == 0;
     return new RecordedTest(
             test,
-            HistoryReader.read(directory.resolve("history.edn")).ops(),
+            isEmpty ? List.of() : HistoryReader.read(history).ops(),
             ProbeFile.read(directory),
             new AnswerRules(cluster.answers.orElse(List.of())),
             "",
