@@ -231,7 +231,7 @@ public record RunResult(
           finding(finding, findings.isEmpty() && results.validity() == Validity.INVALID, file));
     }
     Map<String, Integer> faults = new TreeMap<>();
-    results.maps("nemesis").stream()
+    testedFaults(results)
         .filter(fault -> !fault.has("not-real"))
         .forEach(fault -> faults.merge(fault.text("kind"), 1, Integer::sum));
     EdnMap exercised = results.nested("exercised");
@@ -246,7 +246,7 @@ public record RunResult(
         findings,
         new TestCoverage(
             faults,
-            results.maps("nemesis").stream()
+            testedFaults(results)
                 .filter(fault -> fault.has("not-real"))
                 .map(fault -> new IneffectiveFault(fault.text("kind"), fault.text("words")))
                 .toList(),
@@ -255,6 +255,16 @@ public record RunResult(
             exercised.decimal("served-share"),
             exercised.text("words")),
         Map.of());
+  }
+
+  /** The faults before the check of the quorums, during which no client works. */
+  private static Stream<EdnMap> testedFaults(EdnMap results) {
+    List<EdnMap> quorums = results.nested("replicas").maps("quorums");
+    return results.maps("nemesis").stream()
+        .filter(
+            it ->
+                quorums.isEmpty()
+                    || it.number("start-nanos") < quorums.getFirst().number("start-nanos"));
   }
 
   /** Earlier releases stored the text of the verdict only as the summary. */

@@ -102,7 +102,7 @@ final class LabTruthTest {
       assertFailovers(!isBypassed && !variant.matches("silent|forward"), ending);
     }
     if (!pace.equals("failover") || ending == TestEnding.CTRL_C) {
-      assertThat(results.has("replicas")).isFalse();
+      assertThat(results.has("replicas") && results.nested("replicas").has("rotation")).isFalse();
     } else if (variant.equals("redirect")) {
       assertRotation();
     }
@@ -164,8 +164,13 @@ final class LabTruthTest {
    * A counted fault was in effect from its recorded time on, and no other cut stopped a message.
    */
   private void assertFaults() throws IOException {
+    List<EdnMap> quorums =
+        results.has("replicas") ? results.nested("replicas").maps("quorums") : List.of();
+    // The isolations of the quorum check are not in the schedule, and are not counted.
+    long checkNanos = quorums.isEmpty() ? Long.MAX_VALUE : quorums.getFirst().number("start-nanos");
     List<EdnMap> recorded =
         results.maps("nemesis").stream()
+            .filter(it -> it.number("start-nanos") < checkNanos)
             .sorted(Comparator.comparingLong(it -> it.number("start-nanos")))
             .toList();
     List<ScheduledFault> lines =
