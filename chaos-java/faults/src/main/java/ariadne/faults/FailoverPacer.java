@@ -209,7 +209,8 @@ public final class FailoverPacer {
 
   private void chooseStep(boolean hasRecovered, long nowMillis) {
     boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
-    boolean isIsolated = isIsolating();
+    // Without failovers, the long isolations of the sweeps build the backlogs.
+    boolean mayFallBehind = isIsolating() && suggestsFailovers();
     isInterlude = false;
     Optional<FailoverSequences.NextStep> next = sequences.takeNext();
     if (phase == StepPhase.OUTAGE && awaitsRecovery || nowMillis >= lastHealMillis()) {
@@ -238,7 +239,7 @@ public final class FailoverPacer {
     } else if (hasRecovered) {
       Optional<FailoverStep> interlude =
           step.resumed()
-              .or(() -> isIsolated ? sequences.backlog(step, nowMillis) : Optional.empty())
+              .or(() -> mayFallBehind ? sequences.backlog(step, nowMillis) : Optional.empty())
               .or(() -> catchUp(mayCrash, nowMillis));
       isInterlude = interlude.isPresent();
       step = interlude.orElseGet(() -> draw.afterRecovery(mayCrash, failoverMillis()));
@@ -249,8 +250,12 @@ public final class FailoverPacer {
     }
   }
 
+  private boolean suggestsFailovers() {
+    return stalls > 0 || failovers.count() > 0;
+  }
+
   private boolean isQuietElectionDue(long nowMillis) {
-    return (stalls > 0 || failovers.count() > 0) && sequences.isQuietElectionDue(nowMillis);
+    return suggestsFailovers() && sequences.isQuietElectionDue(nowMillis);
   }
 
   /** Learns from the step that ends whether it missed the leader, and which node leads now. */
@@ -311,7 +316,7 @@ public final class FailoverPacer {
 
   /** The first failover is measured undisturbed, unless all are too fast to notice. */
   private boolean knowsFailover() {
-    return stalls > 0 || failovers.count() > 0 || recoveries >= MAX_SAMPLES;
+    return suggestsFailovers() || recoveries >= MAX_SAMPLES;
   }
 
   private void watchElection(int turn, long nowMillis) {
