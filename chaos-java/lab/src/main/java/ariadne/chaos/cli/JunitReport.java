@@ -130,9 +130,16 @@ final class JunitReport {
   private void writeOnExit() {
     try {
       writeUnfinished();
-      appendMarkdown(Optional.of("a signal ended the run"));
+      appendUnfinishedMarkdown();
     } catch (IOException e) {
       System.err.println("ariadne: warning: a report can't be written: " + Main.message(e));
+    }
+  }
+
+  /** Another hook may still store a result. Its verdict then follows this one in the file. */
+  private synchronized void appendUnfinishedMarkdown() throws IOException {
+    if (markdown.isPresent()) {
+      markdown.get().append(shown, Optional.of("a signal ended the run"));
     }
   }
 

@@ -179,6 +179,7 @@ final class RepeatedTest {
     if (!(failure instanceof BadInput)) { // TestProcess has printed all output of a refused test.
       printWarnings();
     }
+    last.ifPresent(report::show);
     throw failure;
   }
 }
