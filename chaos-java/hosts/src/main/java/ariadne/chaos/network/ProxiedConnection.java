@@ -157,7 +157,7 @@ final class ProxiedConnection {
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
       }
     } catch (IOException e) {
-      // It is closed in the usual way then.
+      // Without the option, the peer gets a FIN in place of a reset.
     }
     closeQuietly(channel);
   }
