@@ -12,7 +12,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Writes the counterexamples of {@link SetOrder}. */
@@ -33,7 +35,7 @@ final class SetExplanation {
 
   Counterexample neverAdded(Call read, Object element) {
     for (Call failed : history.failedUpdates()) {
-      if (failed.action() instanceof Action.Add add && add.element().equals(element)) {
+      if (failed.action() instanceof Action.Add add && Objects.equals(add.element(), element)) {
         return of(
             AnomalyKind.VALUE_FROM_NOWHERE,
             read,
@@ -57,9 +59,7 @@ final class SetExplanation {
   /** A read returned a list in which an element stands twice. */
   Counterexample repeated(Call read) {
     Set<Object> elements = new HashSet<>();
-    Object twice =
-        ((Collection<?>) read.completion().value())
-            .stream().filter(element -> !elements.add(element)).findFirst().orElseThrow();
+    Object twice = first((Collection<?>) read.completion().value(), it -> !elements.add(it));
     List<Call> adds =
         history.calls().stream().filter(it -> it.action().equals(new Action.Add(twice))).toList();
     boolean isAddedOnce = adds.size() == 1;
@@ -206,10 +206,12 @@ final class SetExplanation {
   }
 
   private static Object missing(Call has, Call lacks) {
-    return SetOrder.elements(has).stream()
-        .filter(element -> !SetOrder.elements(lacks).contains(element))
-        .findFirst()
-        .orElseThrow();
+    return first(SetOrder.elements(has), it -> !SetOrder.elements(lacks).contains(it));
+  }
+
+  /** The element may be nil, which {@link Stream#findFirst} rejects. */
+  private static Object first(Collection<?> elements, Predicate<Object> filter) {
+    return elements.stream().filter(filter).limit(1).toList().getFirst();
   }
 
   private Counterexample of(AnomalyKind kind, Call culprit, String text, Call... operations) {

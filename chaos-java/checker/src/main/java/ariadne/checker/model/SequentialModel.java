@@ -273,7 +273,8 @@ public enum SequentialModel implements Model {
       return new Action.Read(completion.value());
     }
     return switch (completion.value()) {
-      case null -> new Action.ReadSet(Set.of());
+      // An element may be nil, and Set.of() throws when it is asked for null.
+      case null -> new Action.ReadSet(Collections.emptySet());
       // Not copied: the reads of one large set can be most of a history.
       case Set<?> elements -> new Action.ReadSet(Collections.unmodifiableSet(elements));
       case Collection<?> elements -> {

@@ -316,4 +316,21 @@ class ExplanationTest {
         "Read by process 3 has element 5 but not 6, and read by process 4 has "
             + "element 6 but not 5; a set that only grows cannot have had both states.");
   }
+
+  @Test
+  void a_failed_add_of_nil_explains_only_a_read_of_nil() {
+    HandWrittenHistory failed = HandWrittenHistory.onKey(7L).invoke(3, "add", null).fail(3);
+    assertThat(set(failed.readSet(4, 5L)).sentence()).endsWith("nobody ever added it.");
+
+    failed = HandWrittenHistory.onKey(7L).invoke(3, "add", null).fail(3);
+    assertThat(set(failed.read(4, Arrays.asList((Object) null))).sentence())
+        .endsWith("failed, and there is no other.");
+  }
+
+  @Test
+  void nil_can_be_the_repeated_element() {
+    HandWrittenHistory history = HandWrittenHistory.onKey(7L).addElement(3, null);
+    assertThat(set(history.read(4, Arrays.asList(null, null))).sentence())
+        .endsWith("has element nil twice, but it was added only once.");
+  }
 }

@@ -146,7 +146,7 @@ public final class RandomHistory {
       return Op.invoke(process, "read", null, null, now);
     }
     Object value = unique ? (Object) (long) written.size() : (Object) (long) random.nextInt(3);
-    if (!unique && model != SequentialModel.SET && oneIn(12)) {
+    if (!unique && oneIn(model == SequentialModel.SET ? 4 : 12)) {
       value = null;
     }
     if (unique && written.getFirst() != null && !writtenAgain && oneIn(4)) {
@@ -211,7 +211,7 @@ public final class RandomHistory {
         result.add(element);
       }
     }
-    return result;
+    return result.isEmpty() && oneIn(2) ? null : result;
   }
 
   private void complete(Running running) {
