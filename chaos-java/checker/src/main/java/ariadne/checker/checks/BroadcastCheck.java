@@ -10,6 +10,7 @@ import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -120,7 +121,7 @@ final class BroadcastCheck implements KeyCheck {
 
   private static Collection<?> messages(Call read) {
     return switch (read.completion().value()) {
-      case null -> List.of();
+      case null -> Collections.emptyList(); // Unlike List.of(), it can be asked for nil.
       case Collection<?> messages -> messages;
       default ->
           throw new BadHistoryException(

@@ -9,6 +9,7 @@ import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -152,7 +153,7 @@ final class CounterCheck implements KeyCheck {
   }
 
   private Optional<Counterexample> wentBack(Call read, long count, Least least) {
-    Object value = least.seenBy().completion().value();
+    Object value = Objects.requireNonNullElse(least.seenBy().completion().value(), 0L);
     return wrong(
         List.of(least.seenBy(), read),
         "%s read %d, but %s had read %s %sbefore%s",

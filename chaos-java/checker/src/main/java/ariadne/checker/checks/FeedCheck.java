@@ -5,6 +5,7 @@ import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Call;
+import ariadne.checker.model.Calls;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
@@ -89,7 +90,7 @@ public final class FeedCheck implements KeyCheck {
       if (op.type() == OpType.INVOKE) {
         open.put(op.process(), op);
       } else if (op.byClient()) {
-        add(open.remove(op.process()), op);
+        add(Calls.takeInvocation(open, op), op);
       }
     }
     open.values().forEach(invocation -> add(invocation, null));

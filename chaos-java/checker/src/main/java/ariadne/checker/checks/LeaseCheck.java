@@ -4,6 +4,7 @@ import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Call;
+import ariadne.checker.model.Calls;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -41,12 +43,12 @@ final class LeaseCheck implements KeyCheck {
     for (Op op : ops) {
       if (op.type() == OpType.INVOKE) {
         invocations.put(op.process(), op);
-        if (op.f().equals("release") && holder != null && op.value().equals(holder.lease())) {
+        if (op.f().equals("release") && isHeldBy(op.value())) {
           holder = null; // It does not rely on the lock any more.
         }
         continue;
       }
-      Call call = describe(invocations.remove(op.process()), op);
+      Call call = describe(Calls.takeInvocation(invocations, op), op);
       Optional<Counterexample> wrong = Optional.empty();
       if (op.f().equals("final-acquire")) {
         wrong = op.seen() == null ? Optional.empty() : endless(key, call, op.seen().value());
@@ -59,6 +61,10 @@ final class LeaseCheck implements KeyCheck {
       }
     }
     return Optional.empty();
+  }
+
+  private boolean isHeldBy(Object lease) {
+    return holder != null && Objects.equals(holder.lease(), lease);
   }
 
   private static Call describe(Op invocation, Op completion) {
@@ -81,7 +87,7 @@ final class LeaseCheck implements KeyCheck {
     if (until <= now) {
       return Optional.empty(); // The answer came too late to rely on it.
     }
-    boolean isSame = holder != null && holder.lease().equals(call.invocation().value());
+    boolean isSame = isHeldBy(call.invocation().value());
     if (holder != null && !isSame && now < holder.untilNanos()) {
       return Optional.of(twoHolders(key, call));
     }

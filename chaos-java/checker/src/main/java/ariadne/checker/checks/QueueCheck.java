@@ -201,7 +201,7 @@ final class QueueCheck implements KeyCheck {
     long acknowledged = calls.stream().filter(call -> isEnqueue(call) && call.certain()).count();
     boolean inTheEnd = calls.stream().noneMatch(call -> call.start() > dequeue.end());
     for (Map.Entry<Object, QueueElement> entry : elements.entrySet()) {
-      Call in = entry.getValue().enqueues().getFirst();
+      Call in = Collections.min(entry.getValue().enqueues(), Comparator.comparingInt(Call::end));
       List<Call> out = entry.getValue().dequeues();
       boolean cameOut = cameOut(entry.getValue());
       if (in.end() > last

@@ -5,6 +5,7 @@ import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Call;
+import ariadne.checker.model.Calls;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -52,7 +54,7 @@ final class WatchCheck implements KeyCheck {
     Map<Object, Op> invocations = new HashMap<>();
     for (Op op : ops) {
       boolean begins = op.type() == OpType.INVOKE;
-      Op invocation = begins ? op : invocations.remove(op.process());
+      Op invocation = begins ? op : Calls.takeInvocation(invocations, op);
       if (begins) {
         invocations.put(op.process(), op);
       }
@@ -81,7 +83,8 @@ final class WatchCheck implements KeyCheck {
   /** Adds what a watcher was told, unless that contradicts what it or another one saw before. */
   private Optional<Counterexample> see(Op invocation, Op completion) {
     if (!(invocation.value() instanceof Map<?, ?> request
-        && completion.value() instanceof List<?> events)) {
+        && completion.value() instanceof List<?> events
+        && events.stream().allMatch(WatchCheck::isEvent))) {
       throw new BadHistoryException(
           "operation "
               + completion.index()
@@ -119,7 +122,7 @@ final class WatchCheck implements KeyCheck {
       }
       watcher.revision = event.revision();
       SeenWrite other = order.putIfAbsent(event.revision(), event);
-      if (other != null && !other.value().equals(event.value())) {
+      if (other != null && !Objects.equals(other.value(), event.value())) {
         return wrong(
             AnomalyKind.ORDER,
             call,
@@ -133,6 +136,10 @@ final class WatchCheck implements KeyCheck {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isEvent(Object form) {
+    return form instanceof List<?> pair && pair.size() >= 2 && pair.getFirst() instanceof Long;
   }
 
   private static String range(List<?> events) {

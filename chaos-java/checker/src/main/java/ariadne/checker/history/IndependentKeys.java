@@ -25,7 +25,7 @@ final class IndependentKeys {
     boolean any = false;
     for (Op op : entries.ops()) {
       if (op.byClient() && op.type() == OpType.INVOKE) {
-        if (op.f().equals("txn") || op.isTransaction() || !isKeyed(op)) {
+        if (!isKeyed(op)) {
           return false;
         }
         any = true;
@@ -35,6 +35,9 @@ final class IndependentKeys {
   }
 
   private static boolean isKeyed(Op op) {
+    if (op.f().equals("txn") || op.isTransaction()) {
+      return false;
+    }
     return isTriple(op)
         || hasKey(op.value()) && (!op.f().equals("cas") || isPair(((List<?>) op.value()).get(1)));
   }

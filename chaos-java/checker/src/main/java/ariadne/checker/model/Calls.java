@@ -92,8 +92,7 @@ public final class Calls {
       Deque<Integer> ofProcess = open.computeIfAbsent(op.process(), p -> new ArrayDeque<>(1));
       int start = op.type() == OpType.INVOKE ? place : ofProcess.isEmpty() ? -1 : ofProcess.poll();
       if (start < 0) {
-        throw new BadHistoryException(
-            "operation " + op.index() + ": process " + op.process() + " had invoked nothing");
+        throw notInvoked(op);
       }
       if (start == place) {
         ofProcess.add(place);
@@ -107,6 +106,25 @@ public final class Calls {
               op.type() == OpType.OK ? place : Call.NEVER);
     }
     return Arrays.stream(byStart).filter(Objects::nonNull).toList();
+  }
+
+  /**
+   * Removes the invocation that an operation completes from {@code open}, which maps processes to
+   * their invocations, and returns it.
+   *
+   * @throws BadHistoryException if there is none
+   */
+  public static Op takeInvocation(Map<Object, Op> open, Op completion) {
+    Op invocation = open.remove(completion.process());
+    if (invocation == null) {
+      throw notInvoked(completion);
+    }
+    return invocation;
+  }
+
+  private static BadHistoryException notInvoked(Op op) {
+    return new BadHistoryException(
+        "operation " + op.index() + ": process " + op.process() + " had invoked nothing");
   }
 
   private List<KeyHistory> pair(History history) {

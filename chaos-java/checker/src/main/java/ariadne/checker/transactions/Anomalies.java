@@ -8,6 +8,7 @@ import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.checker.verdict.UnclearError;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ final class Anomalies {
   void addUnwritten(int reader, Object key, Object value) {
     Call read = history.calls().get(reader);
     String what = name(read) + " read " + text(value) + " in key " + text(key);
-    Call failed = failedWriters().get(List.of(key, value));
+    Call failed = failedWriters().get(Arrays.asList(key, value));
     if (failed != null) {
       if (!found.containsKey(IsolationLevel.READ_COMMITTED)) {
         add(

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Decides whether transactions that append to lists and read them are strictly serializable. The
@@ -351,7 +352,7 @@ public final class ListAppendCheck {
           return end == list(step).size();
         }
         end--;
-        if (end < 0 || !list.get(end).equals(step.value())) {
+        if (end < 0 || !step.value().equals(list.get(end))) {
           return false;
         }
       }
@@ -367,7 +368,7 @@ public final class ListAppendCheck {
       Step step = steps.get(i);
       if (!step.isRead() && step.key().equals(steps.get(read).key())) {
         end--;
-        if (end < 0 || !list.get(end).equals(step.value())) {
+        if (end < 0 || !step.value().equals(list.get(end))) {
           return false;
         }
       }
@@ -380,7 +381,7 @@ public final class ListAppendCheck {
       return true;
     }
     for (int i = list.size() - 1; i >= 0; i--) {
-      if (!list.get(i).equals(longest.get(i))) {
+      if (!Objects.equals(list.get(i), longest.get(i))) {
         return false;
       }
     }

@@ -268,4 +268,13 @@ final class KeyCheckTest {
     assertThat(verdict(SequentialModel.QUEUE))
         .isEqualTo("Key 7: process 2 received the element 6, which nobody put in.");
   }
+
+  @Test
+  void anElementIsLostIfOnlyItsSecondEnqueueWasAcknowledged() {
+    ops.add(begin(1, "enqueue", 2L).info("timed out", 0));
+    ok(2, "enqueue", 2L, 2L);
+    ok(3, "dequeue", null, null);
+    assertThat(verdict(SequentialModel.QUEUE))
+        .contains("1 of 1 acknowledged elements were never received");
+  }
 }
