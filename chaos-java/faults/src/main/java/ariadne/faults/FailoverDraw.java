@@ -164,6 +164,12 @@ public final class FailoverDraw {
     return allowsLateMessages() && isolating == FaultKind.PARTITION;
   }
 
+  /** Whether the test may crash the connected nodes. */
+  boolean allowsVoterCrash() {
+    return !limits.sparesMajority()
+        && (shapes.containsKey(FaultKind.KILL) || shapes.containsKey(FaultKind.POWER));
+  }
+
   /** Whether the test may cut a single link, which leaves a bridge between its ends. */
   boolean allowsLinkCut() {
     return !limits.sparesMajority()

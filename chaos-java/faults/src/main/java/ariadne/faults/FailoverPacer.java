@@ -28,7 +28,7 @@ public final class FailoverPacer {
    * With current logs, the first candidate wins, and is cut off. The old leader then returns, and
    * competes with it: for the same log positions, or for the same votes if the voters crash.
    */
-  private static final List<Integer> TURNS_AFTER_REST = List.of(3, 3, 3, 5);
+  private static final List<Integer> MOSTLY_WINNING_TURNS = List.of(3, 3, 3, 5);
 
   /** See {@link PaceChance#DUEL}. */
   private static final int DUEL_INTERRUPTS = 2;
@@ -208,7 +208,7 @@ public final class FailoverPacer {
   }
 
   private void chooseStep(boolean hasRecovered, long nowMillis) {
-    boolean mayCrash = restartMillis <= RESTART_SHARE * nowMillis;
+    boolean mayCrash = mayCrash(nowMillis);
     // Without failovers, the long isolations of the sweeps build the backlogs.
     boolean mayFallBehind = isIsolating() && suggestsFailovers();
     isInterlude = false;
@@ -248,6 +248,10 @@ public final class FailoverPacer {
       boolean isJustWon = phase == StepPhase.ELECTION && WINNING_TURNS.contains(turnToInterrupt);
       step = draw.inElection(isJustWon, mayCrash, failoverMillis());
     }
+  }
+
+  private boolean mayCrash(long nowMillis) {
+    return restartMillis <= RESTART_SHARE * nowMillis;
   }
 
   private boolean suggestsFailovers() {
@@ -349,9 +353,12 @@ public final class FailoverPacer {
         isFollowUp || followsRest
             ? odds.of(PaceChance.FOLLOW_UP)
             : odds.of(PaceChance.INTERRUPT) / (1 + interruptsInARow);
-    if (mayInterrupt && (isDuel || random.nextDouble() < chance)) {
-      holdsReply = !isFollowUp && !isDuel && sequences.isLateReplyDue(nowMillis);
-      int firstTurn = holdsReply ? REPLY_TURN : draw.oneOf(followsRest ? TURNS_AFTER_REST : TURNS);
+    boolean isFree = mayInterrupt && !isFollowUp && !isDuel;
+    boolean aimsAtVoters = isFree && mayCrash(nowMillis) && sequences.takeVoterCrash(nowMillis);
+    if (mayInterrupt && (isDuel || aimsAtVoters || random.nextDouble() < chance)) {
+      holdsReply = isFree && !aimsAtVoters && sequences.isLateReplyDue(nowMillis);
+      List<Integer> turns = followsRest || aimsAtVoters ? MOSTLY_WINNING_TURNS : TURNS;
+      int firstTurn = holdsReply ? REPLY_TURN : draw.oneOf(turns);
       watchElection(isFollowUp ? previousTurn + draw.oneOf(FURTHER_TURNS) : firstTurn, nowMillis);
       if (!seesTraffic && !step.restartsNodes()) {
         dueMillis = nowMillis + (long) (failoverMillis * random.nextDouble(0.8, 1.2));

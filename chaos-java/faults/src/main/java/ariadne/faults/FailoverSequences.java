@@ -89,6 +89,15 @@ final class FailoverSequences {
     return cut.map(draw::backlog);
   }
 
+  /** Uses the quota of voter crashes if one is due. Other sequences would make them too rare. */
+  boolean takeVoterCrash(long nowMillis) {
+    boolean isDue = draw.allowsVoterCrash() && isDue(PaceSequence.VOTER_CRASH, nowMillis);
+    if (isDue) {
+      begin(PaceSequence.VOTER_CRASH, nowMillis);
+    }
+    return isDue;
+  }
+
   boolean isLateReplyDue(long nowMillis) {
     return draw.allowsLateReplies() && isDue(PaceSequence.LATE_REPLY, nowMillis);
   }

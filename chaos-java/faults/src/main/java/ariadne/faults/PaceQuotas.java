@@ -12,11 +12,13 @@ final class PaceQuotas {
   /** Each has its mean period, as a multiple of the failover time. */
   enum PaceSequence {
     /** An ordinary large message is kept, and arrives as its sender is isolated. */
-    STRAGGLER(14),
+    STRAGGLER(18),
     /** The same with a message that is far larger than all recent ones. */
     OUTLIER(8),
     /** A reply in an election is held, and arrives some terms later. */
     LATE_REPLY(14),
+    /** An election is interrupted when its candidate has just won, so that the voters can crash. */
+    VOTER_CRASH(6),
     /** Writes pause, the leader loses one link, and its follower starts an election. */
     QUIET_ELECTION(36),
     /** The quorum gets a burst of writes while the minority is cut off. */

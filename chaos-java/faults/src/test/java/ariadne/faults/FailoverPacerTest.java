@@ -51,6 +51,7 @@ final class FailoverPacerTest {
     final List<FailoverStep> steps = new ArrayList<>();
     int elections;
     int interrupted;
+    int voterCrashes;
     long availableMillis;
 
     ModelCluster(FailoverPacer pacer, List<String> nodes, long timeoutMillis) {
@@ -58,9 +59,11 @@ final class FailoverPacerTest {
       List<String> connected = nodes;
       long changedMillis = 0;
       for (long now = TICK_MILLIS; now < MINUTE; now += TICK_MILLIS) {
+        boolean isElecting = pacer.awaitsElection();
         FailoverStep step = pacer.poll(now).orElse(null);
         if (step != null) {
           steps.add(step);
+          voterCrashes += isElecting && step.restartsNodes() ? 1 : 0;
           connected = nodes.stream().filter(node -> !step.minority().contains(node)).toList();
           changedMillis = now;
           pacer.began(now);
@@ -108,6 +111,16 @@ final class FailoverPacerTest {
       assertThat(cluster.availableMillis).as("seed %d", seed).isGreaterThan(MINUTE / 6);
       assertThat(pacer.counts(MINUTE).slowestMillis()).isEqualTo(timeoutMillis + TICK_MILLIS);
     }
+  }
+
+  @Test
+  void theOtherSequencesLeaveRoomForCrashesOfTheVoters() {
+    int crashes = 0;
+    for (int seed = 0; seed < 20; seed++) {
+      FailoverPacer pacer = pacer(seed, DEFAULTS + ",late", THREE, false);
+      crashes += new ModelCluster(pacer, THREE, 300).voterCrashes;
+    }
+    assertThat(crashes / 20.0).as("in a minute").isGreaterThan(12);
   }
 
   @Test
