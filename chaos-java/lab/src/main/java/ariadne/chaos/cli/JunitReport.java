@@ -1,8 +1,10 @@
 package ariadne.chaos.cli;
 
 import ariadne.chaos.lab.JvmExit;
+import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.FindingStatus;
+import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.terminal.TestOutput;
@@ -139,7 +141,7 @@ final class JunitReport {
   /** Another hook may still store a result. Its verdict then follows this one in the file. */
   private synchronized void appendUnfinishedMarkdown() throws IOException {
     if (markdown.isPresent()) {
-      markdown.get().append(shown, Optional.of("a signal ended the run"));
+      markdown.get().append(shown, Optional.of(withWarnings("a signal ended the run")));
     }
   }
 
@@ -148,8 +150,17 @@ final class JunitReport {
     Optional<MarkdownSummary> summary = markdown;
     markdown = Optional.empty();
     if (summary.isPresent()) {
-      summary.get().append(shown, error);
+      summary.get().append(shown, error.map(this::withWarnings));
     }
+  }
+
+  /** Adds the warnings that the shown result lacks, such as those of earlier seeds. */
+  private String withWarnings(String error) {
+    List<RunNote> known = shown.map(RunResult::notes).orElse(List.of());
+    List<RunNote> others = notes.get().stream().filter(it -> !known.contains(it)).toList();
+    return RunNotes.texts(others, NoteKind.WARNING).stream()
+        .map(it -> "\nwarning: " + it)
+        .collect(Collectors.joining("", error, ""));
   }
 
   /** Writes the causes of a hunt that did not finish, and its error. */

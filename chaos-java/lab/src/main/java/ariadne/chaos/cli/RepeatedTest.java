@@ -127,7 +127,7 @@ final class RepeatedTest {
   }
 
   private void printWarnings() {
-    RunNotes.texts(notes.notes(), NoteKind.WARNING).forEach(it -> output.print("warning", it));
+    RunNotes.texts(notes.notes(), NoteKind.WARNING).forEach(output::warn);
   }
 
   private boolean isCancelled() {

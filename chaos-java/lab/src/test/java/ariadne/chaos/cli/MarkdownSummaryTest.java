@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.testing.Scale;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +74,20 @@ final class MarkdownSummaryTest {
         .content()
         .contains("## Ariadne: unknown\n", "```text\nno node starts\n```")
         .doesNotContain("Timeline");
+  }
+
+  @Test
+  void anErrorKeepsTheWarningsOfEarlierSeeds() throws IOException {
+    TestOutput output = TestOutput.plain(new PrintStream(OutputStream.nullOutputStream()));
+    JunitReport report = report();
+    report.begin("test", output);
+    output.warn("n3 got no request");
+    report.add(report.error("no node starts"));
+    report.write();
+
+    assertThat(directory.resolve("summary.md"))
+        .content()
+        .contains("```text\nno node starts\nwarning: n3 got no request\n```");
   }
 
   @Test
