@@ -58,7 +58,7 @@ final class VerificationText {
             ? "sound"
             : found.corruptRanges().isEmpty()
                 ? "not sound: the node can run, but its archive is damaged; restore the file,"
-                    + " or let a scrub repair it from peers (docs/storage.md)"
+                    + " or let a scrub repair it from peers (docs/database/storage.md)"
                 : "not sound: this node must not vote");
   }
 }
