@@ -164,9 +164,10 @@ public final class FailoverDraw {
     return allowsLateMessages() && isolating == FaultKind.PARTITION;
   }
 
-  /** Whether the test may crash the connected nodes. */
+  /** Whether the test may crash the nodes that a partition leaves connected. */
   boolean allowsVoterCrash() {
     return !limits.sparesMajority()
+        && isolating == FaultKind.PARTITION
         && (shapes.containsKey(FaultKind.KILL) || shapes.containsKey(FaultKind.POWER));
   }
 

@@ -354,7 +354,8 @@ public final class FailoverPacer {
             ? odds.of(PaceChance.FOLLOW_UP)
             : odds.of(PaceChance.INTERRUPT) / (1 + interruptsInARow);
     boolean isFree = mayInterrupt && !isFollowUp && !isDuel;
-    boolean aimsAtVoters = isFree && mayCrash(nowMillis) && sequences.takeVoterCrash(nowMillis);
+    boolean aimsAtVoters =
+        isFree && seesTraffic && mayCrash(nowMillis) && sequences.takeVoterCrash(nowMillis);
     if (mayInterrupt && (isDuel || aimsAtVoters || random.nextDouble() < chance)) {
       holdsReply = isFree && !aimsAtVoters && sequences.isLateReplyDue(nowMillis);
       List<Integer> turns = followsRest || aimsAtVoters ? MOSTLY_WINNING_TURNS : TURNS;

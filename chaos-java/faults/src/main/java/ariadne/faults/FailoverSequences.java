@@ -89,7 +89,7 @@ final class FailoverSequences {
     return cut.map(draw::backlog);
   }
 
-  /** Uses the quota of voter crashes if one is due. Other sequences would make them too rare. */
+  /** Returns whether a crash of the voters is due, and if so uses its quota. */
   boolean takeVoterCrash(long nowMillis) {
     boolean isDue = draw.allowsVoterCrash() && isDue(PaceSequence.VOTER_CRASH, nowMillis);
     if (isDue) {

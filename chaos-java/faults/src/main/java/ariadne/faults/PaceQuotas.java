@@ -51,7 +51,9 @@ final class PaceQuotas {
   }
 
   boolean isDue(PaceSequence sequence, long nowMillis, long failoverMillis) {
-    long unitMillis = Math.clamp(failoverMillis, MIN_UNIT_MILLIS, MAX_UNIT_MILLIS);
+    // With slow failovers, a voter crash would otherwise be due at every step.
+    long maxMillis = sequence == PaceSequence.VOTER_CRASH ? Long.MAX_VALUE : MAX_UNIT_MILLIS;
+    long unitMillis = Math.clamp(failoverMillis, MIN_UNIT_MILLIS, maxMillis);
     SequenceWait wait = waits.get(sequence);
     return nowMillis - wait.sinceMillis >= wait.periods * sequence.failovers * unitMillis;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -155,19 +156,22 @@ final class FailoverSequencesTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void aReplyStaysHeldUntilTheOthersHaveAcknowledgedWrites(int nodes) {
+    LongSummaryStatistics replies = new LongSummaryStatistics();
     for (ModelStore store : stores(FAULTS, nodes, false)) {
-      assertThat(store.from(it -> it.frozenTurn == 2))
-          .filteredOn(
-              steps -> {
-                DirectedLink reply = steps.getFirst().frozen.orElseThrow();
-                return steps.get(1).step.minority().contains(reply.to())
-                    && !steps.get(1).step.minority().contains(reply.from())
-                    && steps.get(1).writes > 0
-                    && !steps.get(2).step.minority().contains(reply.to())
-                    && !steps.get(2).step.minority().contains(reply.from());
-              })
-          .hasSizeGreaterThan(1);
+      replies.accept(
+          store.from(it -> it.frozenTurn == 2).stream().filter(it -> isLateReply(it)).count());
     }
+    assertThat(replies.getMin()).isPositive();
+    assertThat(replies.getAverage()).isGreaterThan(3);
+  }
+
+  private static boolean isLateReply(List<SeenStep> steps) {
+    DirectedLink reply = steps.getFirst().frozen.orElseThrow();
+    return steps.get(1).step.minority().contains(reply.to())
+        && !steps.get(1).step.minority().contains(reply.from())
+        && steps.get(1).writes > 0
+        && !steps.get(2).step.minority().contains(reply.to())
+        && !steps.get(2).step.minority().contains(reply.from());
   }
 
   @ParameterizedTest
