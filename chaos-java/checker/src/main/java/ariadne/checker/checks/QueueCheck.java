@@ -171,7 +171,8 @@ final class QueueCheck implements KeyCheck {
 
   /** Whether nothing is missing of the equal elements of a value. */
   private boolean cameOut(QueueElement element) {
-    return element.dequeues().size() >= (mayRepeat ? 1 : element.enqueues().size());
+    long acknowledged = element.enqueues().stream().filter(Call::certain).count();
+    return element.dequeues().size() >= (mayRepeat ? 1 : acknowledged);
   }
 
   /** Whether the queue may have been empty at some moment of an operation that says so. */

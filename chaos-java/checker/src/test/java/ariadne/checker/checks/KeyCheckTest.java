@@ -277,4 +277,14 @@ final class KeyCheckTest {
     assertThat(verdict(SequentialModel.QUEUE))
         .contains("1 of 1 acknowledged elements were never received");
   }
+
+  @Test
+  void anIndeterminateEnqueueDoesNotMakeAReceivedElementLost() {
+    ops.add(begin(1, "enqueue", 1L).info("timed out", 0));
+    ok(2, "enqueue", 1L, 1L);
+    ok(3, "dequeue", null, 1L);
+    ok(2, "enqueue", 2L, 2L);
+    ok(3, "dequeue", null, null);
+    assertThat(verdict(SequentialModel.QUEUE)).endsWith("one of them is 2.");
+  }
 }
