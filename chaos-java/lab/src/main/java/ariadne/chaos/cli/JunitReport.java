@@ -156,9 +156,10 @@ final class JunitReport {
 
   /** Adds the warnings that the shown result lacks, such as those of earlier seeds. */
   private String withWarnings(String error) {
-    List<RunNote> known = shown.map(RunResult::notes).orElse(List.of());
-    List<RunNote> others = notes.get().stream().filter(it -> !known.contains(it)).toList();
-    return RunNotes.texts(others, NoteKind.WARNING).stream()
+    List<String> known =
+        RunNotes.texts(shown.map(RunResult::notes).orElse(List.of()), NoteKind.WARNING);
+    return RunNotes.texts(notes.get(), NoteKind.WARNING).stream()
+        .filter(it -> !known.contains(it))
         .map(it -> "\nwarning: " + it)
         .collect(Collectors.joining("", error, ""));
   }

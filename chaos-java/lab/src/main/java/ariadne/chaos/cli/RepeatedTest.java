@@ -176,7 +176,8 @@ final class RepeatedTest {
                   : sentence);
       return result;
     }
-    if (!(failure instanceof BadInput)) { // TestProcess has printed all output of a refused test.
+    // TestProcess has printed all output of a refused test, but not that of earlier seeds.
+    if (!(failure instanceof BadInput) || seed != plan.seed()) {
       printWarnings();
     }
     last.ifPresent(report::show);
