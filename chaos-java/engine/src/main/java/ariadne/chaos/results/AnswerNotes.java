@@ -9,12 +9,14 @@ import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The notes on answers that the lab has not understood, and the table of all answers. */
@@ -22,12 +24,18 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
   /** An unfamiliar answer is frequent if it was given this often. */
   private static final int FREQUENT = 5;
 
+  private static final String TOO_MANY_REQUESTS = "HTTP 429";
+
+  /** A store may shed a smaller share of the requests during the faults, without a warning. */
+  private static final double THROTTLED_SHARE = 0.02;
+
   private static final int MAX_WARNINGS = 2;
   private static final int MAX_ROWS = 30;
 
   List<RunNote> notes() {
     List<RunNote> notes = new ArrayList<>();
-    Stream.concat(appliedRefusals().stream(), unfamiliar().stream())
+    Stream.of(appliedRefusals().stream(), unfamiliar().stream(), rateLimit().stream())
+        .flatMap(Function.identity())
         .forEach(it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it))));
     rules.rows().stream()
         .filter(it -> it.meaning() == AnswerMeaning.MISMATCH && rules.errorLike(it).isPresent())
@@ -60,6 +68,23 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
                         + " outcome open; if your clients trust the status, mark it by --refusal"
                         + " REGEX, and the test fails")
                     .formatted(ReportFormatter.counted(applied.size(), "update"), it.example()));
+  }
+
+  /** A store that throttles the lab gets less load than the options suggest. */
+  private Optional<String> rateLimit() {
+    long requests = ops.stream().filter(it -> it.byClient() && it.type() == OpType.INVOKE).count();
+    List<String> answers =
+        ops.stream()
+            .filter(it -> it.type() == OpType.FAIL)
+            .flatMap(it -> it.rawAnswer().stream())
+            .filter(it -> it.startsWith(TOO_MANY_REQUESTS))
+            .toList();
+    return answers.size() < Math.max(FREQUENT, THROTTLED_SHARE * requests)
+        ? Optional.empty()
+        : Optional.of(
+            ("%s got \"%s\". All clients of the lab share one address; raise the store's limit,"
+                    + " or lower --concurrency or --rate")
+                .formatted(ReportFormatter.counted(answers.size(), "request"), answers.getFirst()));
   }
 
   private List<String> unfamiliar() {

@@ -61,4 +61,18 @@ final class AnswerNotesTest {
         .filteredOn(it -> it.text().contains("--refusal"))
         .hasSize(warnings);
   }
+
+  @ParameterizedTest
+  @CsvSource({"429, 20, 1", "429, 19, 0", "503, 500, 0"})
+  void aStoreThatThrottlesTheClientsGetsAWarning(int status, int rejected, int warnings) {
+    List<Op> ops = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      Op write = Op.invoke(i, "write", 1L, i, 0);
+      ops.add(write);
+      ops.add(i < rejected ? write.fail("", 1).withRawAnswer("HTTP " + status) : write.ok(1));
+    }
+    assertThat(new AnswerNotes(ops, new AnswerRules(List.of())).notes())
+        .hasSize(warnings)
+        .allMatch(it -> it.text().startsWith("20 requests got \"HTTP 429\". All clients"));
+  }
 }
