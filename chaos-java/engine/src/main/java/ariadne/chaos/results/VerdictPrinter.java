@@ -26,10 +26,21 @@ public record VerdictPrinter(TestOutput output, boolean isVerbose) {
   private static final int ROWS = 23;
 
   public void print(RunResult result) {
+    print(result, ROWS);
+  }
+
+  /** Prints for a page, which has room for all notes but the verbose ones. */
+  public void printWithoutLimit(RunResult result) {
+    print(result, Integer.MAX_VALUE);
+  }
+
+  private void print(RunResult result, int maxRows) {
     List<RunNote> notes = RunNote.rows(result.notes());
     Map<String, String> links = links(result);
     int room =
-        ROWS - rows(result.verdict()) - links.values().stream().mapToInt(output::rowsWhole).sum();
+        maxRows
+            - rows(result.verdict())
+            - links.values().stream().mapToInt(output::rowsWhole).sum();
     print(result.verdict());
     result
         .sections()

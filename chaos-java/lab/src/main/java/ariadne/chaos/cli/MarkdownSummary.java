@@ -66,7 +66,7 @@ record MarkdownSummary(Path file) {
   private static String printed(RunResult result) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-    new VerdictPrinter(TestOutput.plain(out), false).print(result);
+    new VerdictPrinter(TestOutput.plain(out), false).printWithoutLimit(result);
     return bytes.toString(StandardCharsets.UTF_8);
   }
 

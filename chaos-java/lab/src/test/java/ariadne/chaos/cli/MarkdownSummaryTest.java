@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.report.NoteKind;
+import ariadne.chaos.report.RunNote;
+import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
@@ -15,6 +18,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,17 @@ final class MarkdownSummaryTest {
         .containsPattern("not tested +power cuts")
         .contains("### Timeline\n\n```text\n" + "n2 logs [a](link)\n".repeat(60) + "```\n")
         .endsWith("```text\n./ariadne test --seed 7\n```\n");
+  }
+
+  @Test
+  void notesThatDoNotFitAScreenAreShown() throws IOException {
+    RunNote errors = NoteKind.STATISTIC.note("errors", "timeout ".repeat(400) + "last");
+    new MarkdownSummary(directory.resolve("summary.md"))
+        .append(
+            Optional.of(stored(true).withNotes(List.of(errors.with(NotePriority.LOW)))),
+            Optional.empty());
+
+    assertThat(directory.resolve("summary.md")).content().contains("last\n");
   }
 
   @Test
