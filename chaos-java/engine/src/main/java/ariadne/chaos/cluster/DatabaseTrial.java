@@ -94,7 +94,7 @@ public final class DatabaseTrial {
             nodes == null || nodes == 1 ? "starting one node" : "starting " + nodes + " nodes");
     String reason = nodes == null ? askNodes(1, ALONE) : askNodes(nodes, TOGETHER);
     if (!reason.isEmpty() && nodes == null) {
-      output.out().println("a single node is not available: " + reason);
+      output.print("", "one node alone is not available, and may need a quorum: " + reason);
       output.out().println("starting " + CLUSTER_NODES + " nodes");
       reason = askNodes(CLUSTER_NODES, TOGETHER);
     }
@@ -163,7 +163,8 @@ public final class DatabaseTrial {
                 });
         if (!isAnswered && usable.isEmpty()) {
           String advice = lastOutcome == ReplyOutcome.NO_ANSWER ? StartAdvice.NO_ANSWER : "";
-          return exit(lab).orElse("no operation succeeds" + advice + "; see " + directory);
+          String logs = patience.equals(ALONE) ? "" : "; see " + directory;
+          return exit(lab).orElse("no operation succeeds" + advice + logs);
         } else if (usable.contains(operation)) {
           replication.after(operation, cluster.timeout()).ifPresent(text -> output.warn(text));
         }

@@ -59,8 +59,8 @@ record FaultSummary(JudgedTest result) {
             .toList();
     if (!absent.isEmpty()) {
       counts.add(
-          "none of "
-              + String.join(", ", absent)
+          "no "
+              + String.join(", no ", absent)
               + (hasHung() || result.recorded().stoppedEarly()
                   ? ""
                   : ": a longer --time-limit injects more"));

@@ -251,13 +251,11 @@ public final class TestSummary {
 
   String warning() {
     Exercise exercise = result.test().exercise();
-    if (plan.pacesFailovers()
-        && exercise.availableShare() >= USUAL_FAILOVER_SHARE
-        && exercise.silences().isEmpty()
-        && !errors().areMajority()) {
-      return "";
-    }
-    String warning = exercise.warning();
+    boolean isUsual =
+        plan.pacesFailovers()
+            && exercise.availableShare() >= USUAL_FAILOVER_SHARE
+            && exercise.silences().isEmpty();
+    String warning = isUsual ? "" : exercise.warning();
     return warning.isEmpty() && errors().areMajority()
         ? " But most operations ended in an error."
         : warning;

@@ -273,9 +273,9 @@ final class TestSummaryTest {
   @Test
   void aKindOfFaultThatWasAskedForAndNeverCameIsNamed() {
     assertThat(printed(TestFixture.valid().withFaults(TestFixture.KILL)))
-        .contains("faults       kill 1, none of partition: a longer --time-limit injects more\n");
+        .contains("faults       kill 1, no partition: a longer --time-limit injects more\n");
     assertThat(printed(TestFixture.valid().withFaults()))
-        .contains("faults       none of partition, kill: a longer --time-limit injects more\n");
+        .contains("faults       no partition, no kill: a longer --time-limit injects more\n");
   }
 
   @Test
