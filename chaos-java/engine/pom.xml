@@ -17,6 +17,7 @@
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-hosts</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-clients</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-report</artifactId></dependency>
+    <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
   </dependencies>
   <build>
     <resources>

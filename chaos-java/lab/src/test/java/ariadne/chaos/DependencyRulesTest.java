@@ -65,7 +65,7 @@ final class DependencyRulesTest {
           entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
           entry("logs", List.of(IO)),
           entry("incident", uses("evidence logs page report verdict", CHECKER, FAULTS)),
-          entry("terminal", uses("evidence report")),
+          entry("terminal", uses("evidence report", "org.jline.terminal..")),
           entry("shrink", uses("evidence plan report results verdict", FAULTS)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),

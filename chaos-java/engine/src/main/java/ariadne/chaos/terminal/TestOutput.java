@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jline.terminal.impl.exec.ExecTerminalProvider;
+import org.jline.terminal.spi.SystemStream;
 
 /**
  * Where a test prints. On a terminal, the last line shows the status and is updated in place; other
@@ -31,7 +31,6 @@ public final class TestOutput implements AutoCloseable {
 
   private static final int LABEL_COLUMNS = 13;
   private static final int MAX_NOTES = 100;
-  private static final Pattern SIZE = Pattern.compile("\\d+ (\\d+)\\s*");
 
   /** Colours of the verdict. */
   public enum Colour {
@@ -121,21 +120,9 @@ public final class TestOutput implements AutoCloseable {
 
   /** The width of the terminal now. */
   private static int terminalColumns() {
-    try {
-      Process stty =
-          new ProcessBuilder("stty", "size")
-              .redirectInput(ProcessBuilder.Redirect.INHERIT)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      Matcher size =
-          SIZE.matcher(new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
-      // A terminal without a known size reports 0.
-      return size.matches() && !size.group(1).equals("0")
-          ? Integer.parseInt(size.group(1))
-          : DEFAULT_COLUMNS;
-    } catch (IOException | NumberFormatException e) {
-      return DEFAULT_COLUMNS;
-    }
+    // This provider calls stty. Others load a native library, of which the JVM warns.
+    int columns = new ExecTerminalProvider().systemStreamWidth(SystemStream.Input);
+    return columns > 0 ? columns : DEFAULT_COLUMNS;
   }
 
   /** Reads the width again, since the user may resize the terminal. */
