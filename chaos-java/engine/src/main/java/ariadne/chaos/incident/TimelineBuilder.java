@@ -168,7 +168,7 @@ public final class TimelineBuilder {
     long end = Math.max(fault.startNanos(), fault.endNanos());
     String name = fault.kind() + " " + fault.target();
     if (fault.notReal().isEmpty() && fault.kind().equals(FaultKind.LATE.label())) {
-      series.add(EventRole.DETAIL, fault.lanes(), fault.startNanos(), end, name + " is kept");
+      series.add(EventRole.DETAIL, fault.lanes(), fault.startNanos(), end, "keeping the " + name);
       faultRows.put(
           fault, series.add(EventRole.FAULT, fault.lanes(), end, end, "late: " + fault.measured()));
     } else if (fault.notReal().isEmpty()) {
