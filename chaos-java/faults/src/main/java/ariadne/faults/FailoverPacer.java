@@ -514,8 +514,9 @@ public final class FailoverPacer {
         || step.minority().contains(link.to())) {
       return Optional.empty();
     }
+    // With slow failovers, a message is due in every step, which would displace the other faults.
     Optional<LateFault> fault =
-        isIsolating() && holdMillis == 0 && knowsFailover()
+        isIsolating() && holdMillis == 0 && knowsFailover() && !draw.hasOverdueKinds()
             ? sequences.keep(link, bytes, phase == StepPhase.AVAILABLE, isFromDialer, nowMillis)
             : Optional.empty();
     sequences.onMessage(bytes);
