@@ -19,7 +19,6 @@
     <module>node-java</module>
     <module>chaos-java</module>
     <module>bench</module>
-    <module>promises</module>
   </modules>
 
   <properties>

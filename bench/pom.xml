@@ -56,4 +56,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>developer</id>
+      <activation><property><name>!launcher</name></property></activation>
+      <dependencies>
+        <!-- HelpTest reads their options. Their libraries must not replace those of the peers. -->
+        <dependency>
+          <groupId>ariadne</groupId><artifactId>ariadne-simulator</artifactId><version>${project.version}</version><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>ariadne</groupId><artifactId>ariadne-etcd</artifactId><version>${project.version}</version><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,4 +1,4 @@
-package ariadne.promises;
+package ariadne.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** A long help starts with valid examples, and groups all options. */
+/**
+ * A long help starts with valid examples, and groups all options. The test is in this module
+ * because the commands of the lab, the node and the benchmark are all on its class path.
+ */
 final class HelpTest {
   private static final int MAX_LINES_WITHOUT_GROUPS = 30;
   private static final Pattern SHELL_WORD = Pattern.compile("'[^']*'|\\S+");
@@ -56,11 +59,8 @@ final class HelpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"try", "crash-test"})
-  void optionsThatDoNotApplyAreHiddenButStillPromised(String command) {
-    String line = "ariadne " + command;
+  void optionsThatDoNotApplyAreHidden(String command) {
     assertThat(help(command)).doesNotContain("--upgrade", "--fault-seconds");
-    assertThat(CommandFlags.of(line::equals))
-        .contains(line + " --upgrade=..., and more", line + " --fault-seconds=...");
   }
 
   private static String help(String command) {

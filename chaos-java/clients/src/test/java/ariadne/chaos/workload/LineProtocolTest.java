@@ -1,11 +1,8 @@
-package ariadne.promises;
+package ariadne.chaos.workload;
 
-import ariadne.chaos.workload.Database;
-import ariadne.chaos.workload.ProgramDatabase;
-import ariadne.chaos.workload.Workload;
-import ariadne.chaos.workload.Workloads;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ariadne.checker.history.Op;
-import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +16,11 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The lab asks clients in any language as before, and reads the same schedules. */
-final class ProtocolPromisesTest {
+/** The requests and answers of the line protocol between the lab and a client program. */
+final class LineProtocolTest {
   private static final String READY = "echo '{\"ready\":true}'; ";
   private static final Pattern STEP = Pattern.compile("\\[(\"\\w+\",[^]]*)]");
 
@@ -94,35 +93,29 @@ final class ProtocolPromisesTest {
         : List.of(shape);
   }
 
-  @Test
-  void clientsGetTheSameOperations() throws IOException, InterruptedException {
-    Set<String> operations = operations();
-    new PromisedList("operations.txt").holds(line -> operations.containsAll(shapes(line)));
+  private static List<String> examples(String file) throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/ariadne/chaos/workload", file)).stream()
+        .filter(line -> !line.startsWith("#"))
+        .toList();
   }
 
   @Test
-  void theirAnswersMeanTheSame() throws IOException {
-    new PromisedList("answers.txt")
-        .holds(
-            line -> {
-              String[] parts = line.split(" +", 2);
-              try (Database client = client(READY + "read line; echo '" + parts[1] + "'; read x")) {
-                return client.get("r1").status().name().equalsIgnoreCase(parts[0]);
-              }
-            });
+  void theWorkloadsSendEachKindOfRequest() throws IOException, InterruptedException {
+    assertThat(operations())
+        .containsAll(
+            examples("operations.txt").stream().flatMap(line -> shapes(line).stream()).toList());
   }
 
-  /** Each line has a fault and, behind the arrow, how the lab would write it if n1 leads. */
-  @Test
-  void schedulesMeanTheSame() throws IOException {
-    List<String> nodes = List.of("n1", "n2", "n3");
-    new PromisedList("schedules.txt")
-        .holds(
-            line -> {
-              String[] parts = line.split(" => ");
-              String file = FaultSchedule.FIRST_LINE + "\n" + parts[0].replace("; ", "\n") + "\n";
-              String read = FaultSchedule.parse(file, 10_000).text(nodes, List.of("n1"));
-              return read.equals("ariadne schedule 1\n" + parts[1].replace("; ", "\n") + "\n");
-            });
+  static List<String> answers() throws IOException {
+    return examples("answers.txt");
+  }
+
+  @ParameterizedTest
+  @MethodSource("answers")
+  void anAnswerHasItsStatus(String example) throws IOException, InterruptedException {
+    String[] parts = example.split(" +", 2);
+    try (Database client = client(READY + "read line; echo '" + parts[1] + "'; read x")) {
+      assertThat(client.get("r1").status().name()).isEqualToIgnoringCase(parts[0]);
+    }
   }
 }
