@@ -3,7 +3,7 @@
  * class of your own, and with {@link ariadne.checker.Checker} for a history of Jepsen. Depends on
  * the JDK alone.
  *
- * <p>These two, and all types that they mention, keep working in later versions. The file {@code
- * promises/java.txt} of the project lists them. Other public classes may change at any time.
+ * <p>These two, and all types that they mention, keep working in later versions. Other public
+ * classes may change at any time.
  */
 package ariadne.checker;

@@ -5,8 +5,9 @@ import java.util.Map;
 
 /**
  * Follows an election by the times and sizes of messages. An election is an exchange that begins
- * after a silence, and each change of sender is one turn of it. In plain Raft, turn 1 requests a
- * vote, turn 2 grants it, and turn 3 is the winner's first append.
+ * after a silence. Its first sender is the candidate, which has the odd turns; the replies of all
+ * other nodes are the even ones. In plain Raft, turn 1 requests the votes, turn 2 grants them, and
+ * turn 3 is the winner's first append.
  *
  * <p>Heartbeats between followers do not break the silence: a size that keeps recurring on a link
  * is ignored.
@@ -23,7 +24,7 @@ final class ElectionDetector {
   private final Map<MessageSize, Integer> repeats = new HashMap<>();
   private final long silenceMillis;
   private long lastMillis;
-  private String sender = "";
+  private String candidate = "";
   private int turn;
 
   ElectionDetector(long nowMillis, long silenceMillis) {
@@ -39,9 +40,9 @@ final class ElectionDetector {
       return 0;
     }
     boolean endsSilence = nowMillis - lastMillis >= silenceMillis;
-    boolean isReply = turn > 0 && !link.from().equals(sender);
+    boolean isReply = turn > 0 && link.from().equals(candidate) == (turn % 2 == 0);
     lastMillis = nowMillis;
-    sender = link.from();
+    candidate = endsSilence ? link.from() : candidate;
     if (!endsSilence && !isReply) {
       return 0;
     }

@@ -27,6 +27,20 @@ public record FailoverCounts(
   /** The counts of a test at another pace. */
   public static final FailoverCounts NONE = new FailoverCounts(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
+  /** The counts of two parts of a test, of which this is the earlier one. */
+  FailoverCounts plus(FailoverCounts later) {
+    return new FailoverCounts(
+        isolations + later.isolations,
+        recoveries + later.recoveries,
+        Math.max(slowestMillis, later.slowestMillis),
+        failovers + later.failovers,
+        Math.max(longestMillis, later.longestMillis),
+        later.typicalMillis > 0 ? later.typicalMillis : typicalMillis,
+        Math.max(hungMillis, later.hungMillis),
+        stalls + later.stalls,
+        Math.max(blockedMillis, later.blockedMillis));
+  }
+
   /** Whether isolations may change the leader. This is a guess, and must not count as coverage. */
   public boolean suggestFailovers() {
     return failovers > 0 || stalls > 0;

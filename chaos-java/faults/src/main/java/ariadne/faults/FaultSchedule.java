@@ -11,11 +11,15 @@ import java.util.Set;
  * All faults of a test.
  *
  * @param faults sorted by start
+ * @param steps those of a file, which run beside its timed faults
  * @param leftOut the faults in a file that only the simulator can cause
  * @param remarks a sentence for each line of a file that can't do anything
  */
 public record FaultSchedule(
-    List<ScheduledFault> faults, List<OmittedLine> leftOut, List<String> remarks) {
+    List<ScheduledFault> faults,
+    StepScript steps,
+    List<OmittedLine> leftOut,
+    List<String> remarks) {
   /** A line of a schedule file, without its times. */
   public record OmittedLine(long startMillis, String text) {}
 
@@ -28,29 +32,42 @@ public record FaultSchedule(
   }
 
   public FaultSchedule(List<ScheduledFault> faults) {
-    this(faults, List.of(), List.of());
+    this(faults, StepScript.NONE, List.of(), List.of());
   }
 
   /** The kinds of its faults. */
   public Set<FaultKind> kinds() {
     Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
     faults.forEach(fault -> kinds.add(fault.kind()));
+    steps.faults().forEach(fault -> kinds.add(fault.kind()));
     return kinds;
   }
 
   /** Whether the power fails in a certain write. */
   public boolean waitsForAWrite() {
-    return faults.stream().anyMatch(ScheduledFault::waitsForAWrite);
+    return faults.stream().anyMatch(ScheduledFault::waitsForAWrite)
+        || steps.faults().stream().anyMatch(Fault::waitsForAWrite);
   }
 
   /** Whether the disks must not be forced when the test begins. */
   public boolean needsYoungDisks() {
-    return faults.stream().anyMatch(ScheduledFault::needsYoungDisks);
+    return faults.stream().anyMatch(ScheduledFault::needsYoungDisks)
+        || steps.faults().stream().anyMatch(Fault::needsYoungDisks);
   }
 
   /** Whether a fault depends on who leads. */
   public boolean asksWhoLeads() {
     return faults.stream().anyMatch(ScheduledFault::asksWhoLeads);
+  }
+
+  /**
+   * Checks that the faults can happen to these nodes, whoever leads.
+   *
+   * @throws IllegalArgumentException if they name others; the message lists those that there are
+   */
+  public void requireNodes(List<String> nodes) {
+    faults.forEach(fault -> fault.requireNodes(nodes));
+    steps.requireNodes(nodes);
   }
 
   /** Those that wait for an event. */

@@ -36,6 +36,11 @@ public record PartitionFault(
     return new PartitionFault(shape, nodes, grudge, description, true);
   }
 
+  /** The same partition, as a fault of only the nodes that it isolates. */
+  PartitionFault ofSmallerSide() {
+    return new PartitionFault(shape, grudge.isolated(), grudge, description, holdsData);
+  }
+
   /**
    * Chooses the nodes and links at random. Two nodes can only be cut apart, in whatever shape.
    *

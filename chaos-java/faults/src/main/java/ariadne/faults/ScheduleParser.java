@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
  * start}, a pause with {@code resume}, all others with {@code heal}. {@code partition} is {@code
  * cut} after {@code heal}.
  *
- * <p>Instead of a time, or behind it, a line may have an event: see {@link EventLine}.
+ * <p>Instead of a time, or behind it, a line may have an event: see {@link EventLine}. {@link
+ * StepParser} reads the lines of steps.
  *
  * <p>Of a schedule of the simulator, it leaves out what no other cluster can do: faults of disks,
  * links to clients, and the operations.
@@ -61,6 +62,7 @@ final class ScheduleParser {
   private final long durationMillis;
   private final List<String> remarks = new ArrayList<>();
   private final List<EventLine> events = new ArrayList<>();
+  private final StepParser steps = new StepParser();
   private final List<FaultSchedule.OmittedLine> leftOut = new ArrayList<>();
 
   /** For each line that ends faults, their nodes. */
@@ -120,13 +122,16 @@ final class ScheduleParser {
     return repeated(faults, periodMillis);
   }
 
-  /** The lines without those that wait for an event, and without comments. */
+  /** The lines without steps and those that wait for an event, and without comments. */
   private List<String> withoutEvents(String text) {
     List<String> others = new ArrayList<>();
     int number = 0;
     for (String line : text.lines().toList()) {
       Optional<EventLine> event = EventLine.read(line, ++number);
-      event.ifPresentOrElse(events::add, () -> others.add(words(line)));
+      event.ifPresent(events::add);
+      if (event.isEmpty() && !steps.read(words(line), number)) {
+        others.add(words(line));
+      }
     }
     others.removeIf(String::isEmpty);
     return others;
@@ -256,12 +261,13 @@ final class ScheduleParser {
         }
       }
     }
-    if (faults.isEmpty() && !late.isEmpty()) {
+    StepScript script = steps.script();
+    if (faults.isEmpty() && script.scenarios().isEmpty() && !late.isEmpty()) {
       throw new IllegalArgumentException(late.getFirst());
     }
     remarks.addAll(late);
     faults.sort(Comparator.comparingLong(ScheduledFault::startMillis));
-    return new FaultSchedule(faults, leftOut, remarks);
+    return new FaultSchedule(faults, script, leftOut, remarks);
   }
 
   /** A fault that takes no time, or begins after the time of {@code repeat}. */

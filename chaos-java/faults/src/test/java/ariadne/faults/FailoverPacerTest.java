@@ -30,7 +30,7 @@ final class FailoverPacerTest {
         new FaultLimits(nodes.size(), spares, NemesisChoice.parse(faults)),
         FaultTiming.STANDARD,
         nodes,
-        MINUTE,
+        () -> MINUTE,
         (from, to) -> 0);
   }
 
@@ -38,7 +38,7 @@ final class FailoverPacerTest {
   private static FailoverPacer afterTheLongCut(long seed, String faults) {
     FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse(faults));
     FailoverPacer pacer =
-        new FailoverPacer(seed, limits, FaultTiming.STANDARD, THREE, 21_000, (from, to) -> 0);
+        new FailoverPacer(seed, limits, FaultTiming.STANDARD, THREE, () -> 21_000, (from, to) -> 0);
     pacer.onWrite("", 1, 2);
     assertThat(pacer.poll(2_000)).isPresent();
     pacer.began(2_000);
@@ -354,7 +354,7 @@ final class FailoverPacerTest {
     FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("partition:symmetric"));
     FailoverPacer pacer =
         new FailoverPacer(
-            1, limits, FaultTiming.STANDARD, THREE, MINUTE, (from, to) -> stallMillis);
+            1, limits, FaultTiming.STANDARD, THREE, () -> MINUTE, (from, to) -> stallMillis);
     pacer.onWrite("", 1, 2);
     assertThat(pacer.poll(2_000)).isPresent();
     pacer.began(2_000);
@@ -426,11 +426,12 @@ final class FailoverPacerTest {
   }
 
   /** Writes stall after each change, and then the connected writers take turns. */
-  private static List<Long> plainCutsOfAStoreWithoutLeader(FailoverPacer pacer, String writers) {
+  private static List<Long> plainCutsOfAStoreWithoutLeader(
+      FailoverPacer pacer, String writers, long millis) {
     List<Long> lengths = new ArrayList<>();
     FailoverStep step = FailoverStep.REST;
     long began = 0;
-    for (int now = TICK_MILLIS; now < pacer.durationMillis(); now += TICK_MILLIS) {
+    for (int now = TICK_MILLIS; now < millis; now += TICK_MILLIS) {
       Optional<FailoverStep> next = pacer.poll(now);
       if (next.isPresent()) {
         if (step.faults().size() == 1) {
@@ -454,7 +455,8 @@ final class FailoverPacerTest {
   void stallsAreNoFailoversAndNoReasonToCallAClusterHung(String writers) {
     for (int seed = 0; seed < Scale.rounds(6); seed++) {
       FailoverPacer pacer = pacer(seed, DEFAULTS, THREE, false);
-      assertThat(plainCutsOfAStoreWithoutLeader(pacer, writers)).anyMatch(it -> it >= 7_000);
+      assertThat(plainCutsOfAStoreWithoutLeader(pacer, writers, MINUTE))
+          .anyMatch(it -> it >= 7_000);
       assertThat(pacer.counts(MINUTE).failovers()).as("seed %d", seed).isZero();
       assertThat(pacer.counts(MINUTE).hungMillis()).as("seed %d", seed).isZero();
     }
@@ -472,7 +474,8 @@ final class FailoverPacerTest {
   @Test
   void shortIsolationsComeBeforeTheLongCut() {
     FailoverPacer pacer = pacer(1, "partition:symmetric", THREE, false);
-    assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3").getFirst()).isLessThan(3_000);
+    assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3", MINUTE).getFirst())
+        .isLessThan(3_000);
   }
 
   @ParameterizedTest
@@ -488,8 +491,9 @@ final class FailoverPacerTest {
     Set<Long> lengths = new HashSet<>();
     for (int seed = 0; seed < 12; seed++) {
       FailoverPacer pacer =
-          new FailoverPacer(seed, limits, FaultTiming.STANDARD, THREE, millis, (from, to) -> 0);
-      assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3"))
+          new FailoverPacer(
+              seed, limits, FaultTiming.STANDARD, THREE, () -> millis, (from, to) -> 0);
+      assertThat(plainCutsOfAStoreWithoutLeader(pacer, "n1 n2 n3", millis))
           .contains(pacer.counts(millis).longestMillis());
       lengths.add(pacer.counts(millis).longestMillis());
     }
@@ -531,7 +535,7 @@ final class FailoverPacerTest {
     FaultLimits limits = new FaultLimits(3, false, NemesisChoice.parse("partition:symmetric"));
     FailoverPacer pacer =
         new FailoverPacer(
-            1, limits, FaultTiming.STANDARD, THREE, MINUTE, (from, to) -> stallMillis);
+            1, limits, FaultTiming.STANDARD, THREE, () -> MINUTE, (from, to) -> stallMillis);
     pacer.onWrite("", 1, 1_000);
     assertThat(pacer.poll(3_000)).isPresent();
     pacer.began(3_000);

@@ -49,7 +49,8 @@ final class FailoverSequencesTest {
     ModelStore(long seed, String faults, int size, boolean spares) {
       nodes = Nodes.named(size);
       FaultLimits limits = new FaultLimits(size, spares, NemesisChoice.parse(faults));
-      pacer = new FailoverPacer(seed, limits, FaultTiming.STANDARD, nodes, MINUTE, (a, b) -> 0);
+      pacer =
+          new FailoverPacer(seed, limits, FaultTiming.STANDARD, nodes, () -> MINUTE, (a, b) -> 0);
       for (long now = TICK_MILLIS; now < MINUTE; now += TICK_MILLIS) {
         SeenStep seen = steps.getLast();
         seen.endMillis = now;

@@ -43,6 +43,7 @@ import ariadne.faults.FaultTraits;
 import ariadne.faults.LifecycleFault;
 import ariadne.faults.LoadMix;
 import ariadne.faults.PowerFault;
+import ariadne.faults.TestLength;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -148,7 +149,12 @@ final class NemesisRecorder implements NemesisListener {
     this.failover =
         plan.pacesFailovers()
             ? Optional.of(
-                new FailoverWatch(pacer(plan, lab.nodes(), stalls), plan.limits(), lab, clockNanos))
+                new FailoverWatch(
+                    pacer(plan, lab.nodes(), stalls),
+                    new TestLength(plan.timeLimitSeconds() * 1000L, false),
+                    !plan.sparesMajority() && plan.faultKinds().contains(FaultKind.PARTITION),
+                    lab,
+                    clockNanos))
             : Optional.empty();
     failover.ifPresent(runner::add);
     recorder.watchWrites(this::onWrite);
@@ -171,7 +177,7 @@ final class NemesisRecorder implements NemesisListener {
         plan.limits(),
         plan.faultTiming(),
         nodes,
-        plan.timeLimitSeconds() * 1000L,
+        () -> plan.timeLimitSeconds() * 1000L,
         (from, to) -> stalls.between(from * 1_000_000, to * 1_000_000).totalNanos() / 1_000_000);
   }
 

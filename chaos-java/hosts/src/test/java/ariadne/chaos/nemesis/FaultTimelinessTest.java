@@ -6,10 +6,12 @@ import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.lab.TrafficSource;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FailoverPacer;
+import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.TestLength;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -232,8 +234,11 @@ final class FaultTimelinessTest {
   private FailoverWatch watch(long seed, String faults, boolean sparesMajority, long millis) {
     limits = new FaultLimits(3, sparesMajority, NemesisChoice.parse(faults));
     return new FailoverWatch(
-        new FailoverPacer(seed, limits, FaultTiming.STANDARD, lab.nodes(), millis, (from, to) -> 0),
-        limits,
+        new FailoverPacer(
+            seed, limits, FaultTiming.STANDARD, lab.nodes(), () -> millis, (from, to) -> 0),
+        new TestLength(millis, false),
+        !limits.sparesMajority()
+            && limits.choices().stream().anyMatch(it -> it.kind() == FaultKind.PARTITION),
         lab,
         clock::nanos);
   }

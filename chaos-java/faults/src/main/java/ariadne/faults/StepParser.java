@@ -1,0 +1,143 @@
+package ariadne.faults;
+
+import ariadne.faults.FailoverStep.StepFault;
+import ariadne.faults.StepEnd.StepTrigger;
+import ariadne.faults.StepScript.FaultScenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the steps of a schedule file.
+ *
+ * <pre>
+ * scenario sleeping-leader
+ * step isolate minority, pause leader until write + 0.3 within 10
+ * then isolate minority for 0.5
+ * loop
+ * </pre>
+ */
+final class StepParser {
+  private static final String SCENARIO = "scenario";
+  private static final String LOOP = "loop";
+  private static final String SECONDS = "(\\d{1,6}(?:\\.\\d+)?)s?";
+  private static final Pattern STEP =
+      Pattern.compile(
+          "\\S+ (.+) (?:for "
+              + SECONDS
+              + "|until (?:write(?: ?\\+ ?"
+              + SECONDS
+              + ")?|turn ([1-9]\\d?))(?: within "
+              + SECONDS
+              + ")?)");
+
+  /** The other kinds are procedures with an end of their own, or damage that outlasts a step. */
+  private static final Set<FaultKind> KINDS =
+      Set.of(
+          FaultKind.PARTITION,
+          FaultKind.KILL,
+          FaultKind.PAUSE,
+          FaultKind.CLOCK,
+          FaultKind.DELAY,
+          FaultKind.LOSS,
+          FaultKind.LATE,
+          FaultKind.POWER,
+          FaultKind.DISK);
+
+  private final List<FaultScenario> scenarios = new ArrayList<>();
+  private final List<WrittenStep> steps = new ArrayList<>();
+  private String name = "";
+  private boolean loops;
+
+  /**
+   * Reads a line without its comment. Returns false if it has nothing to do with steps.
+   *
+   * @throws IllegalArgumentException if it is malformed; the message names the line
+   */
+  boolean read(String line, int number) {
+    try {
+      switch (line.split(" ")[0]) {
+        case SCENARIO -> beginScenario(line);
+        case WrittenStep.NEW_ROLES -> steps.add(step(line, number, false));
+        case WrittenStep.SAME_ROLES -> steps.add(step(line, number, true));
+        case LOOP -> {
+          require(line.equals(LOOP), "loop stands alone, and repeats the steps until the end");
+          loops = true;
+        }
+        default -> {
+          return false;
+        }
+      }
+      return true;
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "the line \"" + line + "\" can't be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** Call it once, after the last line. */
+  StepScript script() {
+    endScenario();
+    require(!loops || !scenarios.isEmpty(), "loop repeats steps, and this schedule has none");
+    return new StepScript(scenarios, loops);
+  }
+
+  private void beginScenario(String line) {
+    require(
+        line.matches(SCENARIO + " [a-z0-9][a-z0-9-]{0,39}"),
+        "a scenario needs a name of lower-case letters, digits and hyphens");
+    endScenario();
+    name = line.substring(SCENARIO.length() + 1);
+  }
+
+  private void endScenario() {
+    require(name.isEmpty() || !steps.isEmpty(), "the scenario " + name + " has no step");
+    if (!steps.isEmpty()) {
+      scenarios.add(new FaultScenario(name.isEmpty() ? "steps" : name, steps));
+    }
+    steps.clear();
+  }
+
+  private WrittenStep step(String line, int number, boolean keepsRoles) {
+    Matcher words = STEP.matcher(line);
+    require(
+        words.matches(),
+        "a step needs its faults and an end, such as for 0.5, until write + 0.5 or until turn 3");
+    require(!keepsRoles || !steps.isEmpty(), "then keeps the roles of a step before it");
+    String text = words.group(1);
+    require(
+        !text.matches(".* (for|until) .*"), "a step has one end, which holds for all its faults");
+    List<String> actions =
+        text.equals(WrittenStep.NO_FAULTS) ? List.of() : List.of(text.split(" ?, ?", -1));
+    WrittenStep step = new WrittenStep(number, keepsRoles, actions, end(words));
+    List<String> nodes = StepScript.ANY_NODES;
+    for (StepFault each : step.resolve(StepRoles.of(nodes), nodes).faults()) {
+      FaultKind kind = each.fault().kind();
+      require(KINDS.contains(kind), kind.label() + " can't be part of a step; give it a time");
+    }
+    return step;
+  }
+
+  private static StepEnd end(Matcher words) {
+    if (words.group(2) != null) {
+      return StepEnd.after(ScheduleParser.millis(words.group(2)));
+    }
+    long timeoutMillis = words.group(5) == null ? 0 : ScheduleParser.millis(words.group(5));
+    require(words.group(5) == null || timeoutMillis > 0, "within needs at least 0.001 s");
+    return words.group(4) != null
+        ? new StepEnd(StepTrigger.TURN, Integer.parseInt(words.group(4)), 0, timeoutMillis)
+        : new StepEnd(
+            StepTrigger.WRITE,
+            0,
+            words.group(3) == null ? 0 : ScheduleParser.millis(words.group(3)),
+            timeoutMillis);
+  }
+
+  private static void require(boolean holds, String problem) {
+    if (!holds) {
+      throw new IllegalArgumentException(problem);
+    }
+  }
+}

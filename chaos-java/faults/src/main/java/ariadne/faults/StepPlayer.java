@@ -1,0 +1,303 @@
+package ariadne.faults;
+
+import ariadne.faults.ScenarioResult.ScenarioOutcome;
+import ariadne.faults.StepEnd.StepTrigger;
+import ariadne.faults.StepScript.FaultScenario;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.LongBinaryOperator;
+import java.util.function.LongFunction;
+
+/**
+ * Plays scenarios, one step after another. Before each scenario the cluster rests without faults,
+ * until it acknowledges writes and has been available for enough of the test. A step whose event
+ * does not come in time ends its scenario.
+ */
+public final class StepPlayer implements StepSource {
+  /** The nodes that were isolated catch up in this time. */
+  private static final long REST_MILLIS = 500;
+
+  /** An isolation that stalls no write lasts this long, so that it tests something. */
+  private static final long MIN_ISOLATION_MILLIS = 1_000;
+
+  private static final long MIN_TIMEOUT_MILLIS = 10_000;
+
+  /** After so many timeouts and no failover, the store is presumed to wait for all its nodes. */
+  private static final int MAX_FULL_TIMEOUTS = 1;
+
+  private static final long SHORT_TIMEOUT_MILLIS = 2_000;
+
+  private final List<String> nodes;
+  private final Random random;
+  private final LongFunction<Optional<FaultScenario>> scenarios;
+  private final long timeoutMillis;
+  private final StepMeter meter;
+  private final LeaderGuess guess = new LeaderGuess();
+  private final Deque<WrittenStep> coming = new ArrayDeque<>();
+  private final List<ScenarioResult> results = new ArrayList<>();
+  private final Set<WrittenStep> fired = new HashSet<>();
+
+  /** The scenario that is being played, with its outcome so far; empty during a rest. */
+  private Optional<ScenarioResult> playing = Optional.empty();
+
+  private WrittenStep written = rest(FailoverPacer.WARM_UP_MILLIS);
+  private FailoverStep step = FailoverStep.REST;
+  private StepEnd lastEnd = written.end();
+  private StepRoles roles;
+
+  /** The nodes that the latest isolation had. */
+  private List<String> isolated = List.of();
+
+  private ElectionDetector election;
+  private boolean isChanging;
+  private boolean isWaiting = true;
+  private boolean isFinished;
+  private boolean seesTraffic;
+  private boolean hasReports;
+  private boolean missedLeader;
+  private int timeouts;
+  private long beganMillis;
+  private long dueMillis;
+
+  /**
+   * @param scenarios gets the time after each rest, and returns what to play; empty ends the play
+   * @param timing its longest fault extends the wait for an event
+   * @param labDelayMillis for how long the lab itself stalled between two times
+   */
+  StepPlayer(
+      long seed,
+      List<String> nodes,
+      LongFunction<Optional<FaultScenario>> scenarios,
+      FaultTiming timing,
+      LongBinaryOperator labDelayMillis) {
+    this.nodes = nodes;
+    this.scenarios = scenarios;
+    random = new Random(seed * 0x9E3779B97F4A7C15L);
+    meter = new StepMeter(labDelayMillis);
+    timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
+    dueMillis = timeoutOf(written.end());
+    List<String> order = new ArrayList<>(nodes);
+    Collections.shuffle(order, random);
+    roles = StepRoles.of(order);
+  }
+
+  /** Plays the steps of a schedule file. */
+  public static StepPlayer of(
+      StepScript script,
+      long seed,
+      List<String> nodes,
+      FaultTiming timing,
+      LongBinaryOperator labDelayMillis) {
+    Deque<FaultScenario> left = new ArrayDeque<>(script.scenarios());
+    LongFunction<Optional<FaultScenario>> next =
+        now -> {
+          if (left.isEmpty() && script.repeats()) {
+            left.addAll(script.scenarios());
+          }
+          return Optional.ofNullable(left.poll());
+        };
+    return new StepPlayer(seed, nodes, next, timing, labDelayMillis);
+  }
+
+  private static WrittenStep rest(long lingerMillis) {
+    return new WrittenStep(0, true, List.of(), StepEnd.atWrite(lingerMillis));
+  }
+
+  @Override
+  public Optional<FailoverStep> poll(long nowMillis) {
+    if (isChanging || isFinished || nowMillis < dueMillis) {
+      return Optional.empty();
+    }
+    lastEnd = written.end();
+    if (isWaiting) {
+      onTimeout(nowMillis);
+    }
+    if (coming.isEmpty() && playing.isPresent()) {
+      endScenario(nowMillis);
+    } else if (coming.isEmpty() && !beginScenario(nowMillis)) {
+      isFinished = true;
+      return Optional.empty();
+    }
+    written = coming.remove();
+    if (!written.keepsRoles()) {
+      roles = roles.next(missedLeader ? Optional.empty() : guess.leader(), isolated);
+      missedLeader = false;
+    }
+    step = written.resolve(roles, nodes);
+    isChanging = true;
+    return Optional.of(step);
+  }
+
+  private void onTimeout(long nowMillis) {
+    lastEnd = StepEnd.after(nowMillis - beganMillis);
+    if (isEstimating()) {
+      lower(ScenarioOutcome.ESTIMATED);
+    } else {
+      timeouts++;
+      meter.onTimeout(nowMillis);
+      lower(ScenarioOutcome.MISSED);
+      coming.clear();
+    }
+  }
+
+  private boolean beginScenario(long nowMillis) {
+    Optional<FaultScenario> next = scenarios.apply(nowMillis);
+    next.ifPresent(it -> coming.addAll(it.steps()));
+    playing = next.map(it -> new ScenarioResult(it.name(), ScenarioOutcome.HAPPENED, nowMillis, 0));
+    meter.beginScenario();
+    return next.isPresent();
+  }
+
+  private void endScenario(long nowMillis) {
+    if (!meter.wasDisrupted()) {
+      missedLeader = !hasReports;
+      lower(ScenarioOutcome.MISSED);
+    }
+    ScenarioResult result = playing.orElseThrow();
+    results.add(
+        new ScenarioResult(result.name(), result.outcome(), result.startMillis(), nowMillis));
+    playing = Optional.empty();
+    coming.add(rest(REST_MILLIS));
+    if (!hasReports) {
+      guess.forgetName();
+    }
+  }
+
+  /** Makes the outcome of the current scenario no better than this. */
+  private void lower(ScenarioOutcome outcome) {
+    playing = playing.map(it -> it.outcome().compareTo(outcome) < 0 ? it.with(outcome) : it);
+  }
+
+  @Override
+  public void began(long nowMillis) {
+    isChanging = false;
+    beganMillis = nowMillis;
+    isolated = step.minority().isEmpty() ? isolated : step.minority();
+    meter.beginStep(step, nowMillis);
+    guess.beginStep(step.minority());
+    StepEnd end = written.end();
+    isWaiting = end.trigger() != StepTrigger.TIME;
+    dueMillis = nowMillis + (isWaiting ? timeoutOf(end) : end.lingerMillis());
+    long failoverMillis = meter.failoverMillis();
+    election =
+        new ElectionDetector(
+            nowMillis, Math.max(FailoverPacer.MIN_SILENCE_MILLIS, failoverMillis / 5));
+    if (isEstimating()) {
+      dueMillis = meter.isolatedMillis() + (long) (failoverMillis * random.nextDouble(0.8, 1));
+    }
+  }
+
+  private boolean isEstimating() {
+    return written.end().trigger() == StepTrigger.TURN && !seesTraffic;
+  }
+
+  private long timeoutOf(StepEnd end) {
+    if (end.timeoutMillis() > 0) {
+      return end.timeoutMillis();
+    } else if (playing.isEmpty() || meter.isRestarting()) {
+      return timeoutMillis + FailoverPacer.HANG_MILLIS;
+    }
+    boolean waitsForAll = timeouts > MAX_FULL_TIMEOUTS && !meter.suggestsFailovers();
+    return waitsForAll ? SHORT_TIMEOUT_MILLIS : Math.max(timeoutMillis, 3 * meter.failoverMillis());
+  }
+
+  @Override
+  public void onWrite(String node, long invokedMillis, long nowMillis) {
+    boolean isNew = !isChanging && invokedMillis > beganMillis && !step.minority().contains(node);
+    meter.onWrite(node, invokedMillis, nowMillis, isNew);
+    if (!isNew || !isWaiting) {
+      return;
+    }
+    isWaiting = false;
+    dueMillis = nowMillis + written.end().lingerMillis();
+    if (written.end().trigger() == StepTrigger.TURN) {
+      lower(isEstimating() ? ScenarioOutcome.ESTIMATED : ScenarioOutcome.MISSED);
+    } else {
+      fired.add(written);
+    }
+    if (playing.isEmpty()) {
+      dueMillis += meter.owedMillis(nowMillis);
+    } else if (!meter.wasDisrupted() && !step.minority().isEmpty()) {
+      dueMillis = Math.max(dueMillis, meter.isolatedMillis() + MIN_ISOLATION_MILLIS);
+    }
+  }
+
+  @Override
+  public void onLeader(String node) {
+    hasReports = true;
+    meter.onLeader(node);
+    if (!step.minority().contains(node)) {
+      guess.name(node);
+    }
+  }
+
+  @Override
+  public boolean onData(DirectedLink link, int bytes, long nowMillis) {
+    seesTraffic = true;
+    if (isChanging
+        || step.minority().contains(link.from())
+        || step.minority().contains(link.to())) {
+      return false;
+    }
+    guess.onData(link.from(), bytes);
+    if (!isWaiting
+        || written.end().trigger() != StepTrigger.TURN
+        || election.turnOf(link, bytes, nowMillis) != written.end().turn()) {
+      return false;
+    }
+    String candidate = written.end().turn() % 2 == 1 ? link.from() : link.to();
+    guess.name(candidate);
+    roles = roles.withCandidate(candidate);
+    fired.add(written);
+    isWaiting = false;
+    dueMillis = nowMillis;
+    return true;
+  }
+
+  @Override
+  public boolean awaitsElection() {
+    return !isFinished && written.end().trigger() == StepTrigger.TURN;
+  }
+
+  @Override
+  public StepEnd lastEnd() {
+    return lastEnd;
+  }
+
+  @Override
+  public FailoverCounts counts(long nowMillis) {
+    return meter.counts(nowMillis);
+  }
+
+  /** The attempts so far. One that is still being played is unfinished. */
+  public List<ScenarioResult> results() {
+    List<ScenarioResult> all = new ArrayList<>(results);
+    playing.ifPresent(it -> all.add(it.with(ScenarioOutcome.UNFINISHED)));
+    return all;
+  }
+
+  /** Whether this step has no event, or its event has come at least once. */
+  public boolean hasFired(WrittenStep one) {
+    return one.end().trigger() == StepTrigger.TIME || fired.contains(one);
+  }
+
+  Optional<String> scenario() {
+    return playing.map(ScenarioResult::name);
+  }
+
+  boolean isFinished() {
+    return isFinished;
+  }
+
+  /** Whether the last rest ended without a write. */
+  boolean isStuck() {
+    return isWaiting && playing.isEmpty();
+  }
+}

@@ -1,0 +1,157 @@
+package ariadne.faults;
+
+import ariadne.faults.FailoverStep.StepFault;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A step of a schedule file: {@code step isolate minority, pause leader until write + 0.3}. Its
+ * faults replace those of the previous step.
+ *
+ * @param line its number in the file
+ * @param keepsRoles whether the roles mean the same nodes as in the previous step
+ * @param actions the texts of its faults and loads, with roles
+ */
+public record WrittenStep(int line, boolean keepsRoles, List<String> actions, StepEnd end) {
+  static final String NEW_ROLES = "step";
+  static final String SAME_ROLES = "then";
+  static final String NO_FAULTS = "heal";
+  static final String ISOLATE = "isolate";
+  static final Map<String, LoadMix> LOADS =
+      Map.of("reads", LoadMix.READS, "writes", LoadMix.WRITES);
+
+  public WrittenStep {
+    actions = List.copyOf(actions);
+  }
+
+  /** Its line in a schedule file. */
+  public String text() {
+    return String.join(
+        " ",
+        keepsRoles ? SAME_ROLES : NEW_ROLES,
+        actions.isEmpty() ? NO_FAULTS : String.join(", ", actions),
+        end.text());
+  }
+
+  /** The same step with only those of its faults that pass a test on these nodes. */
+  WrittenStep retaining(Predicate<Fault> isKept, List<String> nodes) {
+    List<String> kept =
+        actions.stream()
+            .filter(it -> fault(it, StepRoles.of(nodes), nodes).map(isKept::test).orElse(true))
+            .toList();
+    return new WrittenStep(line, keepsRoles, kept, end);
+  }
+
+  /**
+   * The faults for one assignment of the roles.
+   *
+   * @throws IllegalArgumentException if an action can't be read, or names a node that is missing
+   */
+  FailoverStep resolve(StepRoles roles, List<String> nodes) {
+    List<StepFault> faults = new ArrayList<>();
+    Map<String, LoadMix> loads = new HashMap<>();
+    for (String action : actions) {
+      Optional<Fault> fault = fault(action, roles, nodes);
+      fault.ifPresentOrElse(
+          it -> faults.add(new StepFault(it, StepFault.WHOLE_STEP)),
+          () -> named(action, roles, nodes).forEach(it -> loads.put(it, LOADS.get(verb(action)))));
+    }
+    Optional<Fault> isolation = new FailoverStep(List.of(), false, faults).isolation();
+    List<String> isolated =
+        isolation.map(Fault::nodes).filter(it -> it.size() < nodes.size()).orElse(List.of());
+    boolean isOneWay =
+        isolation
+            .filter(it -> it.kind() == FaultKind.PARTITION)
+            .filter(it -> !it.links().equals(Grudge.between(isolated, others(isolated, nodes))))
+            .isPresent();
+    return new FailoverStep(isolated, isOneWay, faults, Optional.empty(), loads);
+  }
+
+  private static String verb(String action) {
+    return action.split(" ")[0];
+  }
+
+  /** Empty for a load. */
+  private static Optional<Fault> fault(String action, StepRoles roles, List<String> nodes) {
+    if (LOADS.containsKey(verb(action))) {
+      return Optional.empty();
+    } else if (verb(action).equals(ISOLATE)) {
+      return Optional.of(isolation(named(action, roles, nodes), nodes));
+    }
+    // The parser of faults knows only names such as n1, so it gets the nodes by their positions.
+    List<String> words = new ArrayList<>();
+    for (String word : action.split(" ")) {
+      words.addAll(expand(word, roles, nodes));
+    }
+    Fault fault = FaultParser.parse(String.join(" ", words), word -> node(word, nodes));
+    return Optional.of(fault instanceof PartitionFault cut ? cut.ofSmallerSide() : fault);
+  }
+
+  /** Replaces a role by its nodes, and a link between roles by the links between their nodes. */
+  private static List<String> expand(String word, StepRoles roles, List<String> nodes) {
+    String[] ends = word.split("[->]", -1);
+    if (ends.length != 2 || Stream.of(ends).allMatch(it -> roles.nodesOf(it).isEmpty())) {
+      return positions(word, roles, nodes);
+    }
+    List<String> links = new ArrayList<>();
+    for (String from : positions(ends[0], roles, nodes)) {
+      positions(ends[1], roles, nodes).stream()
+          .filter(to -> !to.equals(from))
+          .forEach(to -> links.add(from + word.charAt(ends[0].length()) + to));
+    }
+    return links;
+  }
+
+  private static List<String> positions(String word, StepRoles roles, List<String> nodes) {
+    return roles
+        .nodesOf(word)
+        .map(all -> all.stream().map(node -> "n" + (nodes.indexOf(node) + 1)).toList())
+        .orElse(List.of(word));
+  }
+
+  private static String node(String position, List<String> nodes) {
+    int index = position.matches("n\\d{1,2}") ? Integer.parseInt(position.substring(1)) - 1 : -1;
+    if (index < 0 || index >= nodes.size()) {
+      throw WrittenFault.unknownNode(position, nodes);
+    }
+    return nodes.get(index);
+  }
+
+  /** The nodes after the first word of an action. */
+  private static List<String> named(String action, StepRoles roles, List<String> nodes) {
+    List<String> words = Arrays.asList(action.split(" "));
+    if (words.size() == 1) {
+      throw new IllegalArgumentException(action + " needs a node or a role: " + StepRoles.NAMES);
+    }
+    return words.stream()
+        .skip(1)
+        .flatMap(word -> positions(word, roles, nodes).stream())
+        .map(position -> node(position, nodes))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static List<String> others(List<String> group, List<String> nodes) {
+    return nodes.stream().filter(node -> !group.contains(node)).toList();
+  }
+
+  private static Fault isolation(List<String> group, List<String> nodes) {
+    List<String> others = others(group, nodes);
+    if (others.isEmpty()) {
+      throw new IllegalArgumentException("isolate names all nodes, which leaves no link to cut");
+    }
+    List<String> smaller = group.size() <= others.size() ? group : others;
+    PartitionShape shape = smaller.size() == 1 ? PartitionShape.ONE : PartitionShape.MAJORITY;
+    return PartitionFault.splitGroups(
+            shape.label(), CutDirection.SYMMETRIC, smaller, others(smaller, nodes), new Random(0))
+        .held();
+  }
+}
