@@ -67,8 +67,7 @@ public final class AnyCluster implements ClusterUnderTest {
   private long startMillis;
   private volatile Map<String, String> nodeNames = Map.of();
 
-  private volatile List<String> leaders = List.of();
-  private String reportedLeader = "";
+  private final NamedLeaders leaders = new NamedLeaders();
 
   /**
    * @param concurrency number of clients whose programs are started before the test
@@ -272,7 +271,7 @@ public final class AnyCluster implements ClusterUnderTest {
   @Override
   public void prepareClients() throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(FIRST_LEADERS_SECONDS);
-    while (!program.primaries().isEmpty() && leaders.isEmpty()) {
+    while (!program.primaries().isEmpty() && leaders().isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
         throw new LabException(
             "the program primaries names no node; it must print some of "
@@ -282,7 +281,7 @@ public final class AnyCluster implements ClusterUnderTest {
                 + " s; see "
                 + primariesLog());
       }
-      leaders = askLeaders(); // The first fault may need them.
+      updateLeaders(); // The first fault may need them.
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     startClients();
@@ -349,7 +348,7 @@ public final class AnyCluster implements ClusterUnderTest {
   /** Sixty programs take seconds to start. Without them the first faults would meet no client. */
   private void startClients() throws InterruptedException {
     List<Thread> starts = new ArrayList<>();
-    for (long process = 0; process < concurrency; process++) {
+    for (long process = 0; process < Math.max(concurrency, clientNodes.size()); process++) {
       long number = process;
       starts.add(Thread.ofVirtual().start(() -> firstClients.put(number, open(number))));
     }
@@ -389,19 +388,27 @@ public final class AnyCluster implements ClusterUnderTest {
 
   @Override
   public void prepareRound() throws InterruptedException {
-    reportedLeader = "";
+    leaders.beginRound();
     startClients();
   }
 
   private void observeLeaders() {
     try {
       while (true) {
-        leaders = askLeaders();
+        updateLeaders();
         TimeUnit.MILLISECONDS.sleep(LEADERS_PERIOD_MILLIS);
       }
     } catch (InterruptedException e) {
       // The test has ended.
     }
+  }
+
+  /** A pause may begin or end while the program runs. */
+  private void updateLeaders() throws InterruptedException {
+    List<String> paused = new ArrayList<>(lab.nodes().stream().filter(lab::isPaused).toList());
+    List<String> answer = askLeaders();
+    lab.nodes().stream().filter(lab::isPaused).forEach(paused::add);
+    leaders.update(answer, paused);
   }
 
   private Path primariesLog() {
@@ -414,7 +421,7 @@ public final class AnyCluster implements ClusterUnderTest {
     Path output = primariesLog();
     if (program.primaries().isEmpty()
         || run(program.primaries(), clientNodes.getFirst(), output, LEADERS_SECONDS) != 0) {
-      return leaders;
+      return leaders();
     }
     try {
       return Files.readAllLines(output, StandardCharsets.ISO_8859_1).stream()
@@ -428,17 +435,12 @@ public final class AnyCluster implements ClusterUnderTest {
 
   @Override
   public List<String> leaders() {
-    return leaders;
+    return leaders.all();
   }
 
   @Override
   public Optional<String> newLeader() {
-    List<String> now = leaders;
-    if (now.isEmpty() || now.contains(reportedLeader)) {
-      return Optional.empty();
-    }
-    reportedLeader = now.getFirst();
-    return Optional.of(reportedLeader);
+    return leaders.takeNew();
   }
 
   @Override

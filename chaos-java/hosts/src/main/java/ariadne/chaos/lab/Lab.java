@@ -185,6 +185,11 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** Whether the node's process exists; a paused one does. */
   boolean isRunning(String node);
 
+  /** Whether the lab has paused the node's process. Does not block. */
+  default boolean isPaused(String node) {
+    return false;
+  }
+
   /** Every process that the node has had, with times of {@link System#nanoTime}. */
   List<NodeRun> runs(String node);
 

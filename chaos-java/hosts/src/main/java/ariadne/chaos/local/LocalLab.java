@@ -330,6 +330,11 @@ final class LocalLab
   }
 
   @Override
+  public boolean isPaused(String node) {
+    return process(node).isPaused();
+  }
+
+  @Override
   public void resume(String node) {
     process(node).resume();
   }

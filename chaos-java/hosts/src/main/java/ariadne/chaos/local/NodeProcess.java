@@ -72,7 +72,11 @@ final class NodeProcess {
   private volatile Instant firstStart;
 
   private volatile NodeProgram program;
-  private Process process;
+  private volatile Process process;
+
+  /** The process that the lab has paused; null if there is none. */
+  private volatile Process paused;
+
   private volatile long startedNanos;
 
   private boolean closed;
@@ -233,7 +237,7 @@ final class NodeProcess {
     return TcpTable.accepts(
         () -> nodeNetwork.socket(address()),
         address(),
-        Optional.ofNullable(now).map(paused -> () -> TcpTable.of(paused.pid())));
+        Optional.ofNullable(now).map(it -> () -> TcpTable.of(it.pid())));
   }
 
   /** Null if it does not run. */
@@ -435,7 +439,12 @@ final class NodeProcess {
     return directory.resolve("formatted");
   }
 
+  boolean isPaused() {
+    return paused != null && paused == process;
+  }
+
   synchronized void pause() {
+    paused = process;
     if (isRunning() && wallClock != null) {
       wallClock.pause(family::pause);
     } else if (isRunning()) {
@@ -449,6 +458,7 @@ final class NodeProcess {
     } else if (isRunning()) {
       family.resume();
     }
+    paused = null;
   }
 
   /**
