@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** An enum constant that the command line takes in lower case, with hyphens. */
-interface NamedOption {
+public interface NamedOption {
   String name();
 
   default String label() {

@@ -146,7 +146,8 @@ final class DependencyRulesTest {
           entry(
               "hunt",
               uses(
-                  "evidence lab plan process report results shrink terminal verdict workload",
+                  "analysis evidence lab plan process report results shrink terminal verdict"
+                      + " workload",
                   CHECKER,
                   FAULTS,
                   "com.sun.management")),

@@ -28,10 +28,8 @@ import ariadne.checker.Checker;
 import ariadne.checker.CheckerReport;
 import ariadne.checker.KeyFailure;
 import ariadne.checker.OperationCounts;
-import ariadne.checker.checks.AppendOrder;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
-import ariadne.checker.model.Calls;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
@@ -222,6 +220,22 @@ public record JudgedTest(
         && Doubts.first(recorded.ops()).isEmpty();
   }
 
+  /** The same test, unknown instead of valid if it fell short of the goal. */
+  public JudgedTest requiring(CoverageGoal goal) {
+    JudgedTest judged = this;
+    if (validity() == Validity.VALID) {
+      for (Obstacle obstacle : CoverageObstacles.find(this, goal)) {
+        judged = judged.abortedBy(obstacle);
+      }
+    }
+    return judged;
+  }
+
+  /** Whether the verdict names an obstacle of this kind, so that no note has to. */
+  public boolean hasObstacle(ObstacleKind kind) {
+    return Judge.obstacles(evidence).stream().anyMatch(it -> it.kind() == kind);
+  }
+
   /** The same test with an obstacle that arose after its record was complete. */
   public JudgedTest abortedBy(Obstacle obstacle) {
     return new JudgedTest(
@@ -271,19 +285,6 @@ public record JudgedTest(
             History.of(ops), workload.model(), CheckBudget.ofSeconds(1), CheckOptions.standard())
         .counterexample()
         .isEmpty();
-  }
-
-  /** An order of appended elements that would fail the test under {@code --append-order}. */
-  public Optional<Counterexample> uncheckedOrder() {
-    if (workload.model() != SequentialModel.REGISTERS_AND_SETS) {
-      return Optional.empty();
-    }
-    boolean mayLackElements = plan.contract().mayLagSeconds() > 0 || counterexample.isPresent();
-    return Calls.byKey(observed(), workload.model()).stream()
-        .map(key -> new AppendOrder(key, read -> !read.isOrdered()))
-        .flatMap(
-            it -> it.reordering().or(mayLackElements ? Optional::empty : it::insertion).stream())
-        .findFirst();
   }
 
   /** The first incident of a finding. */

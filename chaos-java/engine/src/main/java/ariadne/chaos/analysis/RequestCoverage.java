@@ -33,6 +33,11 @@ public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
     public static final KeyCoverage NONE = new KeyCoverage(0, 0, 0, 0);
   }
 
+  /** The nodes that serve clients, and got no request during the workload. */
+  public List<String> idleNodes() {
+    return nodes.stream().filter(it -> it.requests() == 0).map(NodeCoverage::node).toList();
+  }
+
   /** Counts the requests of each node in a history. */
   public static List<NodeCoverage> ofNodes(
       List<String> nodes, List<Op> ops, List<InjectedFault> faults, long workedNanos) {

@@ -47,6 +47,21 @@ public final class TestAnalyzer {
           ? report.verdict()
           : new Verdict.Invalid(Counterexample.ofNodes(anomalies.getFirst()));
     }
+
+    /**
+     * The same, with an anomaly if the positions in the responses do not explain them. A history
+     * that no order explains has a better proof already.
+     */
+    private Analysis withChainOrder() {
+      if (!report.claimedOrderIsWrong() || verdict() instanceof Verdict.Invalid) {
+        return this;
+      }
+      String anomaly =
+          "The order in the chain does not explain every response; "
+              + report.check(Checker.WITNESS).orElseThrow().summary()
+              + ".";
+      return new Analysis(history, report, List.of(anomaly), indeterminateInChain);
+    }
   }
 
   static Analysis analyze(
@@ -57,7 +72,8 @@ public final class TestAnalyzer {
       IsolationLevel level) {
     // A test in which no operation of a kind succeeds proves nothing.
     CheckOptions options = CheckOptions.standard().withMinOkPerKind(1).withChains(chains);
-    return analyze(History.of(ops), model, samples, SEARCH_SECONDS, options, level);
+    return analyze(History.of(ops), model, samples, SEARCH_SECONDS, options, level)
+        .withChainOrder();
   }
 
   /**
@@ -76,7 +92,9 @@ public final class TestAnalyzer {
       IsolationLevel level)
       throws IOException {
     List<NodeChain> chains = file == null ? List.of() : ChainDump.readNextTo(file);
-    return analyze(history, model, List.of(), seconds, options.withChains(chains), level);
+    Analysis analysis =
+        analyze(history, model, List.of(), seconds, options.withChains(chains), level);
+    return chains.isEmpty() ? analysis : analysis.withChainOrder();
   }
 
   private static Analysis analyze(

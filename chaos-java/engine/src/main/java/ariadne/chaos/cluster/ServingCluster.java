@@ -268,7 +268,7 @@ public final class ServingCluster {
   /** The number of a process that is a client of this node, and no worker's. Others may follow. */
   public long spareProcess(String node) {
     int number = lab.roles().clientNodes().indexOf(node);
-    return 1_000_000L * (number + 1) * plan.concurrency() * plan.clientNodes() + number;
+    return 1_000_000L * (number + 1) * plan.workers() * plan.clientNodes() + number;
   }
 
   private void calibrate(TestClock clock, long deadlineNanos) throws InterruptedException {

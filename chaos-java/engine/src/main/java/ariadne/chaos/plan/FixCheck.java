@@ -50,7 +50,12 @@ public record FixCheck(TestSpec plan) {
       omit(words, "nodes", FailoverDefaults.NODES);
       omit(words, "rate", FailoverDefaults.rate(plan.target()));
       omit(words, "concurrency", FailoverDefaults.concurrency(plan.target(), plan.nodes()));
-      omit(words, "nemesis", String.join(",", FailoverDefaults.faults(plan.target(), false)));
+      if (plan.demands().faults() == FaultDemand.ANY) {
+        omit(words, "nemesis", String.join(",", FailoverDefaults.faults(plan.target(), false)));
+      }
+    }
+    if (!words.contains("--nemesis") && !words.contains("--schedule")) {
+      omit(words, "require-faults", FaultDemand.ANY.label());
     }
     return Launcher.named("./ariadne test") + ShellQuotes.words(words);
   }

@@ -47,6 +47,7 @@ public final class SpecRules {
     }
     requirePrograms(test);
     requireLifecycle(test);
+    test.demands().check(test);
     if (test.sparesMajority()) {
       test.choices().forEach(NemesisChoice::sparingMajority);
     }

@@ -48,7 +48,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
       List.of(
           ("image arguments port client answer-seconds start-seconds workload read write cas header"
                   + " failure refusal version-at tls-ca tls-cert tls-key start-order log-file ports"
-                  + " roles clients keep-stdin append append-order local-read"
+                  + " roles clients keep-stdin append append-order local-read require"
                   + " delete value-at success driver isolation nodes nemesis"
                   + " fault-seconds crash clock"
                   + " may-lose may-break served quorum may-exit needs-restart reopen"

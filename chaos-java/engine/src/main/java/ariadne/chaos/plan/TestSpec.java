@@ -72,7 +72,8 @@ public record TestSpec(
     int rounds,
     FaultPace pace,
     StopGoal stopGoal,
-    TestTempo tempo) {
+    TestTempo tempo,
+    TestDemands demands) {
   /** The default of {@code store}. */
   public static final Path DEFAULT_STORE = Path.of("store");
 
@@ -100,8 +101,10 @@ public record TestSpec(
    * @param lab {@code auto}, {@code namespaces}, {@code proxy} or {@code ssh}
    * @param inventory of the lab {@code ssh}; else null
    * @param expectsRestarts whether others may restart nodes during the test, as an upgrade does
+   * @param acceptsDeployed whether the deployed node may differ from the checkout
    */
-  public record TestHosts(String lab, Path inventory, boolean expectsRestarts) {
+  public record TestHosts(
+      String lab, Path inventory, boolean expectsRestarts, boolean acceptsDeployed) {
     public boolean isRemote() {
       return lab.equals("ssh");
     }
@@ -129,6 +132,16 @@ public record TestSpec(
   /** The number of nodes that clients use. */
   public int clientNodes() {
     return hasRoles() ? roles().clientNodes().size() : nodes;
+  }
+
+  /** The number of clients. Each node has one, even if fewer may send a request at a time. */
+  public int workers() {
+    return Math.max(concurrency, clientNodes());
+  }
+
+  /** Whether the user named the faults, so that each kind must take effect. */
+  public boolean namesFaults() {
+    return demands.faults() == FaultDemand.EACH;
   }
 
   /** The faults as {@code --nemesis} takes them. */
@@ -242,6 +255,7 @@ public record TestSpec(
     words.addAll(option("--time-limit", timeLimitSeconds));
     String faults = nemeses.isEmpty() ? "none" : String.join(",", aimedNemeses());
     words.addAll(schedule.isEmpty() ? option("--nemesis", faults) : option("--schedule", schedule));
+    words.addAll(demands.arguments(target.folder(), !nemeses.isEmpty() || !schedule.isEmpty()));
     addIf(sparesMajority, words, "--spare-majority", true);
     words.addAll(option("--seed", seed));
     addIf(rounds != 1, words, "--rounds", rounds);
@@ -316,7 +330,7 @@ public record TestSpec(
 
   /** Creates the workload, with only the operations that the database has. */
   public Workload newWorkload(Predicate<TrialOperation> databaseHas) {
-    Workload created = Workloads.named(workload, concurrency);
+    Workload created = Workloads.named(workload, workers());
     created.adaptTo(databaseHas);
     if (contract().keepsAppendOrder()) {
       created.checkAppendOrder();
@@ -349,6 +363,7 @@ public record TestSpec(
     public FaultPace pace = pace();
     public StopGoal stopGoal = stopGoal();
     public IsolationLevel level = level();
+    public TestDemands demands = demands();
     TestTempo tempo = tempo();
     private List<String> targetOptions = targetOptions();
   }
@@ -377,7 +392,8 @@ public record TestSpec(
         it.rounds,
         it.pace,
         it.stopGoal,
-        it.tempo);
+        it.tempo,
+        it.demands);
   }
 
   /**

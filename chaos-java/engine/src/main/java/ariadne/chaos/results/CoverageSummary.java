@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RequestCoverage;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.verdict.Baseline;
@@ -10,6 +11,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Names the nodes and keys that the requests of a test did not reach. */
 record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Contract contract) {
@@ -18,17 +20,13 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Cont
   }
 
   /** The gaps that the user should look into, a sentence each. */
-  List<String> warnings() {
+  List<String> warnings(Predicate<ObstacleKind> isInVerdict) {
     List<String> warnings = new ArrayList<>();
-    List<String> idle =
-        coverage.nodes().stream().filter(it -> it.requests() == 0).map(it -> it.node()).toList();
-    if (!idle.isEmpty()) {
-      warnings.add(
-          ReportFormatter.listed(idle)
-              + " got no request during the workload. Each client stays with one node, so raise"
-              + " --concurrency or --rate");
+    List<String> idle = coverage.idleNodes();
+    if (!idle.isEmpty() && !isInVerdict.test(ObstacleKind.NODE_WITHOUT_REQUESTS)) {
+      warnings.add(ReportFormatter.listed(idle) + " got no request during the workload");
     }
-    if (coverage.keys().unread() > 0) {
+    if (coverage.keys().unread() > 0 && !isInVerdict.test(ObstacleKind.UNREAD_KEYS)) {
       warnings.add(
           "no node answered the final read of "
               + keys(coverage.keys().unread())

@@ -59,7 +59,8 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     }
     RecordedTest recorded = file.recorded(directory);
     JudgedTest checked = JudgedTest.of(plan, recorded, workload, directory);
-    JudgedTest judged = file.abort().map(checked::abortedBy).orElse(checked);
+    JudgedTest ended = file.abort().map(checked::abortedBy).orElse(checked);
+    JudgedTest judged = file.goal().map(ended::requiring).orElse(ended);
     RunResult result =
         new ReportBuilder(judged, new TestSummary(judged)).result(file.notes()).result();
     Optional<String> failure =

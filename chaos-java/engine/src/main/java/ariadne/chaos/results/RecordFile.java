@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.ChainDump;
+import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.LinkEffects;
@@ -49,6 +50,7 @@ import java.util.Optional;
  *
  * @param notes those that arose while the test ran
  * @param abort why the test can't pass, if that arose after its record was complete
+ * @param goal empty in the files of earlier releases, whose verdicts needed no coverage
  */
 public record RecordFile(
     long format,
@@ -57,7 +59,8 @@ public record RecordFile(
     ObservedFaults faults,
     ObservedEnding ending,
     List<RunNote> notes,
-    Optional<Obstacle> abort) {
+    Optional<Obstacle> abort,
+    Optional<CoverageGoal> goal) {
 
   public static final String NAME = "record.edn";
 
@@ -101,7 +104,11 @@ public record RecordFile(
       Optional<String> failure) {}
 
   static RecordFile of(
-      StoredPlan plan, RecordedTest it, List<RunNote> notes, Optional<Obstacle> abort) {
+      StoredPlan plan,
+      RecordedTest it,
+      List<RunNote> notes,
+      Optional<Obstacle> abort,
+      CoverageGoal goal) {
     TestRecord test = it.test();
     return new RecordFile(
         FORMAT,
@@ -138,7 +145,8 @@ public record RecordFile(
             test.finalStates(),
             Optional.ofNullable(it.failure()).map(failure -> String.valueOf(failure.getMessage()))),
         notes,
-        abort);
+        abort,
+        Optional.of(goal));
   }
 
   void write(Path directory) throws IOException {

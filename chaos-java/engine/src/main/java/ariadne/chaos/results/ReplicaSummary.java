@@ -43,7 +43,7 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
                 "local reads of "
                     + copy.node()
                     + " return appends in another order than the cluster,"
-                    + " which --append-order would reject"));
+                    + " which --append-order no allows"));
       } else if (copy.state() == CopyState.UNCHECKED) {
         notes.add(
             NoteKind.WARNING.note(

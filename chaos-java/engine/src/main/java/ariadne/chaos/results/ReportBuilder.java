@@ -101,7 +101,7 @@ public final class ReportBuilder {
             new TestTitle(
                 plan.testName(),
                 plan.workload(),
-                plan.concurrency(),
+                plan.workers(),
                 OptionalLong.of(plan.seed()),
                 version()),
             test,

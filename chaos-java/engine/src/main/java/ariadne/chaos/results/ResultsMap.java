@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
+import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.InjectedFault;
@@ -106,6 +107,8 @@ final class ResultsMap {
     map.put(Keyword.of("nodes"), (long) judged.plan().nodes());
     map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
     map.put(Keyword.of("faults"), kinds);
+    map.put(
+        Keyword.of("took-effect"), List.copyOf(TestTally.of(judged.recorded()).faults().keySet()));
     map.put(Keyword.of("shapes"), shapes(true));
     map.put(Keyword.of("ineffective"), shapes(false));
     map.put(Keyword.of("faults-that-met-a-write"), (long) exercise.faultsThatMetAWrite());

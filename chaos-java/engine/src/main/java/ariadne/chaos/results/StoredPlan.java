@@ -7,6 +7,7 @@ import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.Target.ShellTarget;
 import ariadne.chaos.plan.TargetFolder;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
@@ -114,7 +115,7 @@ public record StoredPlan(
         sparesMajority,
         schedule,
         seed,
-        new TestSpec.TestHosts(lab, null, expectsRestarts),
+        new TestSpec.TestHosts(lab, null, expectsRestarts, false),
         tested,
         targetOptions,
         TestSpec.DEFAULT_STORE,
@@ -123,6 +124,7 @@ public record StoredPlan(
         rounds,
         pace,
         StopGoal.NONE,
-        TestTempo.FIXED);
+        TestTempo.FIXED,
+        TestDemands.NONE);
   }
 }

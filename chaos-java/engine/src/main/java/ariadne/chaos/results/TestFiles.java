@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.ChainDump;
+import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.evidence.EdnMap;
@@ -92,9 +93,14 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
    * @param operations the functions that the database supports
    */
   public void write(
-      RecordedTest recorded, List<String> operations, List<RunNote> notes, Optional<Obstacle> abort)
+      RecordedTest recorded,
+      List<String> operations,
+      List<RunNote> notes,
+      Optional<Obstacle> abort,
+      CoverageGoal goal)
       throws IOException {
-    RecordFile.of(StoredPlan.of(plan, operations), recorded, notes, abort).write(store.path());
+    RecordFile.of(StoredPlan.of(plan, operations), recorded, notes, abort, goal)
+        .write(store.path());
   }
 
   /** Writes the result in all formats. The notes are those that arose during the test. */

@@ -8,6 +8,7 @@ import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
@@ -112,11 +113,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
       gaps.add("compare-and-set (cas)");
     }
     boolean appends = result.workload().model() == SequentialModel.REGISTERS_AND_SETS;
-    if (appends != plan.contract().keepsAppendOrder()) {
-      gaps.add(
-          appends
-              ? "the order of appends (--append-order)"
-              : "--append-order (it needs --workload register:appends and a working append)");
+    if (appends && result.recorded().ops().stream().noneMatch(Op::isOrdered)) {
+      gaps.add("the order of appends (--append-order no)");
     }
     return gaps;
   }

@@ -11,7 +11,9 @@ import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
+import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
+import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.checker.verdict.Verdict;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
@@ -32,7 +34,9 @@ record TestHints(JudgedTest result, TestSummary summary) {
       return List.of(); // The finding names its remedy, and another option would only hide it.
     }
     List<String> hints = new ArrayList<>();
-    if (mayBeSharded()) {
+    if (hasMisorderedAppends()) {
+      hints.add("if appends are unordered by design, add --append-order no");
+    } else if (mayBeSharded()) {
       hints.add("if each node stores only some of the keys, leave out --local-read");
     } else if (mayBeLag(result.decisive().orElseThrow())) {
       hints.add(
@@ -42,6 +46,13 @@ record TestHints(JudgedTest result, TestSummary summary) {
     }
     optionalFaults().ifPresent(hints::add);
     return hints;
+  }
+
+  private boolean hasMisorderedAppends() {
+    return result.workload().model() == SequentialModel.REGISTERS_AND_SETS
+        && result.counterexample().isPresent()
+        && counterexamples().findAny().isPresent()
+        && counterexamples().allMatch(it -> it.kind() == AnomalyKind.INCOMPATIBLE_ORDER);
   }
 
   /** A shard knows nothing of the keys of the others, so no node has a whole copy. */

@@ -6,6 +6,7 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.NoteKind;
@@ -40,7 +41,9 @@ record TestNotes(JudgedTest result, TestSummary summary) {
   List<RunNote> ofTest(List<RunNote> earlier) {
     List<RunNote> notes = new ArrayList<>(statistics());
     notes.addAll(earlier);
-    result.recorded().missedEvents().forEach(it -> notes.add(NoteKind.WARNING.note("event", it)));
+    if (!result.hasObstacle(ObstacleKind.MISSED_EVENT)) {
+      result.recorded().missedEvents().forEach(it -> notes.add(NoteKind.WARNING.note("event", it)));
+    }
     notes.addAll(qualifiers(summary.gaps().untested(result)));
     return notes.stream().distinct().map(this::ranked).toList();
   }
@@ -175,12 +178,10 @@ record TestNotes(JudgedTest result, TestSummary summary) {
 
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>(new FaultSummary(result).warnings());
-    missedDisks().ifPresent(warnings::add);
+    if (!result.hasObstacle(ObstacleKind.FAULT_WITHOUT_EFFECT)) {
+      missedDisks().ifPresent(warnings::add);
+    }
     warnings.addAll(result.logWarnings());
-    result
-        .uncheckedOrder()
-        .map(it -> "appends are out of order, which --append-order would reject. " + it.sentence())
-        .ifPresent(warnings::add);
     ClientFailures.of(result.recorded()).warning().ifPresent(warnings::add);
     if (result.decisive().isPresent()) {
       summary.unfinished().ifPresent(warnings::add);
@@ -188,10 +189,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     }
     if (result.plan().rate() > 0) {
       result.test().exercise().keyOutage().map(TestNotes::keyOutage).ifPresent(warnings::add);
-      warnings.addAll(new CoverageSummary(result).warnings());
-    }
-    if (result.plan().isOwnDatabase() && result.analysis().report().claimedOrderIsWrong()) {
-      warnings.add("the order in the chain does not explain every response");
+      warnings.addAll(new CoverageSummary(result).warnings(result::hasObstacle));
     }
     return warnings;
   }

@@ -1,6 +1,8 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.RecordedTest;
+import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.cluster.ClusterListener;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RequestRecorder;
@@ -46,6 +48,7 @@ final class TestRounds implements ClusterListener {
    * @param plan that repeats it on a new cluster
    * @param workloads from which its workload was drawn
    * @param operations the functions that the database supports
+   * @param goal of the whole test, with the counts of the earlier rounds
    */
   record RoundRecord(
       int number,
@@ -53,7 +56,8 @@ final class TestRounds implements ClusterListener {
       Workload workload,
       RecordedTest recorded,
       List<String> workloads,
-      List<String> operations) {}
+      List<String> operations,
+      CoverageGoal goal) {}
 
   TestRounds(TestSpec plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
     this.plan = plan;
@@ -88,6 +92,7 @@ final class TestRounds implements ClusterListener {
       }
       TestSpec next = serving.plan();
       NodeOperator operator = new NodeOperator(next, lab, serving, this);
+      CoverageGoal goal = CoverageGoal.of(next);
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = now.newWorkload(serving.operations()::contains);
@@ -99,14 +104,16 @@ final class TestRounds implements ClusterListener {
                 number,
                 now,
                 workload,
-                runner.run(),
+                runner.run(number + 1 == plan.rounds() ? goal : CoverageGoal.NONE),
                 serving.workloads(),
-                serving.operations().stream().map(TrialOperation::function).distinct().toList());
+                serving.operations().stream().map(TrialOperation::function).distinct().toList(),
+                goal);
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
           store(logs);
           return round;
         }
         next = next.next();
+        goal = goal.after(TestTally.of(round.recorded()));
       }
     }
   }
@@ -120,7 +127,8 @@ final class TestRounds implements ClusterListener {
     RecordedTest recorded =
         new TestRunner(first, lab, serving, operator, 0, workload, clock, runs, copiers, output)
             .recordUnstarted();
-    return new RoundRecord(0, first, workload, recorded, plan.workloads(), List.of());
+    return new RoundRecord(
+        0, first, workload, recorded, plan.workloads(), List.of(), CoverageGoal.NONE);
   }
 
   private List<String> logFiles() {

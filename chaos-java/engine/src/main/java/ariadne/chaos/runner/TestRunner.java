@@ -1,5 +1,6 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.Doubts;
 import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.FinalReadPhase;
@@ -10,6 +11,7 @@ import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.analysis.RequestLog;
+import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.NodeProbe;
@@ -108,6 +110,7 @@ final class TestRunner {
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private LinkEffects links = LinkEffects.UNOBSERVED;
   private RecoveryWatch watch;
+  private RequirementWatch requirements;
 
   /** The faults before the check of the quorums, which a replay could not repeat. */
   private Optional<String> schedule = Optional.empty();
@@ -184,7 +187,10 @@ final class TestRunner {
     event("Ctrl-C: checking what was recorded so far; press it again to quit");
   }
 
-  RecordedTest run() throws IOException, InterruptedException {
+  /**
+   * @param goal for whose requirements the workload may run on
+   */
+  RecordedTest run(CoverageGoal goal) throws IOException, InterruptedException {
     serving.requests().beginRound();
     workload.setUp(
         clientNodes.size(),
@@ -206,6 +212,7 @@ final class TestRunner {
     } else {
       cluster.beginRound();
     }
+    requirements = new RequirementWatch(goal, plan.timeLimitSeconds(), () -> tally(nemesis));
     long workedNanos = workUnderFaults(nemesis, check);
     if (plan.rate() == 0 || (stoppedEarly && !workload.needsFinalReads())) {
       return recordStopped(nemesis, workedNanos);
@@ -628,8 +635,8 @@ final class TestRunner {
     long limitNanos = TimeUnit.SECONDS.toNanos(plan.timeLimitSeconds());
     LongSupplier endNanos = () -> limitNanos + nemesis.stalledNanos();
     stalls.start();
-    WorkerThreads workers = new WorkerThreads();
-    for (int i = 0; i < plan.concurrency(); i++) {
+    WorkerThreads workers = new WorkerThreads(plan.concurrency());
+    for (int i = 0; i < plan.workers(); i++) {
       String node = clientNodes.get(i % clientNodes.size());
       workers.start(
           new Worker(i, plan, workload, this::open, recorder, clock, endNanos)
@@ -677,6 +684,18 @@ final class TestRunner {
               + " set ARIADNE_HEAP=4g for more");
     }
     return workedNanos;
+  }
+
+  /** The counts so far. The verdict counts again, from the record. */
+  private TestTally tally(NemesisRecorder nemesis) {
+    FaultEffects effects = new FaultEffects(roundRuns.peek(clock, List.of()), links);
+    return new TestTally(
+        recorder.okCount(),
+        TestTally.failovers(nemesis.failovers(), leaders),
+        TestTally.effective(
+            nemesis.occurred().stream().map(it -> nemesis.record(it, effects)).toList(), links),
+        events.counts(),
+        List.of());
   }
 
   private RunningCheck.LabState labState(NemesisRecorder nemesis) {

@@ -1,5 +1,6 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
@@ -122,13 +123,13 @@ public final class WholeTest {
                 recorded.ops().stream().filter(op -> op.type() == OpType.INVOKE).count(),
                 "operation"));
     Optional<Obstacle> earlyAbort = abort(closeFailure);
-    files.write(recorded, last.operations(), notes(), earlyAbort);
+    files.write(recorded, last.operations(), notes(), earlyAbort, last.goal());
     JudgedTest checked = judge(last, store.path());
     Optional<Obstacle> abort = abort(closeFailure);
     if (!abort.equals(earlyAbort)) {
-      files.write(recorded, last.operations(), notes(), abort);
+      files.write(recorded, last.operations(), notes(), abort, last.goal());
     }
-    JudgedTest judged = abort.map(checked::abortedBy).orElse(checked);
+    JudgedTest judged = abort.map(checked::abortedBy).orElse(checked).requiring(last.goal());
     if (closeFailure != null && recorded.failure() != null) {
       output.warn(closeFailure.getMessage()); // The verdict names only the first failure.
     }
@@ -265,7 +266,9 @@ public final class WholeTest {
     Set<FaultKind> omitted = EnumSet.noneOf(FaultKind.class);
     for (FaultKind kind :
         List.of(FaultKind.CLOCK, FaultKind.POWER, FaultKind.DELAY, FaultKind.LATE)) {
-      if (FailoverDefaults.hasDefaultFaults(plan) && plan.faultKinds().contains(kind)) {
+      if (!plan.namesFaults()
+          && FailoverDefaults.hasDefaultFaults(plan)
+          && plan.faultKinds().contains(kind)) {
         try {
           lab.prepare(Set.of(kind));
         } catch (BadInput e) {
@@ -285,7 +288,7 @@ public final class WholeTest {
     if (round.number() + 1 == plan.rounds() || round.recorded().failure() != null) {
       return false;
     }
-    JudgedTest judged = judge(round, store.path());
+    JudgedTest judged = judge(round, store.path()).requiring(CoverageGoal.NONE);
     // The next round would not know why such a node is down.
     boolean hasLostANode =
         judged.findings().stream().anyMatch(it -> it.type() == FindingType.REJECTS_DAMAGED_DATA);

@@ -3,6 +3,7 @@ package ariadne.chaos.runner;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 
 /** The threads of the clients of one round. */
 final class WorkerThreads {
@@ -11,8 +12,19 @@ final class WorkerThreads {
 
   private final Map<Worker, Thread> threads = new LinkedHashMap<>();
 
+  /** Fair, so that each node gets its turn if there are more nodes than permits. */
+  private final Semaphore turns;
+
+  /**
+   * @param concurrency how many workers may have an operation in flight at a time
+   */
+  WorkerThreads(int concurrency) {
+    turns = new Semaphore(concurrency, true);
+  }
+
   void start(Worker worker) {
-    threads.put(worker, Thread.ofVirtual().name("worker-" + threads.size()).start(worker));
+    threads.put(
+        worker, Thread.ofVirtual().name("worker-" + threads.size()).start(worker.withTurns(turns)));
   }
 
   /** Ends the workers that have no request in flight. The recorder must have stopped. */

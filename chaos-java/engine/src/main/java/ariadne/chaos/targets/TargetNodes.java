@@ -128,7 +128,8 @@ public record TargetNodes(Target target) {
   public static LabFactory remoteLab(TestSpec test) throws IOException {
     Inventory inventory = Inventory.read(test.hosts().inventory());
     if (!(test.target() instanceof ShellTarget shell)) {
-      return SshLab.factory(inventory, test.hosts().expectsRestarts());
+      return SshLab.factory(
+          inventory, test.hosts().expectsRestarts(), test.hosts().acceptsDeployed());
     }
     Path folder = shell.folder().path();
     String start = shell.program().start();

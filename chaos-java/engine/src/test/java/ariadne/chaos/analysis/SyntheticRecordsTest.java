@@ -2,11 +2,14 @@ package ariadne.chaos.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.Validity;
+import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +29,13 @@ final class SyntheticRecordsTest {
     List<String> unknown = new ArrayList<>();
     for (long seed = FIRST; seed < FIRST + COUNT; seed++) {
       SyntheticRecord record = new SyntheticRecord(seed);
-      JudgedTest judged = record.judge(directory);
+      JudgedTest checked = record.judge(directory);
+      // Each kind that the model injected is named, as a schedule file would name it.
+      List<FaultKind> kinds =
+          checked.recorded().faults().stream().map(InjectedFault::kind).distinct().toList();
+      JudgedTest judged =
+          checked.requiring(
+              new CoverageGoal(kinds, !kinds.isEmpty(), true, List.of(), Optional.empty()));
       Validity right = record.showsBug() ? Validity.INVALID : Validity.VALID;
       if (judged.validity() != right) {
         (judged.validity() == Validity.UNKNOWN ? unknown : wrong)

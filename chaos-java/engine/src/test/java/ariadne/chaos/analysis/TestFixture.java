@@ -10,6 +10,7 @@ import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.OwnTarget;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TimeScale;
@@ -75,6 +76,10 @@ public final class TestFixture {
   private long workedNanos = 20 * SECOND;
   private TimeSpan outage = new TimeSpan(2 * SECOND, 3 * SECOND);
   private int skippedFaults;
+  private List<String> missedEvents = List.of();
+  private LinkEffects links = LinkEffects.UNOBSERVED;
+  private RequestCoverage coverage =
+      new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE);
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private FailoverCounts failovers = FailoverCounts.NONE;
   private Exercise exercise = new Exercise(0.62, 0.71, false, 3, 2, 2, 1);
@@ -134,6 +139,30 @@ public final class TestFixture {
     return this;
   }
 
+  TestFixture withMissedEvents(String... sentences) {
+    missedEvents = List.of(sentences);
+    return this;
+  }
+
+  TestFixture withLinks(LinkEffects effects) {
+    links = effects;
+    return this;
+  }
+
+  TestFixture withCoverage(RequestCoverage reached) {
+    coverage = reached;
+    return this;
+  }
+
+  /** Both responses are right, but the chain has the writes in the opposite order. */
+  static TestFixture misplacedInChain() {
+    TestFixture run = new TestFixture();
+    run.completed(write(0, 1, 1), 2, "n1");
+    run.completed(write(1, 2, 3), 1, "n2");
+    run.read(1, 8, 2L, 3);
+    return run;
+  }
+
   public TestFixture withFailovers(FailoverCounts counts, int skipped) {
     failovers = counts;
     skippedFaults = skipped;
@@ -169,7 +198,7 @@ public final class TestFixture {
         false,
         "",
         42,
-        new TestSpec.TestHosts("auto", null, false),
+        new TestSpec.TestHosts("auto", null, false, false),
         new OwnTarget("", contract),
         List.of(),
         store,
@@ -178,7 +207,8 @@ public final class TestFixture {
         1,
         FaultPace.SPACED,
         StopGoal.NONE,
-        TestTempo.FIXED);
+        TestTempo.FIXED,
+        TestDemands.NONE);
   }
 
   /** A valid run: three writes, one of them indeterminate, and two reads, one of them failed. */
@@ -400,12 +430,12 @@ public final class TestFixture {
             List.of(),
             AnswerRules.NONE,
             "",
-            List.of(),
+            missedEvents,
             Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
             failovers,
             List.of(),
             List.of(),
-            LinkEffects.UNOBSERVED,
+            links,
             LabDelays.NONE,
             new TimeScale(0, 1000),
             Map.of(),
@@ -416,7 +446,7 @@ public final class TestFixture {
             RecoveryEvidence.NONE,
             isStopped ? FinalReadPhase.SKIPPED : new FinalReadPhase(finalReadsNanos, 0),
             replicas,
-            new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE),
+            coverage,
             unsynced,
             List.of(),
             new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),

@@ -46,7 +46,10 @@ final class CoverageSummaryTest {
             "requests to n2 during 1 partition",
             "requests to n3 after 1 partition",
             "requests to n4 during 1 partition and after 1 partition");
-    assertThat(summary.warnings()).singleElement().asString().startsWith("n4 got no request");
+    assertThat(summary.warnings(kind -> false))
+        .singleElement()
+        .asString()
+        .startsWith("n4 got no request");
   }
 
   @Test
@@ -60,6 +63,9 @@ final class CoverageSummaryTest {
     assertThat(summary.untested())
         .containsExactly(
             "final reads beyond an even sample of 5,006 of 9,000 keys", "a final write to 70 keys");
-    assertThat(summary.warnings()).singleElement().asString().contains("2 of 9,000 keys");
+    assertThat(summary.warnings(kind -> false))
+        .singleElement()
+        .asString()
+        .contains("2 of 9,000 keys");
   }
 }

@@ -3,15 +3,19 @@ package ariadne.chaos.results;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.SyntheticRecord;
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.plan.Requirement;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.command.BadInput;
+import ariadne.faults.FaultKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,12 +39,17 @@ final class ReanalysisTest {
   @TempDir Path store;
 
   private Path stored(JudgedTest judged, Optional<Obstacle> abort) throws IOException {
+    return stored(judged, abort, CoverageGoal.NONE);
+  }
+
+  private Path stored(JudgedTest judged, Optional<Obstacle> abort, CoverageGoal goal)
+      throws IOException {
     TestFiles files = new TestFiles(judged.plan(), new StoreDirectory(judged.directory()));
     for (String node : judged.test().nodes()) {
       Files.createDirectories(judged.directory().resolve(node));
     }
     files.write(judged.recorded());
-    files.write(judged.recorded(), List.of("read", "write", "cas"), List.of(), abort);
+    files.write(judged.recorded(), List.of("read", "write", "cas"), List.of(), abort, goal);
     return judged.directory();
   }
 
@@ -84,6 +93,23 @@ final class ReanalysisTest {
     assertThat(again.result().validity()).isEqualTo(Validity.UNKNOWN);
     assertThatThrownBy(() -> again.result().validityDespite(again.failure()))
         .hasMessageContaining("no space");
+  }
+
+  @Test
+  void theStoredGoalStillPreventsAPass() throws IOException {
+    CoverageGoal goal =
+        new CoverageGoal(
+            List.of(FaultKind.KILL, FaultKind.POWER),
+            true,
+            false,
+            Requirement.parse("fault.kill>=4"),
+            Optional.of(new TestTally(9, 0, Map.of("kill", 2L), Map.of(), List.of())));
+    JudgedTest judged = TestFixture.valid().result(store);
+
+    RunResult again = Reanalysis.of(stored(judged, Optional.empty(), goal)).result();
+
+    assertThat(again.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(again.summary()).contains("no power fault", "fault.kill 3 of 4");
   }
 
   @Test

@@ -12,6 +12,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
@@ -64,7 +65,7 @@ final class EachNodeIsJudgedTest {
             false,
             file.toString(),
             42,
-            new TestSpec.TestHosts("auto", null, false),
+            new TestSpec.TestHosts("auto", null, false, false),
             new ExternalTarget(program, contract),
             List.of(),
             directory.resolve("store"),
@@ -73,7 +74,8 @@ final class EachNodeIsJudgedTest {
             rounds,
             pace,
             StopGoal.NONE,
-            TestTempo.FIXED);
+            TestTempo.FIXED,
+            TestDemands.NONE);
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

@@ -21,6 +21,7 @@ import ariadne.chaos.nemesis.NemesisRunner;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target.ExternalTarget;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
@@ -217,7 +218,7 @@ final class LeaderRotationTest {
         false,
         "",
         42,
-        new TestSpec.TestHosts("auto", null, false),
+        new TestSpec.TestHosts("auto", null, false, false),
         new ExternalTarget(program, contract),
         List.of(),
         Path.of("store"),
@@ -226,7 +227,8 @@ final class LeaderRotationTest {
         1,
         pace,
         StopGoal.NONE,
-        TestTempo.FIXED);
+        TestTempo.FIXED,
+        TestDemands.NONE);
   }
 
   private FinalReads startedCluster() throws Exception {

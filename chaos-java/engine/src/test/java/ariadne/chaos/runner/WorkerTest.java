@@ -65,6 +65,18 @@ final class WorkerTest {
   }
 
   @Test
+  void everyNodeGetsARequestEvenFromOneSlowClient() {
+    TestSpec plan =
+        TestFixture.plan(
+            "register", 5, 20, 0.01, 1, List.of(), TestSpec.DEFAULT_STORE, Contract.NONE);
+    for (int i = 0; i < plan.workers(); i++) {
+      new Worker(i, plan, workload(9), Client::new, recorder, new ManualClock(), () -> 20 * SECOND)
+          .run();
+    }
+    assertThat(processes()).contains(0L, 1L, 2L, 3L, 4L);
+  }
+
+  @Test
   void noOperationBeginsIfTheTimeLimitPassesWhileItsClientStarts() {
     script.addAll(List.of("info", "ok"));
     LongSupplier endNanos = () -> events.contains("open 17") ? 0 : Long.MAX_VALUE;

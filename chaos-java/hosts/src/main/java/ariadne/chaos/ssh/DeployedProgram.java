@@ -70,9 +70,12 @@ final class DeployedProgram implements RemoteProgram {
    *
    * @param keepsName whether the test's cluster gets the deployed name, which the health checks of
    *     upgrade.yml send. Under another name, it rejects the clients of the deployment
+   * @param acceptsDeployed whether the node may differ from the checkout
    * @throws LabException unless they form one cluster
+   * @throws ariadne.command.BadInput if the node differs although it must not
    */
-  static List<RemoteProgram> on(List<SshMachine> machines, int snapshotBlocks, boolean keepsName) {
+  static List<RemoteProgram> on(
+      List<SshMachine> machines, int snapshotBlocks, boolean keepsName, boolean acceptsDeployed) {
     List<String> nodes = machines.stream().map(SshMachine::name).toList();
     List<RemoteProgram> programs = new ArrayList<>();
     List<Deployment> deployments = machines.stream().map(Deployment::readFrom).toList();
@@ -114,7 +117,7 @@ final class DeployedProgram implements RemoteProgram {
     machines.stream()
         .map(machine -> deployments.get(machines.indexOf(machine)).readSources(machine))
         .distinct()
-        .flatMap(sources -> checkout.warning(sources).stream())
+        .flatMap(sources -> checkout.check(sources, acceptsDeployed).stream())
         .findFirst()
         .ifPresent(warning -> LogManager.getLogger(DeployedProgram.class).warn(warning));
     return programs;

@@ -23,6 +23,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,13 +41,15 @@ public final class SshLab implements Lab, FaultWitness {
   private final Path directory;
   private final List<SshMachine> machines;
   private final Map<String, RemoteNode> remotes = new ConcurrentSkipListMap<>();
+  private final Set<String> paused = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean movesClocks;
   private volatile boolean prepared;
   private volatile boolean jvmExiting;
 
   /** For the nodes that Ansible deployed. Connects to no machine before the lab is opened. */
-  public static LabFactory factory(Inventory inventory, boolean expectRestarts) {
+  public static LabFactory factory(
+      Inventory inventory, boolean expectRestarts, boolean acceptsDeployed) {
     return new LabFactory(
         "ssh",
         inventory.file().toString(),
@@ -57,7 +60,8 @@ public final class SshLab implements Lab, FaultWitness {
                 directory,
                 expectRestarts,
                 SshMachine::new,
-                machines -> DeployedProgram.on(machines, snapshotBlocks, expectRestarts)));
+                machines ->
+                    DeployedProgram.on(machines, snapshotBlocks, expectRestarts, acceptsDeployed)));
   }
 
   /**
@@ -226,16 +230,24 @@ public final class SshLab implements Lab, FaultWitness {
   @Override
   public void kill(String node) {
     runOn(node, remote -> remote.unit().kill());
+    paused.remove(node);
   }
 
   @Override
   public void pause(String node) {
+    paused.add(node);
     runOn(node, remote -> remote.unit().pause());
+  }
+
+  @Override
+  public boolean isPaused(String node) {
+    return paused.contains(node);
   }
 
   @Override
   public void resume(String node) {
     runOn(node, remote -> remote.unit().resume());
+    paused.remove(node);
   }
 
   @Override

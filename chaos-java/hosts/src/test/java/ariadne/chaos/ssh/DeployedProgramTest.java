@@ -110,7 +110,8 @@ final class DeployedProgramTest {
   }
 
   private RemoteProgram start(boolean expectRestarts) {
-    RemoteProgram program = DeployedProgram.on(List.of(machine), 200, expectRestarts).getFirst();
+    RemoteProgram program =
+        DeployedProgram.on(List.of(machine), 200, expectRestarts, false).getFirst();
     program.prepare(Map.of("ARIADNE_LAB_CLOCK", "clock"));
     program.start();
     return program;

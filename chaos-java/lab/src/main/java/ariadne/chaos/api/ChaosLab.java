@@ -20,9 +20,12 @@ import java.nio.file.Path;
  * }</pre>
  */
 public final class ChaosLab {
+  private static final String DEFAULT_FAULTS = "partition,kill,pause";
+
   private final String target;
   private int nodes = 3;
-  private String faults = "partition,kill,pause";
+  private String faults;
+  private String requirements;
   private int seconds = 20;
   private long seed = TestOptions.newSeed();
   private Path store = Path.of("target", "chaos");
@@ -44,9 +47,18 @@ public final class ChaosLab {
     return this;
   }
 
-  /** Sets the faults, as {@code --nemesis} takes them: {@code partition,kill:one}. */
+  /**
+   * Sets the faults, as {@code --nemesis} takes them: {@code partition,kill:one}. Each kind must
+   * take effect, or the verdict is unknown.
+   */
   public ChaosLab faults(String kinds) {
     faults = kinds;
+    return this;
+  }
+
+  /** Sets the counts that a pass needs, as {@code --require} takes them: {@code ok>=200}. */
+  public ChaosLab require(String counts) {
+    requirements = counts;
     return this;
   }
 
@@ -142,10 +154,11 @@ public final class ChaosLab {
   }
 
   TestSpec spec() {
-    return TestOptions.parse(options)
+    TestOptions test = TestOptions.parse(options);
+    return (faults == null ? test.defaultNemesis(DEFAULT_FAULTS) : test.nemesis(faults))
         .target(target)
         .nodes(nodes)
-        .nemesis(faults)
+        .requirements(requirements)
         .seconds(seconds)
         .seed(seed)
         .store(store)

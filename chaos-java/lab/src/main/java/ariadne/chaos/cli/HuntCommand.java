@@ -17,6 +17,7 @@ import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target.ExternalTarget;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TargetFolder;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.report.NoteKind;
@@ -247,6 +248,7 @@ public final class HuntCommand implements Subcommand {
                 database,
                 folder,
                 plan.nemeses(),
+                plan.demands().faults(),
                 plan.workload(),
                 workloads(plan),
                 plan.timeLimitSeconds(),
@@ -303,7 +305,7 @@ public final class HuntCommand implements Subcommand {
     int optionCount = words.size() - (end < 0 ? 0 : given.size() - end - 1);
     for (String word : words.subList(0, optionCount)) {
       require(
-          !word.matches("--(budget|schedule|rounds|pace|fail-fast|stop-at)(=.*)?"),
+          !word.matches("--(budget|schedule|rounds|pace|fail-fast|stop-at|require)(=.*)?"),
           word + " is only for ./ariadne test; a hunt controls this itself");
     }
     if (end >= 0) {
@@ -323,7 +325,7 @@ public final class HuntCommand implements Subcommand {
         words.addFirst(option);
       }
     }
-    return TestOptions.parse(words).seconds(ROUND_SECONDS).store(store);
+    return TestOptions.parse(words).seconds(ROUND_SECONDS).requirements("none").store(store);
   }
 
   private static List<String> huntOptions(TargetFolder folder) {
@@ -376,7 +378,7 @@ public final class HuntCommand implements Subcommand {
         all.stream()
             .filter(it -> !it.startsWith(FaultKind.CORRUPTION.label()))
             .collect(Collectors.joining(","));
-    TestSpec plan = options.nemesis(checked).resolve().with(it -> it.nemeses = all);
+    TestSpec plan = options.defaultNemesis(checked).resolve().with(it -> it.nemeses = all);
     try {
       var unused = plan.choices();
     } catch (IllegalArgumentException e) {
@@ -491,6 +493,7 @@ public final class HuntCommand implements Subcommand {
                 }
                 it.workload = cluster.workload();
                 it.nemeses = cluster.faults();
+                it.demands = TestDemands.NONE;
                 it.seed = cluster.seed();
                 it.pace = cluster.pace();
                 it.store = cluster.store();

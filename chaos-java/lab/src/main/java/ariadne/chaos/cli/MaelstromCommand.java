@@ -164,6 +164,8 @@ public final class MaelstromCommand implements Subcommand {
               + " connected). Not a Maelstrom option.")
   private String served;
 
+  @Mixin private DemandOptions demands = new DemandOptions();
+
   @Option(
       names = "--consistency-models",
       paramLabel = "LEVEL",
@@ -276,6 +278,7 @@ public final class MaelstromCommand implements Subcommand {
     test.served = served;
     test.availability = availability;
     test.schedule = schedule;
+    test.demands = demands;
     return (schedule != null || cutsNothing() ? test : test.nemesis(nemesis)).resolve();
   }
 

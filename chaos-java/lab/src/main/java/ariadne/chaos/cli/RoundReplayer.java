@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.hunt.RoundReplay;
 import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredRounds;
@@ -49,7 +50,8 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
             .seed(stored.seed())
             .resolve()
             .atHuntLevel()
-            .with(it -> it.stopGoal = goal);
+            .with(it -> it.stopGoal = goal)
+            .with(it -> it.demands = TestDemands.NONE);
     require(
         !stored.asksForServed() || base.contract().minAvailablePercent().isPresent(),
         "the hunt ran with --served; give that option again");

@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
 import ariadne.chaos.plan.FixCheck;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.RunResult;
@@ -116,9 +117,11 @@ final class ShrunkTest {
         TestOptions.parse(ShellQuotes.split(test.options()))
             .target(test.target())
             .nemesis("none")
+            .requirements("none")
             .seed(test.seed())
             .store(test.result().directory().resolve("shrink-tests"))
-            .resolve();
+            .resolve()
+            .with(it -> it.demands = TestDemands.ANY_FAULT);
     this.spec = parsed.isHunted() && test.hasImpliedLevel() ? parsed.atHuntLevel() : parsed;
     this.output = output;
     this.starter = starter;
@@ -371,7 +374,12 @@ final class ShrunkTest {
   }
 
   private String options(int seconds) {
-    return test.options() + " --time-limit " + seconds + " --seed " + test.seed();
+    return test.options()
+        + ShellQuotes.words(spec.demands().arguments(spec.target().folder(), true))
+        + " --time-limit "
+        + seconds
+        + " --seed "
+        + test.seed();
   }
 
   private String text(FaultSchedule schedule) {

@@ -12,6 +12,7 @@ import ariadne.chaos.plan.Target.ImageTarget;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TargetFolder;
+import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestTempo.ScalableSetting;
@@ -59,7 +60,7 @@ public final class TestOptions {
           ("--target --workload --nodes --time-limit --rate --concurrency --nemesis --schedule"
                   + " --spare-majority --seed --store --start-seconds --rounds --pace --budget"
                   + " --junit-xml --fetch-only --verbose --fail-fast --stop-at --fault-interval"
-                  + " --scalable --markdown")
+                  + " --scalable --markdown --require --require-faults")
               .split(" "));
 
   @Spec private CommandSpec spec;
@@ -204,6 +205,12 @@ public final class TestOptions {
   private boolean expectRestarts;
 
   @Option(
+      names = "--deployed",
+      description =
+          "With --lab ssh: test the deployed node even if it was not built from this checkout.")
+  private boolean deployed;
+
+  @Option(
       names = "--mutant",
       paramLabel = "NAME",
       defaultValue = "",
@@ -252,10 +259,13 @@ public final class TestOptions {
 
   @Option(
       names = "--append-order",
+      paramLabel = "yes|no",
+      arity = "0..1",
+      fallbackValue = "yes",
       description =
-          "Check that reads return appends to a value in their order (default: a conflicting order"
-              + " only gives a warning).")
-  private boolean appendOrder;
+          "Whether reads must return the appends to a value in their order. With no, the database"
+              + " declares that its appends are unordered (default: yes).")
+  private String appendOrder;
 
   @Option(
       names = "--pace",
@@ -293,11 +303,15 @@ public final class TestOptions {
   @Option(names = "--scalable", hidden = true)
   private String scalable;
 
+  @Mixin DemandOptions demands = new DemandOptions();
   @Mixin LevelOption level = new LevelOption();
   @Mixin private ContractOptions declarations = new ContractOptions();
 
   /** The options that a setter has given a value. */
   private final Set<String> chosen = new HashSet<>();
+
+  /** Whether {@link #defaultNemesis} supplied the faults. */
+  private boolean hasDefaultNemesis;
 
   TestOptions() {}
 
@@ -358,6 +372,19 @@ public final class TestOptions {
     return set("--nemesis", () -> nemeses = List.of(value.split(",")));
   }
 
+  /** As {@link #nemesis}, for faults that the lab chose. A schedule replaces them. */
+  public TestOptions defaultNemesis(String value) {
+    if (isGiven("--nemesis") || schedule != null) {
+      return this;
+    }
+    hasDefaultNemesis = true;
+    return nemesis(value);
+  }
+
+  public TestOptions requirements(String value) {
+    return set("--require", () -> demands.requirements = value);
+  }
+
   public TestOptions pace(FaultPace value) {
     return set("--pace", () -> pace = value.label());
   }
@@ -413,7 +440,7 @@ public final class TestOptions {
    */
   public TestSpec resolve() {
     require(schedule == null || !isGiven("--nemesis"), "--schedule FILE replaces --nemesis");
-    TestSpec.TestHosts hosts = new TestSpec.TestHosts(lab, inventory, expectRestarts);
+    TestSpec.TestHosts hosts = new TestSpec.TestHosts(lab, inventory, expectRestarts, deployed);
     level.parse(SequentialModel.LIST_APPEND); // A client may depend on it.
     UnaryOperator<Contract> overrides = this::overridden;
     Target tested =
@@ -421,6 +448,7 @@ public final class TestOptions {
             ? target.resolve(maelstrom, overrides)
             : target.resolve(mutant, level.name(), hosts.isRemote(), overrides);
     boolean namesWorkload = isGiven("--workload");
+    boolean namesFaults = namesFaults(tested.folder());
     boolean isFailover = FaultPace.FAILOVER.label().equals(pace);
     if (isFailover) {
       useFailoverCluster(tested, hosts.isRemote());
@@ -440,6 +468,7 @@ public final class TestOptions {
     } else {
       require(inventory == null, "--inventory " + inventory + " belongs to --lab ssh");
       require(!expectRestarts, "--expect-restarts belongs to --lab ssh");
+      require(!deployed, "--deployed belongs to --lab ssh");
     }
     try {
       if (isFailover) {
@@ -447,20 +476,28 @@ public final class TestOptions {
       } else if (tested.program().hasCostlyRequests()) {
         set("--rate", () -> rate = tested.program().defaultRate(TestSpec.DEFAULT_RATE));
       }
-      return SpecRules.checked(build(hosts, tested));
+      namesFaults |= nemeses.equals(List.of("none")); // As the test's command will say it.
+      return SpecRules.checked(build(hosts, tested, demands.resolve(tested.folder(), namesFaults)));
     } catch (IllegalArgumentException e) {
       throw new BadInput(e.getMessage());
     }
   }
 
+  /** Must be called before the defaults are filled in. */
+  private boolean namesFaults(TargetFolder folder) {
+    return isGiven("--nemesis")
+        ? !hasDefaultNemesis
+        : schedule != null || !folder.property("nemesis", "").isEmpty();
+  }
+
   private Contract overridden(Contract declared) {
-    Contract contract = appendOrder ? declared.with(ContractKey.APPEND_ORDER, "yes") : declared;
-    contract = declarations.over(contract, served);
+    Contract contract = declarations.over(declared, served);
+    contract = ContractOptions.with(contract, ContractKey.APPEND_ORDER, appendOrder);
     contract = ContractOptions.with(contract, ContractKey.CRASH, crash);
     return ContractOptions.with(contract, ContractKey.AVAILABILITY, availability);
   }
 
-  private TestSpec build(TestSpec.TestHosts hosts, Target tested) {
+  private TestSpec build(TestSpec.TestHosts hosts, Target tested, TestDemands demanded) {
     long first = seed == null ? newSeed() : seed;
     FaultPace paced = pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace);
     boolean drawsNone = schedule != null || String.join(",", nemeses).strip().matches("|none");
@@ -484,7 +521,8 @@ public final class TestOptions {
         rounds,
         paced,
         failFast ? StopGoal.ANY : new StopGoal(stopAt),
-        new TestTempo(scalable(tested), timing(tested), false));
+        new TestTempo(scalable(tested), timing(tested), false),
+        demanded);
   }
 
   private Optional<FaultTiming> timing(Target tested) {
@@ -588,6 +626,7 @@ public final class TestOptions {
     require(inventory != null, "--lab ssh needs --inventory FILE, which names the machines");
     boolean isDeployed = tested instanceof OwnTarget;
     require(isDeployed || !expectRestarts, "--expect-restarts is for Ariadne's deployed nodes");
+    require(isDeployed || !deployed, "--deployed is for Ariadne's deployed nodes");
     int machines = Inventory.read(inventory).nodes().size();
     nodes(nodes == 1 ? 1 : machines);
     require(

@@ -1,7 +1,9 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.analysis.EffectRule;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.EventCoverage;
 import ariadne.chaos.results.FindingStatus;
@@ -10,6 +12,7 @@ import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultPace;
+import ariadne.faults.NamedOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -54,6 +57,14 @@ public final class HuntRecord {
   /** For each reason, the folders of the rounds and clusters that got no verdict. */
   private final Map<String, List<String>> withoutVerdict = new LinkedHashMap<>();
 
+  /** The kinds that took effect, by {@link EffectRule}. */
+  private final Set<String> effective = new HashSet<>();
+
+  /** The kinds of faults of the latest run, and which of them must take effect. */
+  private List<String> latestKinds = List.of();
+
+  private FaultDemand demand = FaultDemand.ANY;
+
   private String database = "";
 
   /** The number of the last cluster, by the place of the hunt. */
@@ -94,6 +105,13 @@ public final class HuntRecord {
   /** Whether any round had a verdict. */
   synchronized boolean hasJudged() {
     return rounds > undecided;
+  }
+
+  /** The kinds of faults whose lack of an effect prevents a pass. */
+  synchronized List<String> missingKinds() {
+    boolean needsAll =
+        demand == FaultDemand.EACH || (demand == FaultDemand.ANY && effective.isEmpty());
+    return latestKinds.stream().filter(it -> needsAll && !effective.contains(it)).toList();
   }
 
   /** Marks all lines so far as those of earlier runs. */
@@ -137,6 +155,11 @@ public final class HuntRecord {
       case HuntLine.BEGIN -> {
         database = line.text("database");
         asked.addAll(new TreeSet<>(line.texts("faults")));
+        latestKinds = line.texts("faults").stream().map(FaultCoverage::kind).toList();
+        demand =
+            line.has("require-faults")
+                ? NamedOption.of(FaultDemand.class, "require-faults", line.text("require-faults"))
+                : FaultDemand.ANY;
         askedForAllWorkloads |= line.text("workload").equals(Workloads.ANY);
       }
       case HuntLine.NO_VERDICT ->
@@ -170,6 +193,8 @@ public final class HuntRecord {
     workedNanos += line.number("worked-nanos");
     undecided += line.validity() == Validity.UNKNOWN && !line.isTrue("suspected?") ? 1 : 0;
     shapes.addAll(line.texts("shapes"));
+    effective.addAll(line.nested("faults").keys());
+    effective.addAll(line.texts("took-effect"));
     ineffective.addAll(line.texts("ineffective"));
     nodes = Math.max(nodes, line.number("nodes"));
     boolean isFailover = line.text("pace").equals(FaultPace.FAILOVER.label());

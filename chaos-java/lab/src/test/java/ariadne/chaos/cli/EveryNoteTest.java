@@ -14,6 +14,7 @@ import ariadne.chaos.hunt.RoundReplay;
 import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.local.LocalLabChoice;
+import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
@@ -192,6 +193,7 @@ final class EveryNoteTest {
                   "mykv",
                   store,
                   List.of("power"),
+                  FaultDemand.ANY,
                   "register",
                   List.of("register"),
                   30,

@@ -355,8 +355,8 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (bug == StoreBug.DEAD_CONNECTION) {
       words.add("--needs-restart=never");
     }
-    if (has(StoreTrait.APPEND_ORDER, "yes")) {
-      words.add("--append-order");
+    if (has(StoreTrait.APPEND_ORDER, "no")) {
+      words.add("--append-order=no");
     }
     if (has(StoreTrait.VERBOSE, "yes")) {
       words.add("--verbose");
@@ -377,6 +377,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
           timeLimit,
           "--pace=" + faults,
           "--nemesis=partition,kill,pause" + (hasRoles() ? ":data" : ",late"),
+          "--require-faults=any", // The test is too short for each kind.
           "--fault-seconds=1-2");
     }
     String others = allExcept(victim());

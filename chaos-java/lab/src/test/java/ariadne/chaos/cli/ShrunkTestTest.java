@@ -264,7 +264,8 @@ final class ShrunkTestTest {
 
     assertThat(isReproduced).isEqualTo(nemesis != null);
     assertThat(lines).anyMatch(it -> it.contains(counts));
-    assertThat(lines.getLast().endsWith("--nemesis " + nemesis + " --fail-fast"))
+    assertThat(
+            lines.getLast().endsWith("--nemesis " + nemesis + " --require-faults any --fail-fast"))
         .isEqualTo(isReproduced);
     assertThat(seeds).doesNotHaveDuplicates();
     assertThat(output.resolve("run")).isExecutable();

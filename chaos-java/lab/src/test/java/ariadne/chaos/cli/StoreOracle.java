@@ -262,9 +262,13 @@ final class StoreOracle {
         journal.between("did-read", workedNanos, Long.MAX_VALUE).stream()
             .map(it -> it.subject())
             .toList();
-    if (!output.contains("no node answered the final read")) {
-      assertThat(written).as("unread keys").isSubsetOf(read);
-    }
+    assertThat(written).as("unread keys").isSubsetOf(read);
+    assertThat(journal.between("asked", 0, workedNanos).stream().map(it -> it.node()))
+        .as("unearned pass")
+        .containsAll(store.nodes());
+    assertThat(output.contains(", without faults."))
+        .as("unearned pass")
+        .isEqualTo(store.has(StoreTrait.FAULTS, "none"));
     if (store.bug() == StoreBug.REORDER && !store.forbidsBug()) {
       assertThat(output).as("unnamed gap").contains("--append-order");
     }

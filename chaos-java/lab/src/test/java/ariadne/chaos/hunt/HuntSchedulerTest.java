@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.hunt.Hunt.HuntVariety;
 import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
+import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.edn.Keyword;
 import ariadne.faults.FaultPace;
@@ -52,7 +53,18 @@ final class HuntSchedulerTest {
             : Workloads.several(workload);
     return new HuntScheduler(
         new Hunt.HuntPlan(
-            "mykv", Path.of(""), FAULTS, workload, workloads, 30, 1, seed, 1, 1, variety),
+            "mykv",
+            Path.of(""),
+            FAULTS,
+            FaultDemand.ANY,
+            workload,
+            workloads,
+            30,
+            1,
+            seed,
+            1,
+            1,
+            variety),
         record,
         () -> TimeUnit.SECONDS.toNanos(second));
   }
@@ -207,7 +219,18 @@ final class HuntSchedulerTest {
     HuntVariety variety = new HuntVariety(List.of(), true, true);
     Hunt.HuntPlan plan =
         new Hunt.HuntPlan(
-            "mykv", Path.of(""), List.of(asked), "set", List.of("set"), 30, 1, 1, 1, 1, variety);
+            "mykv",
+            Path.of(""),
+            List.of(asked),
+            FaultDemand.ANY,
+            "set",
+            List.of("set"),
+            30,
+            1,
+            1,
+            1,
+            1,
+            variety);
     HuntScheduler scheduler = new HuntScheduler(plan, record, () -> 0);
     assertThat(simulate(scheduler, 1, 1200, 1))
         .filteredOn(it -> it.cluster().pace() == FaultPace.DENSE)

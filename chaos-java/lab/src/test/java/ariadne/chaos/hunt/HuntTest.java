@@ -3,6 +3,7 @@ package ariadne.chaos.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
+import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.process.FreeMemory;
 import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
@@ -213,7 +214,18 @@ final class HuntTest {
         };
     Hunt.HuntPlan plan =
         new Hunt.HuntPlan(
-            "mykv", store, FAULTS, "any", List.of("set", "queue"), 30, 1, 1, 1, 1, variety);
+            "mykv",
+            store,
+            FAULTS,
+            FaultDemand.ANY,
+            "any",
+            List.of("set", "queue"),
+            30,
+            1,
+            1,
+            1,
+            1,
+            variety);
     hunt.set(new Hunt(plan, counting, listener, 20, clockNanos::get));
     return hunt.get().run(seconds, count);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
+import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
@@ -140,7 +141,18 @@ final class RandomFindingsTest {
       Hunt.HuntVariety variety = new Hunt.HuntVariety(List.of(), false, false);
       Hunt.HuntPlan plan =
           new Hunt.HuntPlan(
-              "mykv", store, List.of("kill"), "set", List.of("set"), 30, 1, 1, 1, 1, variety);
+              "mykv",
+              store,
+              List.of("kill"),
+              FaultDemand.ANY,
+              "set",
+              List.of("set"),
+              30,
+              1,
+              1,
+              1,
+              1,
+              variety);
       hunt = new Hunt(plan, this, this, 1, () -> nowNanos);
       return hunt.run(1000);
     }

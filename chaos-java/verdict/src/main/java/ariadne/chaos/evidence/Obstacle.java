@@ -17,6 +17,17 @@ public record Obstacle(ObstacleKind kind, String clause) {
     DIVERGED_COPY,
     LEAKING_CUTS,
     UNDECIDED_HISTORY,
-    LOW_AVAILABILITY
+    LOW_AVAILABILITY,
+    MISSED_EVENT,
+    FAULT_WITHOUT_EFFECT,
+    UNMET_REQUIREMENT,
+    NODE_WITHOUT_REQUESTS,
+    UNREAD_KEYS,
+    UNCOMPARED_COPY;
+
+    /** Whether it says that something did not happen in an otherwise valid test. */
+    public boolean isOfCoverage() {
+      return compareTo(LOW_AVAILABILITY) > 0;
+    }
   }
 }

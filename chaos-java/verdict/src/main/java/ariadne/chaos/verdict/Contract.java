@@ -195,9 +195,9 @@ public record Contract(
     return Integer.parseInt(keys.getOrDefault(ContractKey.MAY_LAG.label(), "0"));
   }
 
-  /** Whether reads must return appended elements in the order of their appends. */
+  /** Whether reads must return appended elements in their order, as they must by default. */
   public boolean keepsAppendOrder() {
-    return keys.getOrDefault(ContractKey.APPEND_ORDER.label(), "no").matches("yes|true");
+    return keys.getOrDefault(ContractKey.APPEND_ORDER.label(), "yes").matches("yes|true");
   }
 
   /** The fraction of requests that must succeed. */

@@ -118,7 +118,7 @@ final class ContractTest {
 
   @Test
   void theOrderOfAppendsIsCheckedOnlyIfDeclared() {
-    assertThat(Contract.NONE.keepsAppendOrder()).isFalse();
+    assertThat(Contract.NONE.keepsAppendOrder()).isTrue();
     assertThat(Contract.of(Map.of("append-order", "no")).keepsAppendOrder()).isFalse();
     assertThat(Contract.of(Map.of("append-order", "yes")).keepsAppendOrder()).isTrue();
     assertThatThrownBy(() -> Contract.of(Map.of("append-order", "1")))

@@ -1,0 +1,179 @@
+package ariadne.chaos.analysis;
+
+import ariadne.chaos.analysis.ReplicaChecks.ComparedCopy;
+import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
+import ariadne.chaos.plan.Requirement;
+import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.FindingType.FindingKind;
+import ariadne.chaos.verdict.Standing;
+import ariadne.faults.FaultKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds what a test without failures would also have needed for a pass. */
+final class CoverageObstacles {
+  private final JudgedTest test;
+  private final CoverageGoal goal;
+  private final TestTally round;
+  private final TestTally total;
+  private final List<Obstacle> found = new ArrayList<>();
+
+  private CoverageObstacles(JudgedTest test, CoverageGoal goal) {
+    this.test = test;
+    this.goal = goal;
+    this.round = TestTally.of(test.recorded());
+    this.total = goal.total(round);
+  }
+
+  static List<Obstacle> find(JudgedTest test, CoverageGoal goal) {
+    CoverageObstacles search = new CoverageObstacles(test, goal);
+    search.checkEvents();
+    search.checkFaults();
+    search.checkRequirements();
+    search.checkRequests();
+    if (!search.excusesUnavailableData()) {
+      search.checkFinalReads();
+    }
+    return search.found;
+  }
+
+  private void add(ObstacleKind kind, String clause) {
+    found.add(new Obstacle(kind, clause));
+  }
+
+  private void checkEvents() {
+    if (goal.needsEvents() && !total.missedEvents().isEmpty()) {
+      add(
+          ObstacleKind.MISSED_EVENT,
+          FindingText.plain(String.join("; ", total.missedEvents()))
+              + ". Check the schedule against the nodes' logs, or raise --time-limit");
+    }
+  }
+
+  private void checkFaults() {
+    boolean hasNone = goal.needsFault() && total.faults().isEmpty();
+    List<FaultKind> missing =
+        goal.namedKinds().isEmpty() && hasNone
+            ? injected().stream().map(it -> FaultKind.of(it.kind())).distinct().toList()
+            : goal.namedKinds().stream()
+                .filter(kind -> !total.faults().containsKey(kind.label()))
+                .toList();
+    List<String> absent = new ArrayList<>();
+    List<String> idle = new ArrayList<>();
+    for (FaultKind kind : missing) {
+      whyIdle(kind).ifPresentOrElse(idle::add, () -> absent.add(kind.label()));
+    }
+    boolean isExplained = !found.isEmpty(); // A line that never fired injected nothing.
+    idle.forEach(clause -> add(ObstacleKind.FAULT_WITHOUT_EFFECT, clause));
+    if (!isExplained && (!absent.isEmpty() || (hasNone && idle.isEmpty()))) {
+      add(ObstacleKind.FAULT_WITHOUT_EFFECT, notInjected(absent));
+    }
+  }
+
+  private List<FaultRecord> injected() {
+    return test.recorded().testedFaults();
+  }
+
+  /** Empty if the round injected no fault of this kind. */
+  private Optional<String> whyIdle(FaultKind kind) {
+    return injected().stream()
+        .filter(fault -> fault.kind().equals(kind.label()))
+        .findFirst()
+        .map(
+            fault ->
+                "no %s fault took effect (%s). %s"
+                    .formatted(
+                        kind.label(),
+                        fault.notReal(),
+                        FindingText.capitalized(EffectRule.of(kind).advice())));
+  }
+
+  private String notInjected(List<String> kinds) {
+    String advice;
+    if (!test.plan().schedule().isEmpty()) {
+      advice = "Correct the lines of the schedule that the lab skipped, or raise --time-limit";
+    } else if (total.faults().isEmpty()) {
+      advice = "Raise --time-limit, or ask for no faults with --nemesis none";
+    } else {
+      advice = "Raise --time-limit, or name fewer kinds in --nemesis";
+    }
+    return "no %s was injected in %s. %s"
+        .formatted(
+            kinds.isEmpty() ? "fault" : String.join(" or ", kinds) + " fault", duration(), advice);
+  }
+
+  private String duration() {
+    return goal.earlierRounds().isPresent()
+        ? "all rounds"
+        : ReportFormatter.time(test.test().workedNanos(), 0);
+  }
+
+  private void checkRequirements() {
+    List<Requirement> unmet = goal.unmet(round);
+    if (unmet.isEmpty()) {
+      return;
+    }
+    boolean seesNoFailover =
+        total.failovers() == 0
+            && unmet.stream().anyMatch(it -> it.measure() == Requirement.RequiredMeasure.FAILOVERS);
+    add(
+        ObstacleKind.UNMET_REQUIREMENT,
+        "--require was not met in %s: %s. %s"
+            .formatted(
+                duration(),
+                unmet.stream()
+                    .map(it -> "%s %d of %d".formatted(it.counter(), total.count(it), it.minimum()))
+                    .collect(Collectors.joining(", ")),
+                seesNoFailover && test.test().leaders().isEmpty()
+                    ? "Raise --time-limit, or let a primaries program report the leader"
+                    : "Raise --time-limit, or choose faults that cause more of these"));
+  }
+
+  private void checkRequests() {
+    List<String> idle = test.recorded().coverage().idleNodes();
+    if (!idle.isEmpty()) {
+      add(
+          ObstacleKind.NODE_WITHOUT_REQUESTS,
+          ReportFormatter.listed(idle)
+              + " got no request during the workload. Raise --time-limit, --rate or --concurrency");
+    }
+  }
+
+  /** A node that may stay down, as after corruption, legitimately takes its keys with it. */
+  private boolean excusesUnavailableData() {
+    return test.findings().stream()
+        .anyMatch(it -> it.standing() == Standing.ALLOWED && it.type().kind() != FindingKind.CRASH);
+  }
+
+  private void checkFinalReads() {
+    RequestCoverage.KeyCoverage keys = test.recorded().coverage().keys();
+    if (keys.unread() > 0) {
+      add(
+          ObstacleKind.UNREAD_KEYS,
+          ("no node answered the final read of %s of %s, so a loss there would go unnoticed."
+                  + " See the last errors in history.edn")
+              .formatted(
+                  ReportFormatter.count(keys.unread()),
+                  ReportFormatter.counted(keys.total(), "key")));
+    }
+    List<String> nodes =
+        test.recorded().replicas().copies().stream()
+            .filter(copy -> copy.state() == CopyState.UNCHECKED)
+            .map(ComparedCopy::node)
+            .toList();
+    if (!nodes.isEmpty()) {
+      add(
+          ObstacleKind.UNCOMPARED_COPY,
+          "the replica on "
+              + ReportFormatter.listed(nodes)
+              + " was not compared: it lagged, or reads failed or were redirected, until the"
+              + " deadline. Each node must answer --local-read from its own copy");
+    }
+  }
+}
