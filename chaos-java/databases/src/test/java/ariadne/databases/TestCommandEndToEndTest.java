@@ -220,6 +220,7 @@ final class TestCommandEndToEndTest {
                 "8",
                 "--store",
                 store.toString(),
+                "--require-faults=any", // A signal may come before some kinds.
                 "--nemesis",
                 nemeses))
         .redirectErrorStream(true)

@@ -79,7 +79,7 @@ final class LabTruthTest {
       throws Exception {
     int exitCode = run(variant, lab, pace, ending);
     boolean isBypassed = lab.equals("proxy") && variant.matches("udp|port");
-    boolean isUnknown = isBypassed || ending == TestEnding.SIGTERM;
+    boolean isUnknown = isBypassed || variant.equals("silent") || ending == TestEnding.SIGTERM;
     assertThat(exitCode)
         .as(output)
         .isEqualTo(ending == TestEnding.SIGTERM ? 143 : isUnknown ? 2 : 0);

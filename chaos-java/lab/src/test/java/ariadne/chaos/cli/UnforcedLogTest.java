@@ -61,14 +61,15 @@ final class UnforcedLogTest {
 
   @Test
   void onceItIsForcedNothingIsLost() throws Exception {
-    assertThat(
-            test(
-                SnapshotNode.class,
-                "50",
-                "when n1 logs \"forced it\" power n1 for 0.5\n"
-                    + "when any logs \"a backup\" kill it for 1"))
+    assertThat(test(SnapshotNode.class, "50", "when n1 logs \"forced it\" power n1 for 0.5"))
         .as(Files.readString(directory.resolve("store/latest/results.edn")))
         .isEqualTo(Main.DONE);
+  }
+
+  @Test
+  void aLineThatNeverFiresPreventsAPass() throws Exception {
+    String lines = AT_A_TIME + "\nwhen any logs \"a backup\" kill it for 1";
+    assertThat(test(LoggingNode.class, "forces", lines)).isEqualTo(Main.UNKNOWN);
     assertThat(directory.resolve("store/latest/results.edn"))
         .content()
         .contains("the event of line 3 never came: any logs \\\"a backup\\\"");
