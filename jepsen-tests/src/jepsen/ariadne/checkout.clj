@@ -36,6 +36,21 @@
     (cond-> (assoc tested :checkout checkout)
       (not= :same checkout) (assoc :deploy (deploy-command inventory mutant)))))
 
+(def ^:private deploy-advice
+  (str "Add the other -e options of your deployment, or settings such as TLS return to their"
+       " defaults. With nspawn, put \"sudo ../vagrant/nspawn exec --\" before ansible-playbook."))
+
+(defn refusal
+  "The lines that refuse a test of a node that was not built from this clone; otherwise nil."
+  [{:keys [checkout deploy]}]
+  (when deploy
+    [(if (= :different checkout)
+       "The deployed node differs from the one in this checkout."
+       "The deployed node may differ from this checkout: its archive does not name its sources.")
+     (str "To deploy the checkout: " deploy)
+     deploy-advice
+     "To test the deployed node instead, add --deployed."]))
+
 (defn warning
   "A sentence, a command and advice on that command if the test is not known to cover this clone's
   node; otherwise nil."
@@ -46,6 +61,4 @@
        (str "Warning: the deployed node may differ from the one in this checkout. Its archive does"
             " not name its sources."))
      (str "To deploy the checkout: " deploy)
-     (str "Add the other -e options of your deployment, or settings such as TLS return to their"
-          " defaults. With nspawn, put \"sudo ../vagrant/nspawn exec --\" before"
-          " ansible-playbook.")]))
+     deploy-advice]))

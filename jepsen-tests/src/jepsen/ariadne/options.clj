@@ -28,6 +28,7 @@
   [verbose
    [nil "--inventory FILE" (str "Ansible's inventory: machines, SSH user and key. Default: "
                                 default-inventory ", if it exists.")]
+   [nil "--deployed" "Test the deployed node even if it differs from the one in this checkout."]
    [nil "--cluster-file FILE" "With --no-ssh: the cluster.properties of a running cluster."]
    [nil "--nemesis-interval SECONDS" "Mean time between two faults of the same kind."
     :default  5

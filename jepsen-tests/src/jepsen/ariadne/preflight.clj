@@ -68,7 +68,7 @@
 
 (defn check!
   "Returns [errors, tested version] for the options of a test."
-  [{:keys [nodes machines ssh nemesis cluster-file client-file inventory] :as options}]
+  [{:keys [nodes machines ssh nemesis cluster-file client-file inventory deployed] :as options}]
   (let [here (errors-here options installed?)]
     (cond (seq here)    [here nil]
           (:dummy? ssh) [nil {:cluster-file cluster-file}]
@@ -79,13 +79,15 @@
                                               nodes)))
                 tested (deployment/builds (map :tested inspected))
                 tls-problem (when (some #((database/properties (:config %)) "tls.cert") inspected)
-                              (database/tls-problem client-file))]
-            [(cond-> (vec (mapcat #(errors-on-machine %1 nodes %2) nodes inspected))
-               tls-problem
-               (conj (str "the nodes need the client certificate that site.yml sets up: "
-                          tls-problem))
-               (next tested)
-               (conj (str "the nodes run different builds: "
-                          (str/join "; " (map deployment/describe tested))
-                          "; deploy again: cd ../ansible && ansible-playbook site.yml")))
-             (checkout/compared (first tested) inventory)]))))
+                              (database/tls-problem client-file))
+                compared (checkout/compared (first tested) inventory)
+                errors (cond-> (vec (mapcat #(errors-on-machine %1 nodes %2) nodes inspected))
+                         tls-problem
+                         (conj (str "the nodes need the client certificate that site.yml sets up: "
+                                    tls-problem))
+                         (next tested)
+                         (conj (str "the nodes run different builds: "
+                                    (str/join "; " (map deployment/describe tested))
+                                    "; deploy again: cd ../ansible && ansible-playbook site.yml")))]
+            [(or (seq errors) (when-not deployed (checkout/refusal compared)))
+             compared]))))

@@ -22,6 +22,17 @@
   (is (re-find #"site.yml -i '/my.ini' -e ariadne_mutant=stale-reads$"
                (second (warning "ExecStart=a --mutant stale-reads" "mutants:0" "/my.ini")))))
 
+(deftest only-a-node-of-these-sources-is-tested-without-an-option
+  (let [refusal #(checkout/refusal (checkout/compared (deployment/tested %1 (str "sources=" %2))
+                                                      nil))]
+    (is (nil? (refusal "" (checkout/fingerprint "node"))))
+    (is (nil? (refusal "ExecStart=a --mutant stale-reads" (checkout/fingerprint "mutants"))))
+    (doseq [sources ["node:0" ""]
+            :let [[sentence command _ option] (refusal "" sources)]]
+      (is (re-find #"^The deployed node (may )?differ" sentence))
+      (is (re-find #"ansible-playbook site.yml$" command))
+      (is (re-find #"add --deployed" option)))))
+
 (deftest the-command-quotes-the-inventory
   (is (= "cd ../ansible && ansible-playbook site.yml -i '/bob'\\''s $lab.ini'"
          (checkout/deploy-command "/bob's $lab.ini" nil))))
