@@ -2,8 +2,9 @@
   "Compares the deployed node with the sources in this clone. Needs no Jepsen."
   (:require
    [clojure.java.io :as io]
-   [clojure.java.shell :as shell]
-   [clojure.string :as str]))
+   [clojure.java.shell :refer [sh]]
+   [clojure.string :as str]
+   [jepsen.ariadne.shell :as shell]))
 
 (defn file
   "A file of this clone, by its path from the root."
@@ -14,17 +15,14 @@
 (defn fingerprint
   "KIND:HASH for the sources of an archive, or nil if there is no such kind."
   [kind]
-  (let [{:keys [exit out]} (shell/sh (str (file "node-java/archive/fingerprint")) kind)]
+  (let [{:keys [exit out]} (sh (str (file "node-java/archive/fingerprint")) kind)]
     (when (zero? exit) (str/trim out))))
-
-(defn- shell-quoted [word]
-  (str "'" (str/replace word "'" "'\\''") "'"))
 
 (defn deploy-command
   "The command that deploys this clone to the machines of an inventory; nil is the default one."
   [inventory mutant]
   (str "cd ../ansible && ansible-playbook site.yml"
-       (when inventory (str " -i " (shell-quoted (.getCanonicalPath (io/file inventory)))))
+       (when inventory (str " -i " (shell/quoted (.getCanonicalPath (io/file inventory)))))
        (when mutant (str " -e ariadne_mutant=" mutant))))
 
 (defn compared

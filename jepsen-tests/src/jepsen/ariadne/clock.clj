@@ -9,6 +9,7 @@
             [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.effects :as effects]
+            [jepsen.ariadne.remote :as remote]
             [jepsen.ariadne.targets :as targets]
             [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
@@ -64,7 +65,7 @@
   (str/join " && " (for [[file line] lines]
                      (str "echo '" line "' > " file ".new && mv " file ".new " file))))
 
-(defn- write! [lines] (c/su (c/exec :sh :-c (replace-command lines))))
+(defn- write! [lines] (remote/as-root (replace-command lines)))
 
 (defn- strobe-command
   "A shell command that makes the clock jump forward and back for `duration` seconds. It measures

@@ -8,6 +8,7 @@
             [jepsen.ariadne.deployment :as deployment]
             [jepsen.ariadne.exits :as exits]
             [jepsen.ariadne.machines :as machines]
+            [jepsen.ariadne.remote :as remote]
             [jepsen.ariadne.terminal :as terminal]
             [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
@@ -21,7 +22,7 @@
 
 (def ^:private setup-seconds (timeouts/scaled 60))
 
-(defn- systemctl [& args] (c/su (apply c/exec :systemctl args)))
+(defn- systemctl [& args] (remote/as-root (str/join " " (cons "systemctl" (map name args)))))
 
 (defn- write-config!
   "Replaces the config atomically, because the node may start at any time."
@@ -62,14 +63,14 @@
   "Sends a signal to the main process only. Containers on one host may share a control group, and
   a signal to the whole group would hit all of them."
   [signal]
-  (c/su (c/exec :sh :-c (deployment/signal-command unit signal))))
+  (remote/as-root (deployment/signal-command unit signal)))
 
 (defn process
   "The :pid and the :state letter of a process on the current machine; nil if there is none. The
   default is the node's process."
   ([] (process (str "$(systemctl show -p MainPID --value " unit ")")))
   ([pid]
-   (let [stat (c/su (c/exec :sh :-c (str "cat /proc/" pid "/stat 2>/dev/null || true")))]
+   (let [stat (remote/as-root (str "cat /proc/" pid "/stat 2>/dev/null || true"))]
      (when-let [[_ pid state] (re-find #"^(\d+) .*\) (\S)" stat)]
        {:pid pid, :state state}))))
 
@@ -135,9 +136,9 @@
     :killed)
   (start! [_ _ _]
     ;; An exception would end the nemesis. Whether the node runs is checked at the end of the test.
-    (keyword (c/su (c/exec :sh :-c (str "for try in 1 2 3; do systemctl start " unit
-                                        " 2>/dev/null && echo started && exit 0; sleep 1; done; "
-                                        "echo did-not-start")))))
+    (keyword (remote/as-root (str "for try in 1 2 3; do systemctl start " unit
+                                  " 2>/dev/null && echo started && exit 0; sleep 1; done; "
+                                  "echo did-not-start"))))
 
   db/Pause
   (pause! [_ _ _]

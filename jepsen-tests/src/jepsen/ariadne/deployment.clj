@@ -88,17 +88,12 @@
     (str "Ariadne " (or version "of unknown version") (when mutant (str ", mutant " mutant))
          (when commit (str ", commit " commit)) (when sha256 (str ", archive " sha256)))))
 
-(defn- record-kill-command [unit]
-  (str "echo kill $(systemctl show -p InvocationID --value " unit ") >> " exits-file "; "))
-
 (defn signal-command
-  "Sends a signal to the main process of the unit, if it runs. It fails if the same process is
-  there afterwards and systemd did not send it. systemd before 252 knows no --kill-whom, and newer
-  versions still take --kill-who."
+  "Sends a signal to the main process of the unit, if it runs. It fails if the signal was not sent
+  and that process is still there. Each call of systemctl takes 10 ms, so there is only one."
   [unit signal]
-  (str "main() { systemctl show -p MainPID --value " unit "; }; pid=$(main); "
-       "[ \"${pid:-0}\" = 0 ] || why=$(" (when (= "KILL" signal) (record-kill-command unit))
-       "systemctl kill --kill-who=main -s " signal " " unit " 2>&1)"
-       " || [ \"$(main)\" != \"$pid\" ]"
-       " || { echo \"SIG" signal " was not sent: $why\" >&2; exit 1; }; "
-       "systemctl reset-failed " unit " 2>/dev/null; true"))
+  (str "shown=$(systemctl show -p MainPID -p InvocationID " unit ") || exit; eval \"$shown\"; "
+       "[ \"$MainPID\" != 0 ] || exit 0; "
+       (when (= "KILL" signal) (str "echo kill $InvocationID >> " exits-file "; "))
+       "why=$(kill -s " signal " $MainPID 2>&1) || [ ! -e /proc/$MainPID ]"
+       " || { echo \"SIG" signal " was not sent: $why\" >&2; exit 1; }"))

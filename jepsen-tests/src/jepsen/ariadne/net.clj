@@ -3,6 +3,7 @@
   stay. Delay and loss are Jepsen's, by netem."
   (:require [clojure.string :as str]
             [jepsen.ariadne.effects :as effects]
+            [jepsen.ariadne.remote :as remote]
             [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
             [jepsen.control.net :as cn]
@@ -17,17 +18,18 @@
   (cn/ip (first (get-in cluster [:members node]))))
 
 (defn- flush! []
-  (c/su (c/exec :sh :-c (str "iptables -w -F " chain " 2>/dev/null || true"))))
+  (remote/as-root (str "iptables -w -F " chain " 2>/dev/null || true")))
 
 (defn- drop-from!
   "Adds rules to the chain of the current machine, or replaces its rules, in one atomic step."
   [ips replace?]
-  (c/su (c/exec :sh :-ec
-                (str "iptables -w -n -L " chain " >/dev/null 2>&1 || iptables -w -N " chain "; "
-                     "iptables -w -C INPUT -j " chain " 2>/dev/null || iptables -w -I INPUT -j "
-                     chain "; printf '%s\\n' '*filter' " (when replace? (str "'-F " chain "' "))
-                     (str/join (for [ip ips] (str "'-A " chain " -s " ip " -j DROP' ")))
-                     "COMMIT | iptables-restore -w --noflush"))))
+  (remote/as-root
+    (str "set -e; iptables -w -C INPUT -j " chain " 2>/dev/null || { "
+         "iptables -w -n -L " chain " >/dev/null 2>&1 || iptables -w -N " chain "; "
+         "iptables -w -I INPUT -j " chain "; }; "
+         "printf '%s\\n' '*filter' " (when replace? (str "'-F " chain "' "))
+         (str/join (for [ip ips] (str "'-A " chain " -s " ip " -j DROP' ")))
+         "COMMIT | iptables-restore -w --noflush")))
 
 (defn keep-only!
   "Heals all links but those of the grudge, which stay cut throughout."
@@ -101,10 +103,10 @@
   (c/on-nodes test (keys grudge)
               (fn [_ node]
                 (let [pings (for [peer (grudge node)]
-                              (str "LC_ALL=C ping -n -c 1 -W " (timeouts/scaled 0.1M) " "
+                              (str "LC_ALL=C ping -n -c 1 -W " (timeouts/scaled 0.02M) " "
                                    (ip cluster peer) " & "))
-                      output (c/su (c/exec :sh :-c (str (str/join pings) "wait; iptables -w -nvxL "
-                                                        chain " || true")))]
+                      output (remote/as-root (str (str/join pings) "wait; iptables -w -nvxL " chain
+                                                  " || true"))]
                   {:replies (count (ping-replies output))
                    :dropped (reduce + (map (comp parse-long second)
                                            (re-seq #"(?m)^ *(\d+) +\d+ +DROP" output)))}))))

@@ -3,15 +3,19 @@
   resolve the names of the nodes. Files travel over the open connection: Jepsen would run scp, which
   offers the keys of the user's agent first, and writes to ~/.ssh/known_hosts."
   (:require [clojure.java.io :as io]
+            [jepsen.ariadne.shell :as shell]
             [jepsen.ariadne.timeouts :as timeouts]
+            [jepsen.control :as c]
             [jepsen.control.core :as core]
             [jepsen.control.retry :as retry]
             [jepsen.control.sshj :as sshj]
             [jepsen.util :as util])
-  (:import (java.nio.file Files)
+  (:import (java.io IOException)
+           (java.nio.file Files)
            (java.util Base64)
            (java.util.concurrent TimeUnit)
-           (java.util.concurrent.locks ReentrantReadWriteLock)))
+           (java.util.concurrent.locks ReentrantReadWriteLock)
+           (net.schmizz.sshj SSHClient)))
 
 ;; The threads of an interrupted test go on running. The gate keeps them off the machines.
 (def ^:private open? (atom true))
@@ -60,16 +64,58 @@
     (io/copy (.decode (Base64/getMimeDecoder) ^String out)
              (if (.isDirectory (io/file to)) (io/file to (.getName (io/file path))) (io/file to)))))
 
-(def ^:private ssh (retry/remote (sshj/->SSHJRemote sshj/concurrency-limit nil nil nil)))
+(def ^:private plain-ssh
+  "Turns off Nagle's algorithm, which delays each command by 40 ms."
+  (reify core/Remote
+    (connect [_ spec]
+      (let [connection (core/connect (sshj/->SSHJRemote sshj/concurrency-limit nil nil nil) spec)]
+        (some-> ^SSHClient (:client connection) .getSocket (.setTcpNoDelay true))
+        connection))))
+
+(def ^:private ssh (retry/remote plain-ssh))
+
+(defn- open-shell
+  "A root shell with a :connection of its own."
+  [spec]
+  (let [connection (core/connect plain-ssh spec)
+        command (.exec (.startSession ^SSHClient (:client connection)) "cd / && exec sudo -n sh")]
+    {:connection connection
+     :input      (io/writer (.getOutputStream command))
+     :output     (io/reader (.getInputStream command))}))
+
+(defn- close-shell! [root-shell]
+  (some-> (first (reset-vals! root-shell nil)) :connection core/disconnect!))
+
+(defn- run-in-shell
+  "A script is never repeated, since it may have run. The next one gets a new shell."
+  [{:keys [spec root-shell]} script]
+  (locking root-shell
+    (try (shell/run (or @root-shell (reset! root-shell (open-shell spec))) script)
+         (catch IOException e
+           (util/meh (close-shell! root-shell))
+           (throw e)))))
+
+(defn as-root
+  "Runs a script on the current machine, within a few milliseconds, and returns its output and
+  errors. Throws if it fails. Scripts on one machine wait for each other, so they must be short."
+  [script]
+  (let [{:keys [exit out]} ((:call c/*session*) #(run-in-shell c/*session* script))]
+    (when-not (zero? exit)
+      (throw (ex-info (str "a command on " c/*host* " exited with " exit ": " out)
+                      {:script script, :exit exit, :err out})))
+    out))
 
 (defrecord ByInventory [remote machines call]
   core/Remote
   (connect [this {:keys [host] :as spec}]
-    (let [{:keys [address port]} (machines host)]
-      (assoc this :remote (core/connect remote (cond-> spec
-                                                 address (assoc :host address)
-                                                 port    (assoc :port port))))))
-  (disconnect! [_] (core/disconnect! remote))
+    (let [{:keys [address port]} (machines host)
+          spec (cond-> spec
+                 address (assoc :host address)
+                 port    (assoc :port port))]
+      (assoc this :remote (core/connect remote spec), :spec spec, :root-shell (atom nil))))
+  (disconnect! [this]
+    (try (close-shell! (:root-shell this))
+         (finally (core/disconnect! remote))))
   (execute! [_ context action] (call #(core/execute! remote context action)))
   (upload! [_ context from to _] (call #(upload-files! remote context from to)))
   (download! [_ context from to _] (call #(download-files! remote context from to))))

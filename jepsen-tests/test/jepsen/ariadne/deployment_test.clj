@@ -60,32 +60,31 @@
   (is (= 2 (count (deployment/builds [{:sha256 "a", :commit "1"} {:sha256 "b", :commit "1"}])))))
 
 (defn- signalled
-  "What happens if systemctl sees these process ids in turn, and its kill does this."
-  [pids kill]
-  (let [stub (str "i=$(mktemp); systemctl() { case $1 in "
-                  "show) echo . >>$i; sed -n \"$(wc -l <$i)p\" <<<'" (str/join "\n" pids) "' ;; "
-                  "kill) echo kill \"$2\" \"$4\" >&3; " kill " ;; esac; }; exec 3>&1; ")]
-    (sh "bash" "-c" (str stub (deployment/signal-command "a.service" "STOP")))))
+  "What happens if systemctl shows this process id, and kill does this."
+  [signal pid kill]
+  (sh "bash" "-c" (str "systemctl() { echo MainPID=" pid "; echo InvocationID=abc; }; "
+                       "kill() { echo kill \"$@\" >&3; " kill "; }; exec 3>&1; "
+                       (deployment/signal-command "a.service" signal))))
 
 (deftest a-signal-that-was-not-sent-is-an-error
-  (testing "systemd sends it"
-    (is (= {:exit 0, :out "kill --kill-who=main STOP\n", :err ""} (signalled [7 7] "true"))))
+  (testing "it is sent"
+    (is (= {:exit 0, :out "kill -s STOP 7\n", :err ""} (signalled "STOP" 7 "true"))))
   (testing "nothing runs"
-    (is (= {:exit 0, :out "", :err ""} (signalled [0 0] "false"))))
+    (is (= {:exit 0, :out "", :err ""} (signalled "STOP" 0 "false"))))
   (testing "the process ended meanwhile"
-    (is (= 0 (:exit (signalled [7 0] "false")))))
-  (testing "systemd refuses"
-    (is (= {:exit 1, :err "SIGSTOP was not sent: unrecognized option\n"}
-           (select-keys (signalled [7 7] "echo unrecognized option; false") [:exit :err])))))
+    (is (= 0 (:exit (signalled "STOP" 99999999 "false")))))
+  (testing "the kernel refuses"
+    (when (.exists (java.io.File. "/proc/1"))
+      (is (= {:exit 1, :err "SIGSTOP was not sent: not permitted\n"}
+             (select-keys (signalled "STOP" 1 "echo not permitted; false") [:exit :err]))))))
 
 (deftest only-the-kill-of-a-running-process-is-recorded
   (let [file (java.io.File/createTempFile "exits" "")]
     (try
-      (doseq [[signal pid journal] [["KILL" 7 "kill 7\n"] ["KILL" 0 ""] ["STOP" 7 ""]]]
+      (doseq [[signal pid journal] [["KILL" 7 "kill abc\n"] ["KILL" 0 ""] ["STOP" 7 ""]]]
         (spit file "")
         (with-redefs [deployment/exits-file (str file)]
-          (sh "sh" "-c" (str "systemctl() { echo " pid "; }; "
-                             (deployment/signal-command "a.service" signal))))
+          (signalled signal pid "true"))
         (is (= journal (slurp file))))
       (finally (.delete file)))))
 

@@ -6,8 +6,8 @@
             [clojure.test :as test]))
 
 (def without-jepsen '[anomalies brief checkout conversions coverage database deployment effects
-                      exits grudge inventory logs operations own-checker page scenarios states
-                      targets timeouts])
+                      exits grudge inventory logs operations own-checker page scenarios shell
+                      states targets timeouts])
 
 (def with-jepsen
   "All other tests in this folder, so that a new one cannot be forgotten."
