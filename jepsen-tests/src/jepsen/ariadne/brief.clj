@@ -62,7 +62,7 @@
 
 (defn failure
   "Lines that name the anomaly, the node that answered, and the faults on that node. Without a
-  counterexample from Ariadne's checker, the first unexplained exit; or nil."
+  counterexample from Ariadne's checker, the first alarm or unexplained exit; or nil."
   [ops results]
   (let [found (:counterexample (meta (:ariadne results)))
         faults (coverage/windows ops)]
@@ -73,7 +73,9 @@
                             :when (and (some (set (.nodes lead)) (affected-nodes fault))
                                        (changing-during? fault call))]
                         "A fault was just starting or ending, so it may have been inactive.")))
-      (seq (map exits/sentence (take 1 (exits/unexplained ops)))))))
+      (or (seq (for [[node alarm] (take 1 (sort (some :alarms ops)))]
+                 (str "Divergence: " node " raised the alarm, because " alarm ".")))
+          (seq (map exits/sentence (take 1 (exits/unexplained ops))))))))
 
 (defn limits
   "Pairs of a label and a text: what a pass did not test, and a stronger test."

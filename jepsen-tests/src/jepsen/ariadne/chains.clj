@@ -51,8 +51,8 @@
 
 (defn read-chain
   "The blocks of a node from the height `from` to its last decided one, each {:height :hash :ids}.
-  Nil if the node does not return them all."
-  [cluster node from]
+  Nil if the node does not return them all, after so many `retries`."
+  [cluster node from retries]
   (with-open [client ^AriadneClient (client cluster node 3000)]
     (loop [blocks [], failed 0]
       (let [outcome (AriadneClient/await (.blocks client (+ from (count blocks)) part-bytes))
@@ -63,9 +63,9 @@
                                                 :ids (ids b)})))
             blocks (into blocks more)]
         (cond (and part (< (.decided part) (+ from (count blocks)))) blocks
-              (seq more)   (recur blocks failed)
+              (seq more)         (recur blocks failed)
               ;; The node did not answer, or it lacks the lowest blocks.
-              (< failed 5) (recur blocks (inc failed)))))))
+              (< failed retries) (recur blocks (inc failed)))))))
 
 (defn file-name
   "`ariadne check` takes a chain.edn for the whole chain."

@@ -105,13 +105,15 @@
            (catch AssertionError e {:valid? :unknown, :error (Throwable->map e)})))))
 
 (defn settled
-  "Did all nodes reach one height after the end of all faults?"
+  "Did all nodes reach one height after the end of all faults? After a divergence alarm, they need
+  not."
   []
   (reify checker/Checker
     (check [_ _ history _]
       (let [end (last (filter #(and (= :settle (:f %)) (boolean? (:value %))) history))
             heights (:value (last (filter #(= :collect-chains (:f %)) history)))]
-        (cond (nil? end)   {:valid? :unknown
+        (cond (some :alarms history) {:valid? true, :heights heights}
+              (nil? end)   {:valid? :unknown
                             :why "the test ended before the nodes' heights were compared"}
               (:value end) {:valid? true, :heights heights}
               :else        {:valid? :unknown, :heights heights

@@ -38,7 +38,7 @@
 (defn- generator
   "First clients and faults until the time is over. Then all faults end, the nodes reach one
   height, each node reads all keys, and the chains are collected."
-  [{:keys [time-limit rate nodes]} workload nemesis]
+  [{:keys [time-limit rate nodes]} seen workload nemesis]
   (gen/phases
     (->> (:generator workload)
          (gen/stagger (/ rate))
@@ -46,7 +46,7 @@
          (gen/time-limit time-limit))
     (gen/nemesis (gen/log "the workload has ended; healing all faults"))
     (gen/nemesis (:final-generator nemesis))
-    (gen/clients (last-reads/generator (count nodes) (:last-reads workload)))
+    (gen/clients (last-reads/generator (count nodes) (:last-reads workload) #(:alarms @seen)))
     (gen/nemesis (gen/once nemesis/collect-chains))
     (fn [] (reset! last-conclusion ::unchecked) nil)))
 
@@ -84,6 +84,7 @@
   "The test map for these options."
   [{:keys [machines ssh workload] :as opts}]
   (let [cluster  (cluster-of opts)
+        seen     (atom {})
         dummy?   (:dummy? ssh)
         faults   (:nemesis opts)
         db       (if dummy? jdb/noop (db/ariadne cluster {:faults faults}))
@@ -94,7 +95,7 @@
                                               :prefix (if dummy?
                                                         (str (System/nanoTime) "-")
                                                         "")))
-        nemesis  (nemesis/package {:db db, :cluster cluster, :faults faults
+        nemesis  (nemesis/package {:db db, :cluster cluster, :seen seen, :faults faults
                                    :nodes (:nodes opts), :pace (:pace opts)
                                    :interval (:nemesis-interval opts)
                                    :quorum-loss (:quorum-loss opts)})]
@@ -108,7 +109,7 @@
             :client    (cond-> (:client workload)
                          (:brief-sessions opts) client/brief)
             :nemesis   (:nemesis nemesis)
-            :generator (terminal/with-progress (generator opts workload nemesis))
+            :generator (terminal/with-progress (generator opts seen workload nemesis))
             :checker   (test-checker faults)})))
 
 (def fault-sets

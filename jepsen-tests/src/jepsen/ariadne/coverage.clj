@@ -178,15 +178,18 @@
 
 (defn chains
   "Reports the :heights [first last] of each chain in `blocks-by-node`. The result is unknown if the
-  chain of an undamaged node is missing, or if nodes `keep-log?` but no chain is complete."
+  chain of a node without damage or an alarm is missing, or if nodes `keep-log?` but no chain is
+  complete."
   [nodes keep-log? blocks-by-node history]
   (let [heights (into (sorted-map)
                       (for [[node blocks] blocks-by-node :when (seq blocks)]
                         [node (mapv :height [(first blocks) (last blocks)])]))
         complete? (boolean (some #(= 1 (first %)) (vals heights)))
-        missing (remove (some-fn blocks-by-node (damaged-nodes history)) nodes)
+        alarms (or (some :alarms history) {})
+        missing (remove (some-fn blocks-by-node (damaged-nodes history) alarms) nodes)
         why (cond (seq missing) (str "could not read the chain of " (str/join ", " missing))
-                  (and keep-log? (not complete?)) "no node returned a complete chain")]
+                  (and keep-log? (not complete?) (empty? alarms))
+                  "no node returned a complete chain")]
     (cond-> {:valid? true, :nodes (count nodes), :heights heights, :complete? complete?}
       why (assoc :valid? :unknown, :why why))))
 

@@ -8,29 +8,40 @@
    [jepsen.ariadne.effects :as effects]))
 
 (def file-name "statuses.edn")
-(def ^:private poll-millis 250)
+(def ^:private poll-millis "A scenario must soon learn of a new leader." 100)
 (def ^:private max-error-millis "A slower answer, as after a pause, would look like skew." 10)
 
-(defn- sample [cluster node now]
+(defn- sample [cluster node now on-status]
   (let [asked (now)
         sent (System/currentTimeMillis)
         {:strs [wall-millis] :as status} (chains/status cluster node)
         reading (when wall-millis
                   (effects/clock-reading sent (parse-long wall-millis) (System/currentTimeMillis)))
         precise? (some-> reading :error (<= max-error-millis))]
+    (some->> status (on-status node))
     (cond-> {:node node, :time (now), :up? (some? status)}
       (nil? status)          (assoc :asked asked)
       precise?               (assoc :offset (long (:offset reading)))
       (chains/leads? status) (assoc :ballot (status "leads")))))
 
+(defn with-status
+  "Adds a node's status to what the test has seen so far: the :alarms by node, the :ballots with
+  which nodes have led, and the :leader with the latest of those."
+  [seen node {:strs [alarm leads] :as status}]
+  (cond-> seen
+    (seq alarm) (assoc-in [:alarms node] alarm)
+    (and (chains/leads? status) (not (contains? (:ballots seen) leads)))
+    (assoc :leader node, :ballots (conj (:ballots seen #{}) leads))))
+
 (defn record!
-  "Writes samples to a file in the background, with times from the function `now`. Returns a
-  function that stops this, and blocks until the file is complete."
-  [cluster nodes now file]
+  "Writes samples to a file in the background, with times from the function `now`, and calls
+  (on-status node status) for each answer. Returns a function that stops this, and blocks until the
+  file is complete."
+  [cluster nodes now on-status file]
   (let [out (io/writer file)
         stopped (promise)
         poll (fn [node]
-               (.write out (prn-str (sample cluster node now)))
+               (.write out (prn-str (sample cluster node now on-status)))
                (when-not (deref stopped poll-millis false) (recur node)))
         pollers (mapv #(future (poll %)) nodes)]
     (fn []

@@ -34,6 +34,10 @@
   (is (nil? (failure (drop-last 2 (after)))))
   (is (nil? (failure (map #(dissoc % :node) (after))))))
 
+(deftest an-alarm-explains-a-failure-without-a-counterexample
+  (is (= ["Divergence: n2 raised the alarm, because n1 has decided block 7 as a, n2 as b."]
+         (brief/failure [{:alarms {"n2" "n1 has decided block 7 as a, n2 as b"}}] {}))))
+
 (deftest only-measured-faults-on-that-node-are-named
   (are [text faults] (= [(str text " at that time.")] (rest (failure (apply after faults))))
     "n3 could not hear n1 and n2"       [(cut {"n3" #{"n1" "n2"}} 0)]

@@ -62,6 +62,11 @@
        :unknown false {}                      {}
        true     true  {"n1" whole}            {"n2" "byte 7"}
        :unknown true  {"n1" whole}            {"n1" "byte 7"})
+  (testing "a node that has raised the alarm may refuse its chain"
+    (are [valid? node] (= valid? (:valid? (coverage/chains ["n1" "n2"] true {"n1" whole}
+                                                           [{:alarms {node "differs"}}])))
+      true     "n2"
+      :unknown "n1"))
   (is (= ["Chains compared: 2 of 3" "  blocks 1 to 2: n1" "  blocks 2 to 2: n2"]
          (coverage/lines
            {:chains (coverage/chains ["n1" "n2" "n3"] true {"n1" whole, "n2" tail} [])}))))

@@ -25,17 +25,21 @@
           operations (run (gen/limit 100 generator))
           keys-of (fn [{:keys [f value]}]
                     (if (= :txn f) (map second value) [(first value)]))
-          reads (run (last-reads/generator 3 last-reads))]
+          reads (run (last-reads/generator 3 last-reads (constantly false)))]
       (is (every? :last-read? reads))
       (is (= #{0 1 2} (set (map :process reads))))
       (doseq [[_ of-process] (group-by :process reads)]
         (is (apply distinct? (mapcat keys-of of-process)))
         (is (every? (set (mapcat keys-of of-process)) (mapcat keys-of operations)))))))
 
-(deftest a-read-without-an-answer-is-tried-a-few-times
-  (let [reads (invocations 3 gen.test/perfect-info
-                           (last-reads/generator 3 (constantly [{:f :read, :value nil}])))]
-    (is (= (* 3 last-reads/tries) (count reads)))))
+(deftest a-read-without-an-answer-is-tried-a-few-times-unless-there-is-an-alarm
+  (let [reads (fn [run alarm?]
+                (count (invocations 3 run (last-reads/generator 3 #(repeat 2 {:f :read, :value nil})
+                                                                (constantly alarm?)))))]
+    (is (= (* 3 2 last-reads/tries) (reads gen.test/perfect-info false)))
+    (is (= 3 (reads gen.test/perfect-info true)))
+    (testing "nodes that still answer read all keys"
+      (is (= (* 3 2) (reads gen.test/perfect true))))))
 
 (deftest a-node-without-answers-gives-an-unknown-result
   (let [read (fn [process type node] {:process process, :type type, :f :read, :value nil
@@ -50,4 +54,7 @@
       (is (= {:valid? :unknown, :reads 1, :answered {"n1" 1, "n2" 1}
               :why "not all final reads were answered by n3"}
              (check (concat (pair 0 :ok) (pair 1 :ok) (pair 2 :fail))))))
+    (testing "an alarm explains missing answers"
+      (is (true? (:valid? (check (conj (pair 2 :fail) {:process :nemesis, :type :info, :f :collect
+                                                       :alarms {"n3" "differs"}}))))))
     (is (= :unknown (:valid? (check []))))))

@@ -3,6 +3,7 @@
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.nemesis :as nemesis]
             [jepsen.ariadne.net :as links]
+            [jepsen.ariadne.statuses :as statuses]
             [jepsen.control :as c]
             [jepsen.db :as jdb]
             [jepsen.generator :as gen]
@@ -160,6 +161,11 @@
         [before after] (map (comp last :value) ops)]
     (is (= [before after [:only after]] @calls))
     (is (= [nil 2] (map :replaced-at ops)))))
+
+(deftest the-nodes-need-not-settle-after-an-alarm
+  (let [seen (atom (statuses/with-status {} "n2" {"alarm" "n1 has another block"}))]
+    (is (= :alarm (:value (n/invoke! (nemesis/->Collector (atom nil) seen (atom #{}))
+                                     {:nodes nodes} {:f :settle}))))))
 
 (deftest a-majority-is-never-damaged
   (doseq [[n faults most] [[3 #{} 1] [5 #{} 2] [7 #{} 3] [5 #{:membership} 1]]]

@@ -168,7 +168,7 @@
   (doseq [[error offset] [[10 445] [11 nil]]]
     (with-redefs [chains/status (constantly {"wall-millis" "1"})
                   effects/clock-reading (constantly {:offset 445.0, :error error})]
-      (is (= offset (:offset (#'statuses/sample nil "n1" (constantly 0))))))))
+      (is (= offset (:offset (#'statuses/sample nil "n1" (constantly 0) (constantly nil))))))))
 
 (defn- exit [seconds status]
   [:nemesis :collect-chains {}
