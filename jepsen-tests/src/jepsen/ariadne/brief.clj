@@ -86,17 +86,20 @@
           requested (set (keys (:by-fault (:coverage results))))
           idle (coverage/without-successes (:coverage results))
           gaps (concat (map #(str % " (no operation succeeded meanwhile)") idle)
+                       (:ineffective (:coverage results))
                        (scenarios/untested test requested ops))
           partitioned? (and (tested :partition) (not-any? #{"partition"} idle))]
       [["not tested" (str (str/join (map #(str % "; ") gaps))
                           (when (seq untested) (str "--nemesis " (str/join "," untested) "; "))
                           (when (:cluster-file test) "the nodes' logs and exits; ")
-                          "power cuts; I/O errors")]
-       ["next" (cond (:cluster-file test)          "lein run test, on deployed nodes"
-                     (not (requested :partition))  "repeat the command with partition in --nemesis"
-                     (not partitioned?)            "repeat the command with a longer --time-limit"
-                     (not= :failover (:pace test)) "repeat the command with --pace failover"
-                     :else                         "../ariadne crash-test --nodes 3")]])))
+                          "I/O errors")]
+       ["next" (str (cond (:cluster-file test)         "lein run test, on deployed nodes; "
+                          (not (requested :partition)) "the command with partition in --nemesis; "
+                          (not partitioned?)           "the command with a longer --time-limit; "
+                          (and (not= :classic (:pace test)) (< 2 (count (:nodes test))))
+                          "the command without --pace, for the classic scenarios; ")
+                    (when-not (tested :power) "../ariadne test, for fsync bugs; ")
+                    "../ariadne sim --seeds 2000, for rare interleavings")]])))
 
 (defn lines
   "The failure or the limits, for the terminal."

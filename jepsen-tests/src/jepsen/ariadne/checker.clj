@@ -11,6 +11,7 @@
             [jepsen.ariadne.logs :as logs]
             [jepsen.ariadne.own-checker :as own-checker]
             [jepsen.ariadne.remote :as remote]
+            [jepsen.ariadne.scenarios :as scenarios]
             [jepsen.ariadne.terminal :as terminal]
             [jepsen.checker :as checker]
             [jepsen.history :as h]
@@ -82,9 +83,9 @@
 
 (defn cluster-checkers
   "The checkers of the nemesis, the exits, the logs and the chains. `faults` are the requested
-  kinds."
+  kinds, by the user if the test has :named-faults?."
   [faults]
-  {:coverage  (plain #(coverage/successes faults %2))
+  {:coverage  (plain #(coverage/successes faults (when (:named-faults? %1) faults) %2))
    :caused    (plain #(coverage/nemesis-failures %2))
    :chains    (plain (fn [{:keys [nodes short-log cluster-file] :as test} history]
                        (coverage/chains nodes (not (or short-log cluster-file))
@@ -195,6 +196,7 @@
   [{:keys [tested] :as test} ops results directory page]
   (str/join "\n" (concat (warning-lines tested)
                          (map wrapped (concat [(str "Tested: " (deployment/describe tested))]
+                                              (scenarios/lines ops)
                                               (coverage/lines results)
                                               ["" "Verdicts, side by side:"]
                                               (summary results)

@@ -176,10 +176,10 @@
 
 (defn- measure
   "Reads the clocks until they show the fault `op`, or the time is up. Returns the completion.
-  `before` are the readings before the fault."
-  [cluster {:keys [f value] :as op} before]
+  `before` are the readings before the fault. With `hold?`, the fault must last for a while."
+  [cluster {:keys [f value] :as op} before hold?]
   (let [baseline (if (= :drift-clock f) (readings cluster (keys before)) before)
-        _ (Thread/sleep (long hold-millis))
+        _ (when hold? (Thread/sleep (long hold-millis)))
         deadline (+ (System/nanoTime) (if (= :drift-clock f) measure-drift-nanos measure-nanos))]
     (loop []
       (let [now (readings cluster (keys baseline))
@@ -207,7 +207,7 @@
 (defn- on-nodes! [test mechanisms nodes f]
   (c/on-nodes test nodes (fn [_ node] (f (mechanisms node) node))))
 
-(defn rewinds
+(defn- rewinds
   "A jump for each node, back by more than a fault lasts."
   [nodes]
   (zipmap nodes (repeatedly #(- (+ 30000 (rand/long 200000))))))
@@ -221,9 +221,12 @@
   nemesis/Nemesis
   (setup! [this test]
     (assoc this :mechanisms (c/on-nodes test (fn [_ _] (jump-mechanism)))))
-  (invoke! [_ test {:keys [f value] :as op}]
+  (invoke! [_ test {:keys [f value step] :as op}]
     (some-> (first (reset-vals! strobing nil)) deref)
-    (let [before (readings @cluster (:nodes test))
+    ;; A step can't wait for the readings of nodes that are down.
+    (let [before (readings @cluster (cond (nil? step)  (:nodes test)
+                                          (map? value) (keys value)
+                                          :else        value))
           value (if (= :primaries value)
                   (rewinds (:leaders (targets/observe @cluster (keys before))))
                   value)
@@ -240,7 +243,8 @@
                     :bump-clock   (each! bump!)
                     :strobe-clock (reset! strobing (future (each! strobe!)))
                     :drift-clock  (each! (fn [_ rate] (write! (drift rate)))))
-                  (measure @cluster op before)))))
+                  (measure @cluster op before
+                           (or (nil? step) (some #{:machine} (vals mechanisms))))))))
   (teardown! [_ test]
     (try (some-> @strobing deref)
          (finally (c/on-nodes test (fn [_ _] (reset-clock! (jump-mechanism))))))))

@@ -13,6 +13,7 @@
             [jepsen.ariadne.nemesis :as nemesis]
             [jepsen.ariadne.net :as net]
             [jepsen.ariadne.options :as options]
+            [jepsen.ariadne.pace :as pace]
             [jepsen.ariadne.register :as register]
             [jepsen.ariadne.remote :as remote]
             [jepsen.ariadne.set :as set]
@@ -38,12 +39,13 @@
 (defn- generator
   "First clients and faults until the time is over. Then all faults end, the nodes reach one
   height, each node reads all keys, and the chains are collected."
-  [{:keys [time-limit rate nodes]} seen workload nemesis]
+  [{:keys [rate nodes]} {:keys [seen] :as pace} workload nemesis]
   (gen/phases
     (->> (:generator workload)
          (gen/stagger (/ rate))
-         (gen/nemesis (gen/phases (gen/sleep 3) (:generator nemesis)))
-         (gen/time-limit time-limit))
+         (gen/nemesis (pace/nemesis-generator pace (:generator nemesis)))
+         (pace/workload pace (:as-read workload)))
+    (gen/nemesis (gen/once #(pace/end-of-workload pace)))
     (gen/nemesis (gen/log "the workload has ended; healing all faults"))
     (gen/nemesis (:final-generator nemesis))
     (gen/clients (last-reads/generator (count nodes) (:last-reads workload) #(:alarms @seen)))
@@ -56,9 +58,9 @@
 (defn checkers
   "All checkers of a test, by name. They depend on the test map and not on the command line, since
   `analyze` parses the arguments of test-all as if they were those of one test. The :title of such a
-  test lists its faults; otherwise they are `faults`."
+  test lists its faults. Others have :faults, or up to release 0.8.0 only the argument `faults`."
   [{:keys [workload title] :as test} faults]
-  (let [faults (filter nemesis/faults (or title faults))]
+  (let [faults (filter nemesis/faults (or title (:faults test) faults))]
     (merge (:checker ((workloads workload) test))
            (ariadne/cluster-checkers faults)
            {:perf       (ariadne/converting coverage/plotted (checker/perf))
@@ -98,18 +100,22 @@
         nemesis  (nemesis/package {:db db, :cluster cluster, :seen seen, :faults faults
                                    :nodes (:nodes opts), :pace (:pace opts)
                                    :interval (:nemesis-interval opts)
-                                   :quorum-loss (:quorum-loss opts)})]
+                                   :quorum-loss (:quorum-loss opts)})
+        pace     (pace/of (assoc opts :faults faults, :seen seen))]
     (merge tests/noop-test
            opts
            (:test workload)
            {:name      (str/join "-" (map name (list* :ariadne (:workload opts) (:title opts))))
+            :faults    faults
+            :pace      (pace/chosen (assoc opts :faults faults))
+            :lab-disk? (boolean (some faults preflight/disk-faults))
             :remote    (remote/gated machines)
             :net       (net/iptables cluster)
             :db        db
             :client    (cond-> (:client workload)
                          (:brief-sessions opts) client/brief)
             :nemesis   (:nemesis nemesis)
-            :generator (terminal/with-progress (generator opts seen workload nemesis))
+            :generator (terminal/with-progress (generator opts pace workload nemesis))
             :checker   (test-checker faults)})))
 
 (def fault-sets
@@ -138,7 +144,7 @@
   (assoc command :run
          (fn [{:keys [options] :as parsed}]
            (machines/restore-on-signals!)
-           (let [[errors tested] (preflight/check! options)
+           (let [[errors tested faults] (preflight/check! options)
                  errors (or (seq errors)
                             (when-not (:dummy? (:ssh options)) (machines/reserve! options)))]
              (when (seq errors)
@@ -146,7 +152,7 @@
                  (run! println errors))
                (System/exit 254))
              (run! println (ariadne/warning-lines tested))
-             (run (assoc-in parsed [:options :tested] tested))))))
+             (run (update parsed :options assoc :tested tested, :nemesis faults))))))
 
 (defn- with-output
   "Applies --verbose. Jepsen then prints thousands of lines of results after the checker, and exits

@@ -20,14 +20,19 @@
   [{:keys [value exception fault]}]
   (not (or exception (contains? (if fault #{:not-now} #{nil :not-now {}}) value))))
 
+(defn- healed-nodes
+  "An operation that has failed still has a value such as :all."
+  [{:keys [value]} all]
+  (cond (map? value) (keys value), (coll? value) value, :else all))
+
 (defn- ending-call
   "The first of the later calls that ends a fault."
   [fault later]
   (let [{:keys [kind band per-node? replaces?]} (faults/started-by fault)]
     (loop [left (when per-node? (keys (:value fault)))
-           [[_ {:keys [f value] :as op} :as call] & more] later]
+           [[_ {:keys [f] :as op} :as call] & more] later]
       (let [heals? (= [kind band] ((juxt :kind :band) (faults/stopped-by op)))
-            left (if (and heals? per-node?) (remove (set value) left) left)]
+            left (if (and heals? per-node?) (remove (set (healed-nodes op left)) left) left)]
         (cond (nil? call)                                     nil
               (and heals? (empty? left))                      call
               (and replaces? (= f (:f fault)) (injected? op)) call
@@ -35,7 +40,8 @@
 
 (defn- observed?
   "Whether the effect of an injected fault was observed. One of the `later` calls confirms a
-  membership change. Faults in histories from before 0.5.0 have no measurements, and all count."
+  membership change or a slow disk. Faults in histories from before 0.5.0 have no measurements, and
+  all count."
   [fault later]
   (if-let [change (:change fault)]
     (boolean (some #(contains? (:confirmed-changes (second %)) change) later))
@@ -117,42 +123,62 @@
                (mapcat (comp vals :effect :op) bumps)))))
 
 (defn- no-effects
-  "A sentence for each mechanism that never worked."
+  "A pair of a kind and a sentence for each mechanism that never worked."
   [injected]
   (for [[used [{:keys [kind op]} :as same]] (sort-by key (group-by mechanism injected))
         :when (or (not-any? :observed? same) (jumps-undone? same))]
-    (str (name kind) " faults were injected, but "
-         (get-in (faults/started-by op) [:no-effect used] "none had an observed effect"))))
+    [kind (str (name kind) " faults were injected, but "
+               (get-in (faults/started-by op) [:no-effect used] "none had an observed effect"))]))
+
+(defn- with-aftermath
+  "A node that is restarted at once is down for longer than its fault lasts."
+  [{:keys [op] :as fault}]
+  (cond-> fault (:restarts? op) (update :end + aftermath-nanos)))
+
+(defn- why-unearned
+  "Why the faults of a test do not justify a pass, or nil. The user has `named` those kinds."
+  [named injected by-fault]
+  (let [ineffective (no-effects injected)
+        decisive (cond->> ineffective (some :observed? injected) (filter (comp (set named) first)))
+        absent (sort (remove (set (map :kind injected)) named))]
+    (cond (seq decisive)    (str/join "; " (map second decisive))
+          (empty? injected) "no fault was injected; raise --time-limit"
+          (seq absent)      (str "no " (str/join " or " (map name absent))
+                                 " fault was injected; raise --time-limit")
+          (every? (comp zero? :ok) (vals by-fault)) "no operation succeeded during any fault")))
 
 (defn successes
   "Counts the operations that began and succeeded during a fault. For each requested kind,
   :by-fault has their number, :ok, and that of each single fault, :ok-per-fault. Faults without
-  an observed effect count only as :unobserved. The result is unknown if a mechanism has only those,
-  or if faults were requested and nothing succeeded during any. :by-clock-fault has the same counts
-  for jumps and for drift."
-  [requested history]
+  an observed effect count only as :unobserved, and :ineffective describes each mechanism that has
+  only those. :by-clock-fault has the same counts for jumps and for drift.
+
+  The result is unknown if a kind that the user has `named` never took effect, or if faults were
+  requested and nothing succeeded during any."
+  [requested named history]
   (let [ok (filter (fn [[_ op]] (and (= :ok (:type op)) (not (:last-read? op))))
                    (conversions/calls history))
         ok-during (fn [faults] (count (filter (fn [call] (some #(during? % call) faults)) ok)))
-        injected (injected-faults history)
+        injected (filter (comp (set requested) :kind) (injected-faults history))
         counts (fn [faults]
-                 (let [observed (filter :observed? faults)]
+                 (let [observed (map with-aftermath (filter :observed? faults))]
                    {:ok           (ok-during observed)
                     :ok-per-fault (mapv #(ok-during [%]) observed)
                     :unobserved   (- (count faults) (count observed))}))
         counts-by (fn [classify classes]
                     (into (sorted-map)
                           (for [c classes] [c (counts (filter #(= c (classify %)) injected))])))
-        ineffective (no-effects (filter (comp (set requested) :kind) injected))
         by-fault (counts-by :kind requested)
-        why (cond (empty? requested) nil
-                  (seq ineffective)  (str/join "; " ineffective)
-                  (empty? injected)  "no fault was injected; raise --time-limit"
-                  (every? (comp zero? :ok) (vals by-fault))
-                  "no operation succeeded during any fault")]
-    (cond-> {:valid? true, :ok (count ok), :by-fault by-fault}
+        why (when (seq requested) (why-unearned named injected by-fault))]
+    (cond-> {:valid? true, :ok (count ok), :by-fault by-fault
+             :ineffective (mapv second (no-effects injected))}
       (:clock by-fault) (assoc :by-clock-fault (counts-by mechanism [:jump :drift]))
       why (assoc :valid? :unknown, :why why))))
+
+(defn workload-end
+  "The value of pace/end-of-workload. Tests of releases up to 0.8.0 have none."
+  [history]
+  (some #(when (= :end-workload (:f %)) (:value %)) history))
 
 (defn- failure [{:keys [exception error value]}]
   (cond exception    (str error)

@@ -6,6 +6,7 @@
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.disk :as disk]
             [jepsen.ariadne.exits :as exits]
             [jepsen.ariadne.machines :as machines]
             [jepsen.ariadne.remote :as remote]
@@ -37,7 +38,7 @@
   "Makes the unit run the node of the test, without any data. The config and the drop-in come first,
   because they tell the script end-test what to undo."
   [test secret]
-  (let [own-secret (str deployment/home "/cluster.secret")]
+  (let [own-secret (str (deployment/node-directory test) "/cluster.secret")]
     (write-config! test nil)
     (c/su (doseq [[file text] [[deployment/drop-in-file
                                 (deployment/drop-in (c/exec :cat deployment/unit-file))]
@@ -46,6 +47,7 @@
             (cu/write-file! text file))
           (c/exec :rm :-f deployment/log-file)
           (c/exec :install :-d :-o :ariadne :-g :ariadne :-m "750" deployment/home)
+          (when (:lab-disk? test) (disk/mount!))
           (cu/write-file! secret own-secret)
           (c/exec :chown "ariadne:ariadne" own-secret)
           (c/exec :chmod "600" own-secret)
@@ -119,6 +121,7 @@
     (begin-exits!)
     (when (:clock faults) (clock/prepare!))
     (format!)
+    (when (:lab-disk? test) (disk/sync!))
     (when (= node (jepsen/primary test))
       (reset! cluster (database/cluster-of (c/exec :cat deployment/config) (:client-file test))))
     (jepsen/synchronize test setup-seconds)

@@ -9,6 +9,8 @@
 (def deployed-config "/etc/ariadne/node.properties")
 (def config "/etc/ariadne/jepsen.properties")
 (def home "/var/lib/ariadne/jepsen")
+(def disks "The mount point of jepsen.ariadne.disk." (str home "/disks"))
+(def disk-name "node")
 (def log-file "/var/log/ariadne/jepsen.log")
 (def exits-file "The journal of jepsen.ariadne.exits." (str home "/exits"))
 (def drop-in-file "/run/systemd/system/ariadne.service.d/jepsen.conf")
@@ -19,14 +21,19 @@
   "Makes systemd skip backups during the test."
   (str "[Unit]\nConditionPathExists=!" drop-in-file "\n"))
 
+(defn node-directory
+  "It has the node's data directories and its secret."
+  [{:keys [lab-disk?]}]
+  (if lab-disk? (str disks "/" disk-name) home))
+
 (defn data-directory
   "A new member gets a new directory, because the old process may still write to the old one."
-  [id]
-  (str home "/data" (when id (str "-" id))))
+  [test id]
+  (str (node-directory test) "/data" (when id (str "-" id))))
 
 (defn test-config
   "Makes the config of the test from the deployed one. `id` is nil for a first member."
-  [deployed {:keys [nodes snapshot-blocks short-log]} id]
+  [deployed {:keys [nodes snapshot-blocks short-log] :as test} id]
   (let [deployed-properties (database/properties deployed)
         line (fn [k v] (str k "=" v "\n"))]
     ;; The name makes each of the two clusters reject the clients of the other.
@@ -35,7 +42,7 @@
                                "administrators"]
                           :when (deployed-properties key)]
                       (line key (deployed-properties key))))
-         (line "data" (data-directory id))
+         (line "data" (data-directory test id))
          ;; Only a whole chain shows that no acknowledged write is missing from it.
          (line "log" (if short-log "drop" "keep"))
          (when short-log (line "log.limits" "small"))

@@ -10,7 +10,7 @@
 ;; Processes. A measurement has the state letter from /proc :before and :after the signal, or nil if
 ;; there was no such process.
 
-(defn- alive? [state]
+(defn alive? [state]
   (not (contains? #{nil "Z" "X"} state)))
 
 (defn killed? [{:keys [before after]}]

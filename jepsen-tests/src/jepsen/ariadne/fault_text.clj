@@ -23,14 +23,17 @@
            (when (not= 1 (count starts)) (some->> (not-empty (shape op)) (str " ")))
            (some-> (choice request) name (as-> word (str " (" word ")")))))))
 
-(defn progress
-  "A line for the terminal about a completed operation, or nil."
-  [request {:keys [f value] :as op}]
+(defn- event [request {:keys [f value] :as op}]
   (let [planned (plan [request op])
         ended (:kind (faults/stopped-by op))]
     (cond (:exception op)     (str (name f) " failed: " (first (str/split-lines (str (:error op)))))
           (= :log (:type op)) value
-          (= :not-now value)  (str planned " postponed")
+          (= :not-now value)  (str planned (if (:step op) " skipped" " postponed"))
           ended               (str (name ended) (if (= :clock ended) " reset" " healed"))
           planned             (str planned ": " (faults/ask :target op)
                                    (when (false? (:observed? op)) "; no effect was observed")))))
+
+(defn progress
+  "A line for the terminal about a completed operation, or nil."
+  [request {:keys [scenario] :as op}]
+  (some->> (event request op) (str (when scenario (str "[" scenario "] ")))))

@@ -63,6 +63,7 @@
 
 (defn- signal [shows-effect? word]
   {:package   'jepsen.ariadne.nemesis/process-package
+   :per-node? true
    :downtime? true
    :nodes     #(showing shows-effect? %)
    :measured  #(when (shows-effect? %) word)
@@ -103,6 +104,27 @@
           :stop      :resume
           :color     "#A0B1E9"
           :no-effect {:pause "no process stopped"})
+
+   (assoc (signal effects/killed? "died")
+          :kind      :power
+          :package   'jepsen.ariadne.power/package
+          :starts    #{:cut-power}
+          :stop      :restore-power
+          :color     "#B5BCC4"
+          :no-effect {:power "no process died"}
+          :measured  #(when (effects/killed? %)
+                        (str "died and lost " (:lost-bytes %) " unsynced bytes")))
+
+   {:kind      :disk
+    :package   'jepsen.ariadne.power/slow-disk-package
+    :starts    #{:slow-disk}
+    :stop      :fast-disk
+    :per-node? true
+    :color     "#D9C7B8"
+    :no-effect {:disk "no fsync was delayed"}
+    :nodes     #(keys (:value %))
+    :shape     (constantly "slow")
+    :target    (fn [op] (by-node #(str % " ms for each fsync") (:value op)))}
 
    {:kind      :packet
     :package   'jepsen.ariadne.nemesis/packet-package

@@ -2,7 +2,7 @@
   "Partitions as grudges, as Jepsen has them: for each node, the nodes that it does not hear.
   Ariadne's lab on one machine draws the same."
   (:require [clojure.string :as str])
-  (:import (ariadne.faults CutDirection DirectedLink PartitionFault PartitionShape)
+  (:import (ariadne.faults CutDirection DirectedLink Grudge PartitionFault PartitionShape)
            (java.util Random)))
 
 (defn- by-name [constants]
@@ -21,18 +21,15 @@
                    :when (.suits constant (shape-constants shape))]
                direction))))
 
+(defn of
+  "Converts a grudge of the lab."
+  [^Grudge links]
+  (reduce (fn [grudge ^DirectedLink cut] (update grudge (.to cut) (fnil conj #{}) (.from cut)))
+          {}
+          (.cuts links)))
+
 (defn draw
   "The grudge of a shape that is cut in a direction. `primaries` are the known leaders."
   [shape direction nodes primaries seed]
-  (let [partition (PartitionFault/draw (shape-constants shape) (direction-constants direction)
-                                       (vec nodes) (vec primaries) (Random. seed))]
-    (reduce (fn [grudge ^DirectedLink cut]
-              (update grudge (.to cut) (fnil conj #{}) (.from cut)))
-            {}
-            (.cuts (.grudge ^PartitionFault partition)))))
-
-(defn isolating
-  "The grudge that cuts all links between `minority` and the other nodes."
-  [minority nodes]
-  (let [others (remove (set minority) nodes)]
-    (merge (zipmap minority (repeat (set others))) (zipmap others (repeat (set minority))))))
+  (of (.grudge (PartitionFault/draw (shape-constants shape) (direction-constants direction)
+                                    (vec nodes) (vec primaries) (Random. seed)))))

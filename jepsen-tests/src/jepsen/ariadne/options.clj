@@ -6,6 +6,7 @@
             [jepsen.ariadne.faults :as faults]
             [jepsen.ariadne.inventory :as inventory]
             [jepsen.ariadne.nemesis :as nemesis]
+            [jepsen.ariadne.pace :as pace]
             [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.cli :as cli]))
 
@@ -21,6 +22,10 @@
                         [(keyword word)])))
         (str/split text #",")))
 
+(def ^:private defaults
+  "Applied after the parsing, since it matters whether the user gave these options."
+  {:time-limit 60, :nemesis-interval 5, :quorum-loss 15})
+
 (def verbose
   [nil "--verbose" "Print all of jepsen.log: the test map, each operation and all results."])
 
@@ -30,17 +35,25 @@
                                 default-inventory ", if it exists.")]
    [nil "--deployed" "Test the deployed node even if it differs from the one in this checkout."]
    [nil "--cluster-file FILE" "With --no-ssh: the cluster.properties of a running cluster."]
-   [nil "--nemesis-interval SECONDS" "Mean time between two faults of the same kind."
-    :default  5
+   [nil "--time-limit SECONDS"
+    (str "Duration of the workload. Without it, a test takes " (:time-limit defaults)
+         " s, and runs on until its scenarios and faults have happened, for at most "
+         (* pace/bound-factor (:time-limit defaults)) " s.")
+    :parse-fn parse-long
+    :validate [#(and % (pos? %)) "Must be a positive integer"]]
+   [nil "--pace PACE" (str "Timing of faults: classic (the classic scenarios, then failovers),"
+                           " failover, or standard (at random times). Default: classic, but"
+                           " standard without partitions or with fewer than 3 nodes.")
+    :parse-fn keyword
+    :validate [#{:classic :failover :standard} "Must be classic, failover or standard"]]
+   [nil "--nemesis-interval SECONDS"
+    (str "For faults at random times: the mean time between two of the same kind. Default: "
+         (:nemesis-interval defaults) ".")
     :parse-fn parse-double
     :validate [#(and % (pos? %)) "Must be a positive number"]]
-   [nil "--pace PACE" "Timing of faults: standard, or failover (minority cuts back to back)."
-    :default  :standard
-    :default-desc "standard"
-    :parse-fn keyword
-    :validate [#{:standard :failover} "Must be standard or failover"]]
-   [nil "--quorum-loss PERCENT" "Share of kills, pauses and partitions that may leave no quorum."
-    :default  15
+   [nil "--quorum-loss PERCENT"
+    (str "For faults at random times: the share that may leave no quorum. Default: "
+         (:quorum-loss defaults) ".")
     :parse-fn parse-long
     :validate [#(and % (<= 0 % 100)) "Must be an integer from 0 to 100"]]
    [nil "--short-log" "Drop the log below snapshots, so that a lagging node must fetch a snapshot."]
@@ -57,8 +70,8 @@
     :default  100
     :parse-fn parse-double
     :validate [#(and % (pos? %)) "Must be a positive number"]]
-   [nil "--concurrency NUMBER" "Number of clients; 2n means two per node."
-    :default  "2n"
+   [nil "--concurrency NUMBER" "Number of clients; 4n means four per node."
+    :default  "4n"
     :validate [(partial re-find #"^\d+n?$") "Must be an integer, optionally followed by n."]]
    ;; Jepsen's options, but the inventory has the defaults.
    [nil "--username USER" "Username for logins. Default: the inventory's."]
@@ -72,8 +85,8 @@
                                        "; or none or all.")
            :parse-fn faults
            :validate [#(every? nemesis/faults %) (cli/one-of (conj nemesis/faults :none :all))]]
-    default (conj :default (set default)
-                  :default-desc (str/join "," (map name default)))))
+    default (conj :default (with-meta (set default) {::default? true})
+                  :default-desc (str (str/join "," (map name default)) ",power,disk"))))
 
 (defn workload-option [names default]
   (cond-> ["-w" "--workload NAME" (str/join ", " (sort (map name names)))
@@ -142,11 +155,25 @@
         (fail parsed (ex-message e))
         (throw e)))))
 
+(defn- with-defaults [{:keys [nemesis time-limit] :as options}]
+  (merge defaults
+         options
+         {:open-ended?   (nil? time-limit)
+          :named-faults? (and (some? nemesis) (not (::default? (meta nemesis))))}))
+
+(defn- unused-option
+  "The name of an option that the user gave, and that only faults at random times obey."
+  [given {:keys [nemesis] :as options}]
+  (when (and (seq nemesis) (empty? (pace/random-faults (assoc options :faults nemesis))))
+    (some #(when (% given) (name %)) [:nemesis-interval :quorum-loss])))
+
 (defn parsed
   "Turns parsed options into those of a test, as Jepsen does, with the values of the inventory.
   Also checks that the number of nodes suits the options."
   [parsed]
-  (let [{:keys [options] :as done} (-> parsed from-inventory cli/test-opt-fn)
+  (let [{:keys [options] :as done} (-> parsed from-inventory cli/test-opt-fn
+                                       (update :options with-defaults))
+        unused (when (empty? (:errors done)) (unused-option (:options parsed) options))
         {:keys [concurrency nodes nemesis pace]} options
         n (count nodes)]
     (cond-> done
@@ -157,10 +184,12 @@
       (pos? (mod concurrency n))
       (fail (str "--concurrency " concurrency ": must be a multiple of " n ", since " n
                  " clients share a key, one per node"))
-      (and (= :failover pace) nemesis (not (:partition nemesis)))
-      (fail "--pace failover needs partitions; add partition to --nemesis")
-      (and (= :failover pace) (< n 3))
-      (fail "--pace failover needs at least 3 nodes, so that a minority can be cut off")
+      (and (#{:classic :failover} pace) nemesis (not (:partition nemesis)))
+      (fail (str "--pace " (name pace) " needs partitions; add partition to --nemesis"))
+      (and (#{:classic :failover} pace) (< n 3))
+      (fail (str "--pace " (name pace) " needs at least 3 nodes, to cut off a minority"))
+      unused
+      (fail (str "--" unused " applies only to faults at random times; add --pace standard"))
       (and (:damage nemesis) (zero? (nemesis/max-damaged-nodes n nemesis)))
       (fail (str "--nemesis damage" (when (:membership nemesis) ",membership") ": " n
                  " nodes are too few; a quorum must stay intact")))))

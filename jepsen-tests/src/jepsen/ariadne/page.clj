@@ -9,6 +9,7 @@
    [jepsen.ariadne.deployment :as deployment]
    [jepsen.ariadne.own-checker :as own-checker]
    [jepsen.ariadne.page-faults :as page-faults]
+   [jepsen.ariadne.scenarios :as scenarios]
    [jepsen.ariadne.states :as states]
    [jepsen.ariadne.statuses :as statuses]
    [jepsen.ariadne.timeline :as timeline])
@@ -50,9 +51,9 @@
     (Optional/ofNullable (some-> found (CounterexampleOperations/drawing history model)))))
 
 (defn- workload-end
-  "The time limit counts from the first operation."
-  [test ops]
-  (min (+ (:time (first ops) 0) (long (* 1e9 (:time-limit test))))
+  "In tests of releases up to 0.8.0, the time limit counts from the first operation."
+  [{:keys [time-limit end]} ops]
+  (min (or end (+ (:time (first ops) 0) (long (* 1e9 time-limit))))
        (:time (first (filter :last-read? ops)) Long/MAX_VALUE)))
 
 (defn- longest-outage
@@ -65,7 +66,7 @@
 
 (defn- test-record [directory test faults client-ops]
   (TestRecord. (timeline/origin directory test)
-               (long (* 1e9 (:time-limit test)))
+               (or (:end test) (long (* 1e9 (:time-limit test))))
                "Jepsen" (vec (:nodes test)) faults [] [] []
                (longest-outage (remove :last-read? client-ops) (workload-end test client-ops))
                Exercise/NOT_MEASURED))
@@ -75,8 +76,9 @@
     (cond-> [(PhaseMark/workloadEnd (workload-end test ops))]
       final-read (conj (PhaseMark/finalReads final-read)))))
 
-(defn- remarks [ops results]
-  (concat (coverage/lines results)
+(defn- remarks [history ops results]
+  (concat (scenarios/lines history)
+          (coverage/lines results)
           [(str "Successful final reads, in addition: "
                 (count (filter #(and (:last-read? %) (= :ok (:type %))) ops)))]))
 
@@ -106,6 +108,7 @@
   `verdicts` are those of checker/verdicts. Throws if the page can't be written."
   [directory test history results verdicts]
   (let [file (io/file directory "index.html")
+        test (assoc test :end (:end (coverage/workload-end history)))
         ops (filter (comp integer? :process) history)
         counts (frequencies (map :type ops))
         observed (states/observed history (statuses/stored directory))
@@ -122,7 +125,7 @@
                                TestFacts/NOT_SEARCHED [])
                    (if (seq ops) (HistorySpans/of (own-checker/history ops)) [])
                    true
-                   (remarks ops results)
+                   (remarks history ops results)
                    []
                    (links directory)
                    facts

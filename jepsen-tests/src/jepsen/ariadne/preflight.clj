@@ -6,10 +6,14 @@
             [jepsen.ariadne.clock :as clock]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]
+            [jepsen.ariadne.disk :as disk]
             [jepsen.ariadne.net :as net]
+            [jepsen.ariadne.pace :as pace]
             [jepsen.ariadne.remote :as remote]
             [jepsen.control :as c]
             [jepsen.util :as util]))
+
+(def disk-faults "These kinds need the lab's disk." #{:power :disk})
 
 (defn errors-here
   "What is missing on the control machine. `installed?` says whether a program is on its path."
@@ -40,11 +44,12 @@
                    (net/own-queue? (database/cluster-of config) node))
      :tested (deployment/tested unit (text (str program "/release.properties")))
      :clock  (when (:clock faults) (or (clock/ask-mechanism) :none))
+     :fuse?  (when (some disk-faults faults) (disk/supported?))
      :netem? (when (:packet faults) (= "yes" (c/su (c/exec :sh :-c netem-command))))}))
 
 (defn errors-on-machine
   "Why a machine can't be used for the test."
-  [node nodes {:keys [config clock netem? foreign-home? own-queue?]}]
+  [node nodes {:keys [config clock fuse? netem? foreign-home? own-queue?]}]
   (let [undeployed (remove (set (keys (:members (when-not (str/blank? config)
                                                   (database/cluster-of config)))))
                            nodes)]
@@ -57,6 +62,9 @@
       (= :none clock)
       (conj (str "clock faults are refused on " node ": it is neither a container nor a virtual"
                  " machine, and tests never set a real clock; remove clock from --nemesis"))
+      (false? fuse?)
+      (conj (str "power and disk faults need /dev/fuse and netcat-openbsd, and " node " lacks one;"
+                 " remove them from --nemesis"))
       foreign-home?
       (conj (str node " has a " deployment/home " that no test created; move it away"))
       own-queue?
@@ -66,28 +74,47 @@
       (conj (str "packet faults need netem, and the kernel of " node " lacks it; remove"
                  " packet from --nemesis")))))
 
+(defn wanted-faults
+  "Without --nemesis, the steps of a pace also have power cuts and slow fsyncs."
+  [{:keys [nemesis named-faults?] :as options}]
+  (cond-> nemesis
+    (and nemesis (not named-faults?)
+         (not= :standard (pace/chosen (assoc options :faults nemesis))))
+    (into disk-faults)))
+
+(defn possible-faults
+  "Removes the kinds that one of the `inspected` machines can't have."
+  [faults inspected]
+  (cond-> faults
+    (some #(= :none (:clock %)) inspected) (disj :clock)
+    (some #(false? (:fuse? %)) inspected)  (->> (remove disk-faults) set)))
+
+(defn- errors-on-machines [{:keys [nodes client-file named-faults?]} inspected]
+  (let [tested (deployment/builds (map :tested inspected))
+        tls-problem (when (some #((database/properties (:config %)) "tls.cert") inspected)
+                      (database/tls-problem client-file))
+        relevant (cond->> inspected (not named-faults?) (map #(dissoc % :clock :fuse?)))]
+    (cond-> (vec (mapcat #(errors-on-machine %1 nodes %2) nodes relevant))
+      tls-problem
+      (conj (str "the nodes need the client certificate that site.yml sets up: " tls-problem))
+      (next tested)
+      (conj (str "the nodes run different builds: " (str/join "; " (map deployment/describe tested))
+                 "; deploy again: cd ../ansible && ansible-playbook site.yml")))))
+
 (defn check!
-  "Returns [errors, tested version] for the options of a test."
-  [{:keys [nodes machines ssh nemesis cluster-file client-file inventory deployed] :as options}]
+  "Returns [errors, tested version, kinds of faults] for the options of a test. A kind that the
+  machines can't have is an error only if the user has named it."
+  [{:keys [nodes machines ssh nemesis cluster-file inventory deployed] :as options}]
   (let [here (errors-here options installed?)]
-    (cond (seq here)    [here nil]
-          (:dummy? ssh) [nil {:cluster-file cluster-file}]
+    (cond (seq here)    [here]
+          (:dummy? ssh) [nil {:cluster-file cluster-file} nemesis]
           :else
-          (let [inspected (c/with-remote (remote/remote machines)
+          (let [faults (wanted-faults options)
+                inspected (c/with-remote (remote/remote machines)
                             (c/with-ssh ssh
-                              (util/real-pmap (fn [node] (c/on node (inspect node nemesis)))
-                                              nodes)))
-                tested (deployment/builds (map :tested inspected))
-                tls-problem (when (some #((database/properties (:config %)) "tls.cert") inspected)
-                              (database/tls-problem client-file))
-                compared (checkout/compared (first tested) inventory)
-                errors (cond-> (vec (mapcat #(errors-on-machine %1 nodes %2) nodes inspected))
-                         tls-problem
-                         (conj (str "the nodes need the client certificate that site.yml sets up: "
-                                    tls-problem))
-                         (next tested)
-                         (conj (str "the nodes run different builds: "
-                                    (str/join "; " (map deployment/describe tested))
-                                    "; deploy again: cd ../ansible && ansible-playbook site.yml")))]
-            [(or (seq errors) (when-not deployed (checkout/refusal compared)))
-             compared]))))
+                              (util/real-pmap (fn [node] (c/on node (inspect node faults))) nodes)))
+                tested (checkout/compared (:tested (first inspected)) inventory)]
+            [(or (seq (errors-on-machines options inspected))
+                 (when-not deployed (checkout/refusal tested)))
+             tested
+             (possible-faults faults inspected)]))))

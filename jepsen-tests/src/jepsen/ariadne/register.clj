@@ -40,6 +40,7 @@
                     (->> (operations values seen k)
                          (gen/limit ops-per-key)
                          (gen/process-limit (+ (count nodes) max-crashes-per-key)))))
+     :as-read   #(assoc % :f :read, :value (independent/tuple (key (:value %)) nil))
      :last-reads #(for [k (sort @used-keys)] {:f :read, :value (independent/tuple k nil)})
      :checker   {:knossos (independent/checker
                             (checker/compose

@@ -13,7 +13,7 @@
   (:import (java.io IOException)
            (java.nio.file Files)
            (java.util Base64)
-           (java.util.concurrent TimeUnit)
+           (java.util.concurrent ExecutionException FutureTask TimeUnit)
            (java.util.concurrent.locks ReentrantReadWriteLock)
            (net.schmizz.sshj SSHClient)))
 
@@ -74,10 +74,21 @@
 
 (def ^:private ssh (retry/remote plain-ssh))
 
+(def ^:private main-group (.getThreadGroup (Thread/currentThread)))
+
+(defn- in-main-group
+  "Calls f on another thread. After an exception, Jepsen's real-pmap interrupts its whole thread
+  group. That would silently end the reader of a connection that one of its threads has opened."
+  [f]
+  (let [task (FutureTask. ^Callable f)]
+    (.start (Thread. ^ThreadGroup main-group task))
+    (try (.get task)
+         (catch ExecutionException e (throw (ex-cause e))))))
+
 (defn- open-shell
   "A root shell with a :connection of its own."
   [spec]
-  (let [connection (core/connect plain-ssh spec)
+  (let [connection (in-main-group #(core/connect plain-ssh spec))
         command (.exec (.startSession ^SSHClient (:client connection)) "cd / && exec sudo -n sh")]
     {:connection connection
      :input      (io/writer (.getOutputStream command))

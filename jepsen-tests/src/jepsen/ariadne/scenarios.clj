@@ -1,11 +1,47 @@
 (ns jepsen.ariadne.scenarios
-  "Finds the scenarios that a test planned, but that never happened. Needs no Jepsen."
+  "Says which scenarios of a test happened, and finds what it planned in vain. Needs no Jepsen."
   (:require
+   [clojure.string :as str]
    [jepsen.ariadne.conversions :as conversions]
    [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.effects :as effects]
    [jepsen.ariadne.fault-text :as fault-text]
-   [jepsen.ariadne.faults :as faults]))
+   [jepsen.ariadne.faults :as faults])
+  (:import
+   (ariadne.faults ScenarioResult ScenarioResult$ScenarioOutcome)))
+
+(defn stored
+  "An attempt at a classic scenario, for the history. `nanos` converts its times."
+  [^ScenarioResult attempt nanos]
+  {:name    (.name attempt)
+   :outcome (keyword (str/lower-case (.outcome attempt)))
+   :start   (nanos (.startMillis attempt))
+   :end     (nanos (.endMillis attempt))})
+
+(defn attempts
+  "The stored attempts. One does not count if a fault of it was skipped, failed or had no effect."
+  [history]
+  (let [observed (set (map :op (coverage/windows history)))
+        in-vain (for [[request done] (coverage/nemesis-calls history)
+                      :when (and (faults/started-by request) (not (observed done)))]
+                  request)]
+    (for [{:keys [name outcome start end] :as attempt} (:scenarios (coverage/workload-end history))]
+      (cond-> attempt
+        (and (#{:happened :estimated} outcome)
+             (some #(and (= name (:scenario %)) (<= start (:time %) end)) in-vain))
+        (assoc :outcome :ineffective)))))
+
+(defn- lab-result [{:keys [outcome], title :name}]
+  (ScenarioResult. title (ScenarioResult$ScenarioOutcome/valueOf (str/upper-case (name outcome)))
+                   0 0))
+
+(defn lines
+  "Says which scenarios happened, and how many failovers the test caused."
+  [history]
+  (concat (when-let [all (seq (attempts history))]
+            [(str "Scenarios: " (ScenarioResult/summary (mapv lab-result all)))])
+          (when-let [failovers (:failovers (coverage/workload-end history))]
+            [(str "Failovers: " failovers)])))
 
 (defn- isolated-leaders
   "The leaders that a partition cut off from a quorum. Histories before 0.6.0 have no :leaders."
@@ -34,7 +70,7 @@
   [cut node faults]
   (reduce #(update %1 :end min (:requested %2)) cut
           (filter (fn [{:keys [kind op end]}]
-                    (and (#{:kill :pause} kind) (get (:value op) node) (< (:start cut) end)))
+                    (and (#{:kill :power :pause} kind) (get (:value op) node) (< (:start cut) end)))
                   faults)))
 
 (defn- rewound-leader-isolated? [nodes faults history]
@@ -63,12 +99,13 @@
     (str "whether " (name kind) " had an effect")))
 
 (defn untested
-  "A phrase for each such scenario. `requested` is the set of the test's kinds of faults."
+  "A phrase for each fault that was planned in vain; `lines` covers the classic scenarios.
+  `requested` is the set of the test's kinds of faults."
   [{:keys [nodes]} requested history]
   (let [faults (coverage/windows history)
         tested (set (map coverage/mechanism faults))]
     (distinct
-      (concat (when (and (requested :clock) (requested :partition)
+      (concat (when (and (requested :clock) (requested :partition) (empty? (attempts history))
                          (not (rewound-leader-isolated? nodes faults history)))
                 ["isolating the leader with its clock set back"])
               (when (and (tested :drift) (not (tested :jump))) ["clock jumps"])

@@ -29,9 +29,9 @@
     {:node node, :time start, :earliest requested, :until end, :cause (cause-of fault)}))
 
 (defn- killing-fault
-  "The suite also kills a node to corrupt or replace it."
+  "The suite also kills a node to cut its power, to corrupt it or to replace it."
   [windows {:keys [node time error]}]
-  (last (filter #(and (#{:kill :damage :membership} (:kind %))
+  (last (filter #(and (#{:kill :power :damage :membership} (:kind %))
                       (<= (:requested %) (+ time (or error 0)))
                       (some #{node} (brief/lanes %)))
                 windows)))

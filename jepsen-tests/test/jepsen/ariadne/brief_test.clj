@@ -63,12 +63,15 @@
 (deftest a-pass-names-the-faults-that-had-no-effect-and-a-stronger-test
   (let [ops (after (cut {"n3" #{"n1"}} 0) [:pause {"n1" :paused}]
                    [:kill {"n1" :killed} {:observed? false}])
+        with-power (after (cut {"n3" #{"n1"}} 0) [:cut-power {"n1" :killed}])
+        simulation "../ariadne sim --seeds 2000, for rare interleavings"
         passed {:valid? true, :coverage {:by-fault {:partition {}}}}]
-    (is (= [["not tested" "--nemesis clock,damage,kill,membership,packet; power cuts; I/O errors"]
-            ["next" "repeat the command with --pace failover"]]
-           (brief/limits {} ops passed)))
-    (is (= ["next" "../ariadne crash-test --nodes 3"]
-           (last (brief/limits {:pace :failover} ops passed))))
+    (is (= [["not tested" "--nemesis clock,damage,disk,kill,membership,packet,power; I/O errors"]
+            ["next" (str "../ariadne test, for fsync bugs; " simulation)]]
+           (brief/limits {:pace :classic} ops passed)))
+    (is (= ["next" simulation] (last (brief/limits {:pace :classic} with-power passed))))
+    (is (= ["next" (str "the command without --pace, for the classic scenarios; " simulation)]
+           (last (brief/limits {:pace :standard, :nodes ["n1" "n2" "n3"]} with-power passed))))
     (is (nil? (brief/limits {} ops {:valid? :unknown})))))
 
 (deftest a-fault-under-which-nothing-succeeded-was-not-tested
@@ -80,15 +83,16 @@
         (brief/limits {} (after (cut {"n3" #{"n1"}} 0)) {:valid? true, :coverage coverage})]
     (is (= ["clock jumps" "partition"]
            (map second (re-seq #"(\w[\w ]*) \(no operation succeeded" untested))))
-    (is (= "repeat the command with a longer --time-limit" advice))))
+    (is (re-find #"^the command with a longer --time-limit; " advice))))
 
 (deftest only-a-test-without-ssh-is-sent-to-deployed-nodes
   (are [advice test kind]
-       (= ["next" advice] (last (brief/limits test (after [:kill {"n1" :killed}])
-                                              {:valid? true, :coverage {:by-fault {kind {}}}})))
-       "lein run test, on deployed nodes"               {:cluster-file "a"} :kill
-       "repeat the command with partition in --nemesis" {}                  :kill
-       "repeat the command with a longer --time-limit"  {}                  :partition))
+       (.startsWith (second (last (brief/limits test (after [:kill {"n1" :killed}])
+                                                {:valid? true, :coverage {:by-fault {kind {}}}})))
+                    advice)
+       "lein run test, on deployed nodes"        {:cluster-file "a"} :kill
+       "the command with partition in --nemesis" {}                  :kill
+       "the command with a longer --time-limit"  {}                  :partition))
 
 (deftest a-fault-of-a-standard-package-is-named-on-its-nodes
   (are [text kind node]

@@ -10,8 +10,13 @@
 (def cut [:nemesis :start-partition [:one :symmetric {"n1" #{"n2"}}]])
 (def ok [:ok :write 1])
 
+(defn- successes
+  "The user has named all these faults."
+  [faults history]
+  (coverage/successes faults faults history))
+
 (deftest something-must-succeed-during-a-fault
-  (are [valid? faults calls] (= valid? (:valid? (coverage/successes faults (apply serial calls))))
+  (are [valid? faults calls] (= valid? (:valid? (successes faults (apply serial calls))))
     true     []      [ok]
     true     [:kill] [kill ok start]
     :unknown [:kill] [ok]
@@ -22,7 +27,34 @@
   (testing "an operation that waited for the fault to end does not count"
     (let [[a b invocation completion c d] (serial kill ok start)]
       (is (= :unknown
-             (:valid? (coverage/successes [:kill] (indexed [a b invocation c completion d]))))))))
+             (:valid? (successes [:kill] (indexed [a b invocation c completion d]))))))))
+
+(deftest only-a-kind-that-the-user-named-must-take-effect
+  (let [in-vain [:nemesis :pause {"n1" :paused} {:observed? false}]
+        check #(coverage/successes [:kill :pause] %1 (apply serial %2))]
+    (are [why named calls] (= why (:why (check named calls)))
+      nil                                                   []       [kill ok]
+      nil                                                   []       [in-vain kill ok]
+      "no pause fault was injected; raise --time-limit"     [:pause] [kill ok]
+      "pause faults were injected, but no process stopped"  [:pause] [in-vain kill ok]
+      "pause faults were injected, but no process stopped"  []       [in-vain ok])
+    (is (= ["pause faults were injected, but no process stopped"]
+           (:ineffective (check [] [in-vain kill ok]))))))
+
+(deftest operations-after-an-immediate-restart-count-for-its-fault
+  (are [counted restarts?]
+       (= counted (-> (successes [:kill] (serial (conj kill {:restarts? restarts?}) start ok))
+                      :by-fault :kill :ok))
+       1 true
+       0 false))
+
+(deftest a-pause-lasts-until-its-own-nodes-are-resumed
+  (is (= [[1 6] [3 4]]
+         (map (juxt :start :end)
+              (coverage/windows (serial [:nemesis :pause {"n1" :paused}]
+                                        [:nemesis :pause {"n2" :paused}]
+                                        [:nemesis :resume {"n2" :resumed}]
+                                        [:nemesis :resume {"n1" :resumed}]))))))
 
 (deftest each-kind-of-fault-has-a-line
   (is (= ["Successful operations: 4"
@@ -30,8 +62,8 @@
           "  under partition: 2, in 2 of 2 faults"
           "  under pause: none; this fault was never injected"]
          (coverage/lines
-           {:coverage (coverage/successes [:kill :pause :partition]
-                                          (serial ok kill ok cut ok start cut ok kill start))}))))
+           {:coverage (successes [:kill :pause :partition]
+                                 (serial ok kill ok cut ok start cut ok kill start))}))))
 
 (deftest a-clock-fault-lasts-until-all-its-nodes-are-reset
   (let [history (serial [:nemesis :bump-clock {"n1" 5, "n2" 7}] [:nemesis :reset-clock ["n1"]]
@@ -76,8 +108,8 @@
                     [:packet :start-packet] [:clock :bump-clock] [:clock :strobe-clock]
                     [:clock :drift-clock]]
           :let [fault #(vector :nemesis f {"n1" 1} {:observed? %})
-                check #(coverage/successes [kind :membership]
-                                           (apply serial [:nemesis :add-member "n1"] %&))
+                check #(successes [kind :membership]
+                                  (apply serial [:nemesis :add-member "n1"] %&))
                 never (check (fault false) ok)
                 once (check (fault false) ok (fault true) ok)]]
     (testing f
@@ -95,7 +127,7 @@
                          [:nemesis f {"n1" millis}
                           {:observed? observed?, :effect {"n1" {:expected millis}}}])
                        (#(apply serial (concat % [ok])))
-                       (coverage/successes [:clock])
+                       (successes [:clock])
                        :why
                        (re-find #"no \w+")))
        nil        [[:bump-clock 9000 true] [:drift-clock 50 true]]
@@ -113,7 +145,7 @@
 
 (deftest a-membership-change-counts-once-it-is-confirmed
   (are [valid? confirmed]
-       (= valid? (:valid? (coverage/successes
+       (= valid? (:valid? (successes
                             [:membership]
                             (serial [:nemesis :remove-member "n1" {:change 0}] ok
                                     [:nemesis :restore-members {}

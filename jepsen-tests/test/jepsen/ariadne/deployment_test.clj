@@ -32,6 +32,9 @@
             "data" "/var/lib/ariadne/jepsen/data", "log" "keep", "snapshot.blocks" "50"
             "member.n1" "10.0.0.1:7001", "member.n2" "10.0.0.2:7001", "member.n3" "10.0.0.3:7001"}
            (own nil)))
+    (testing "on the lab's disk"
+      (is (str/includes? (deployment/test-config deployed (assoc options :lab-disk? true) nil)
+                         "data=/var/lib/ariadne/jepsen/disks/node/data\n")))
     (testing "a replaced node has a new directory"
       (is (= {"id" "5", "data" "/var/lib/ariadne/jepsen/data-5"}
              (select-keys (own 5) ["id" "data"])))))

@@ -1,8 +1,10 @@
 (ns jepsen.ariadne.nemesis-test
-  (:require [clojure.test :refer [deftest is testing]]
+  (:require [clojure.test :refer [are deftest is testing]]
             [jepsen.ariadne.db :as db]
+            [jepsen.ariadne.disk :as disk]
             [jepsen.ariadne.nemesis :as nemesis]
             [jepsen.ariadne.net :as links]
+            [jepsen.ariadne.power :as power]
             [jepsen.ariadne.statuses :as statuses]
             [jepsen.control :as c]
             [jepsen.db :as jdb]
@@ -18,7 +20,8 @@
 (defn- package [faults & [pace]]
   (let [cluster (atom {})]
     (nemesis/package {:db (db/ariadne cluster {:faults faults}), :cluster cluster
-                      :faults faults, :interval 1, :quorum-loss 10, :nodes nodes, :pace pace})))
+                      :faults faults, :interval 1, :quorum-loss 10, :nodes nodes
+                      :pace (or pace :standard)})))
 
 (defn- simulated
   "The first n operations of a generator. `complete` may change their completions."
@@ -38,6 +41,8 @@
    :kill      #{:kill :start}
    :pause     #{:pause :resume}
    :packet    #{:start-packet :stop-packet}
+   :power     #{:cut-power :restore-power}
+   :disk      #{:slow-disk :fast-disk}
    :damage    #{:damage}
    :clock     #{:check-clock-offsets :bump-clock :strobe-clock :drift-clock :reset-clock}
    :membership #{:replace-member :remove-member :add-member}})
@@ -55,7 +60,8 @@
     (is (every? known (map :f (simulated 20 final-generator))))))
 
 (deftest at-the-end-all-faults-are-healed-and-the-nodes-settle
-  (is (= [:stop-partition :resume :start :stop-packet :reset-clock :restore-members :settle]
+  (is (= [:stop-partition :resume :start :restore-power :fast-disk :stop-packet :reset-clock
+          :restore-members :settle]
          (map :f (simulated 20 (:final-generator (package nemesis/faults))))))
   (is (= [:settle] (map :f (simulated 20 (:final-generator (package #{})))))))
 
@@ -85,19 +91,11 @@
     (is (= #{[:skipped :rewind :isolated]}
            (set (filter #(= :skipped (first %)) (partition 3 1 @events)))))))
 
-(deftest the-failover-pace-cuts-off-one-minority-after-another
-  (let [ops (simulated 200 (:generator (package #{:partition :clock :kill} :failover)))
-        {cuts :start-partition, steps :bump-clock, resets :reset-clock} (group-by :f ops)
-        minorities (map (comp set first :value) cuts)]
-    (is (= #{:check-clock-offsets :start-partition :bump-clock :reset-clock :kill :start}
-           (set (map :f ops))))
-    (is (= #{2} (set (map count minorities))))
-    (is (every? nil? (map some minorities (rest minorities))))
-    (is (every? true? (map #(= %1 (set (keys (:value %2)))) minorities steps)))
-    (is (every? true? (map #(= %1 (set (:value %2))) minorities (rest resets))))
-    (is (every? #(< 4.9e8 % 5.1e8) (map #(- (:time %2) (:time %1)) cuts (rest cuts)))))
-  (is (= #{:start-partition}
-         (set (map :f (simulated 20 (:generator (package #{:partition} :failover))))))))
+(deftest the-steps-of-a-pace-leave-only-other-kinds-to-chance
+  (are [fs faults pace] (= fs (set (map :f (simulated 40 (:generator (package faults pace))))))
+    #{}                                         #{:partition :kill}   :classic
+    #{:damage}                                  #{:partition :damage} :failover
+    #{:damage :start-partition :stop-partition} #{:partition :damage} :classic))
 
 (deftest most-faults-must-leave-a-quorum
   (let [ops (simulated 600 (:generator (package #{:kill})))
@@ -153,7 +151,7 @@
   (let [calls (atom [])
         test {:nodes ["n1" "n2" "n3"], :net (recording-net calls)}
         partitioner (nemesis/->Partitioner (atom nil) (constantly {:up #{}}) (atom nil))
-        cut! #(n/invoke! partitioner test {:f :start-partition, :value [[%] :symmetric]})
+        cut! #(n/invoke! partitioner test {:f :start-partition, :value [nil :one-way {% #{"n3"}}]})
         ops (with-redefs [links/measure-cuts (constantly {})
                           links/keep-only! #(swap! calls conj [:only %3])
                           util/relative-time-nanos #(count @calls)]
@@ -166,6 +164,27 @@
   (let [seen (atom (statuses/with-status {} "n2" {"alarm" "n1 has another block"}))]
     (is (= :alarm (:value (n/invoke! (nemesis/->Collector (atom nil) seen (atom #{}))
                                      {:nodes nodes} {:f :settle}))))))
+
+(deftest only-the-disks-of-dead-nodes-lose-their-unsynced-data
+  (let [processes (reify n/Nemesis
+                    (invoke! [_ _ op]
+                      (assoc op :effect {"n1" {:before "S"}, "n2" {:before "S", :after "S"}})))
+        done (with-redefs [c/on-nodes (fn [_ nodes _] (zipmap nodes (repeat 512)))]
+               (n/invoke! (power/->PowerNemesis processes) {} {:f :cut-power}))]
+    (is (= :cut-power (:f done)))
+    (is (= {"n1" 512, "n2" nil} (update-vals (:effect done) :lost-bytes)))))
+
+(deftest a-slow-disk-counts-only-if-it-has-delayed-an-fsync
+  (doseq [fsyncs [0 1]
+          :let [delayed (atom 7)
+                disks (power/->SlowDisks (atom {}))]]
+    (with-redefs [c/on-nodes (fn [test nodes f] (into {} (map (juxt identity #(f test %))) nodes))
+                  disk/slow! (constantly nil)
+                  disk/delayed-fsyncs #(deref delayed)]
+      (let [{:keys [change]} (n/invoke! disks {} {:f :slow-disk, :value {"n1" 150}, :index 3})]
+        (swap! delayed + fsyncs)
+        (is (= (repeat fsyncs change)
+               (vec (:confirmed-changes (n/invoke! disks {} {:f :fast-disk, :value nodes})))))))))
 
 (deftest a-majority-is-never-damaged
   (doseq [[n faults most] [[3 #{} 1] [5 #{} 2] [7 #{} 3] [5 #{:membership} 1]]]

@@ -52,7 +52,7 @@
       (is (empty? errors))
       (is (= cli/default-nodes (:nodes options)))
       (is (= "root" (:username (:ssh options)))))
-    (is (= 10 (:concurrency options)))
+    (is (= 20 (:concurrency options)))
     (is (= :register (:workload options)))))
 
 (defn- error [& args] (first (:errors (apply parse args))))
@@ -76,7 +76,7 @@
     (let [{:keys [options errors]} (apply parse args)]
       (is (empty? errors))
       (is (= ["a" "b" "c"] (:nodes options)))
-      (is (= 6 (:concurrency options))))))
+      (is (= 12 (:concurrency options))))))
 
 (deftest the-cluster-file-names-the-nodes
   (with-file "cluster=play\nmember.n2=127.0.0.1:7002\nmember.n1=127.0.0.1:7001\n"
@@ -97,11 +97,24 @@
 (deftest faults
   (is (= #{:partition :clock} (options/faults "partition,clock")))
   (is (= #{} (options/faults "none")))
-  (is (= #{:partition :kill :pause :clock :membership :packet :damage} (options/faults "all"))))
+  (is (= #{:partition :kill :pause :power :disk :clock :membership :packet :damage}
+         (options/faults "all"))))
 
 (deftest the-failover-pace-needs-a-minority-to-cut-off
   (let [errors #(str/join (:errors (apply parse "--pace" %&)))]
     (is (= "" (errors "failover")))
     (is (re-find #"needs partitions" (errors "failover" "--nemesis" "clock")))
     (is (re-find #"at least 3 nodes" (errors "failover" "--nodes" "n1,n2")))
-    (is (re-find #"standard or failover" (errors "fast")))))
+    (is (re-find #"needs partitions" (errors "classic" "--nemesis" "kill")))
+    (is (re-find #"classic, failover or standard" (errors "fast")))))
+
+(deftest a-test-knows-what-the-user-has-asked-for
+  (let [asked #((juxt :time-limit :open-ended? :named-faults?) (:options (apply parse %&)))]
+    (is (= [60 true false] (asked)))
+    (is (= [60 false true] (asked "--time-limit" "60" "--nemesis" "partition,kill,pause,clock")))))
+
+(deftest an-option-of-random-faults-is-not-ignored
+  (is (= "--quorum-loss applies only to faults at random times; add --pace standard"
+         (error "--quorum-loss" "0")))
+  (is (nil? (error "--quorum-loss" "0" "--pace" "standard")))
+  (is (nil? (error "--nemesis-interval" "2" "--nemesis" "kill"))))

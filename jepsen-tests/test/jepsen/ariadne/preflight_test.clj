@@ -15,11 +15,21 @@
 
 (defn- errors [look] (preflight/errors-on-machine "n1" ["n1" "n2"] (merge {:config config} look)))
 
+(deftest the-default-has-the-faults-that-the-machines-support
+  (let [options {:nemesis #{:partition :clock}, :nodes ["n1" "n2" "n3"]}
+        wanted (preflight/wanted-faults options)]
+    (is (= #{:partition :clock :power :disk} wanted))
+    (is (= wanted (preflight/possible-faults wanted [{:fuse? true, :clock :file}])))
+    (is (= #{:partition} (preflight/possible-faults wanted [{:fuse? false} {:clock :none}])))
+    (doseq [other [{:named-faults? true} {:pace :standard}]]
+      (is (= #{:partition :clock} (preflight/wanted-faults (merge options other)))))))
+
 (deftest unsupported-faults-are-reported-before-the-test
   (is (= [] (errors {})))
   (is (= [] (errors {:clock :file, :netem? true})))
   (is (= ["packet faults need netem, and the kernel of n1 lacks it; remove packet from --nemesis"]
          (errors {:netem? false})))
+  (is (re-find #"^power and disk faults need /dev/fuse" (first (errors {:fuse? false}))))
   (is (re-find #"^n1 has a root qdisc" (first (errors {:own-queue? true}))))
   (is (re-find #"that no test created" (first (errors {:foreign-home? true}))))
   (is (re-find #"^clock faults are refused on n1" (first (errors {:clock :none}))))

@@ -7,7 +7,7 @@
 
 (def without-jepsen '[anomalies brief checkout conversions coverage database deployment effects
                       exits grudge inventory logs operations own-checker page scenarios shell
-                      states targets timeouts])
+                      states steps targets timeouts])
 
 (def with-jepsen
   "All other tests in this folder, so that a new one cannot be forgotten."

@@ -41,6 +41,20 @@
        true  [(jump "n1" -50 -50) (isolate-n1 "n1" 0)]
        true  [(jump "n1" 9000 9000) (isolate-n1 "n1" 0)]))
 
+(deftest a-scenario-counts-only-if-its-faults-had-an-effect
+  (let [attempt (fn [name start end] {:name name, :outcome :happened, :start start, :end end})
+        pause (fn [observed?] [:nemesis :pause {"n1" :paused} {:observed? observed?}])
+        lines #(->> [:nemesis :end-workload {:scenarios (into [(attempt "alone" 0 1)] %&)
+                                             :failovers 3}]
+                    (serial (pause true) (pause false) (pause true))
+                    (map (fn [op] (assoc op :scenario "sleep")))
+                    scenarios/lines)]
+    (is (= ["Scenarios: 1 of 2 happened: alone; a fault had no effect: sleep" "Failovers: 3"]
+           (lines (attempt "sleep" 2 3))))
+    (is (= "Scenarios: 2 of 2 happened: alone, sleep"
+           (first (lines (attempt "sleep" 2 3) (attempt "sleep" 4 5)))))
+    (is (empty? (scenarios/lines (serial (pause true)))))))
+
 (deftest one-clock-mechanism-does-not-cover-the-other
   (are [untested calls] (= untested (scenarios/untested test-map #{:clock} (apply serial calls)))
     ["clock drift"] [rewind]

@@ -54,7 +54,8 @@
 
 (deftest a-fault-without-an-effect-gives-no-pass
   (are [why completion]
-       (= why (:why (coverage/successes [:mine] (history (adapted nil completion) [:poke]))))
+       (= why (:why (coverage/successes [:mine] [:mine]
+                                        (history (adapted nil completion) [:poke]))))
        "no operation succeeded during any fault"                    {}
        "mine faults were injected, but none had an observed effect" {:observed? false}
        "no fault was injected; raise --time-limit"                  {:value :not-now}))

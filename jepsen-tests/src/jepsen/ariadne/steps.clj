@@ -1,0 +1,91 @@
+(ns jepsen.ariadne.steps
+  "Converts the steps of the lab's paces to operations of the nemesis. Needs no Jepsen.
+
+  A step replaces all faults of the previous one. Its state has the :grudge, the sets of nodes that
+  are :paused, :killed and :unpowered, and the milliseconds of each node's clock offset (:clocks)
+  and slow fsyncs (:slow). Nodes in :restarted start again at once."
+  (:require
+   [clojure.set :as set]
+   [jepsen.ariadne.grudge :as grudge])
+  (:import
+   (ariadne.faults ClockSetting ClockSkewFault DiskFault FailoverStep FailoverStep$StepFault Fault KillFault PartitionFault PauseFault PowerFault)))
+
+(def lab-names
+  "The kinds of faults that steps can have, as the lab's --nemesis names them."
+  {:partition "partition", :kill "kill", :pause "pause", :clock "clock:jump", :power "power"
+   :disk "disk:slow"})
+
+(defn with-fault
+  "Adds one of the lab's faults to a state."
+  [state ^Fault fault]
+  (let [with-nodes #(update state % (fnil into #{}) (.nodes fault))]
+    (condp instance? fault
+      PartitionFault (update state :grudge #(merge-with into % (grudge/of (.links fault))))
+      PauseFault     (with-nodes :paused)
+      KillFault      (with-nodes :killed)
+      PowerFault     (with-nodes :unpowered)
+      ClockSkewFault (update state :clocks merge
+                             (update-vals (into {} (.settings ^ClockSkewFault fault))
+                                          #(.offsetMillis ^ClockSetting %)))
+      DiskFault      (update state :slow merge
+                             (zipmap (.nodes fault) (repeat (.amount ^DiskFault fault)))))))
+
+(defn state [^FailoverStep step]
+  (reduce (fn [state ^FailoverStep$StepFault part]
+            (cond-> (with-fault state (.fault part))
+              (zero? (.lengthMillis part))
+              (update :restarted (fnil into #{}) (.nodes (.fault part)))))
+          {}
+          (.faults step)))
+
+(defn- down
+  "The nodes that stay down by one cause, :killed or :unpowered."
+  [state cause]
+  (set/difference (cause state #{}) (:restarted state #{})))
+
+(defn- without [nodes others]
+  (vec (sort (remove (set others) nodes))))
+
+(defn- changed
+  "The entries of a map that the other one does not have."
+  [settings others]
+  (into {} (remove (set others)) settings))
+
+(defn- partition-value
+  "A step names no shape."
+  [grudge]
+  (let [symmetric? (every? (fn [[node unheard]] (every? #(contains? (grudge %) node) unheard))
+                           grudge)]
+    [nil (if symmetric? :symmetric :one-way) grudge]))
+
+(defn operations
+  "The operations that lead from one state to the next. Clocks are set while their nodes still
+  answer. Nodes stop before the previous cut heals, so that their data can't escape, and they go on
+  only inside the new cut. A clock is reset :after-step?, since that is slow and never urgent."
+  [before after]
+  (let [op (fn [f value & {:as more}]
+             (when (seq value) (merge {:type :info, :f f, :value value} more)))
+        crash (fn [f cause]
+                (let [nodes (without (cause after) (down before cause))]
+                  (op f nodes (when (some (:restarted after #{}) nodes) {:restarts? true}))))
+        restart (fn [f cause]
+                  (op f (without (into (down before cause) (cause after)) (down after cause))))
+        ended (fn [k] (keys (changed (k before) (k after))))
+        ;; In a virtual machine a second jump would add to the first.
+        {set-again true, reset false} (group-by #(contains? (:clocks after) %) (ended :clocks))]
+    (remove nil? [(op :reset-clock set-again)
+                  (op :bump-clock (changed (:clocks after) (:clocks before)))
+                  (op :fast-disk (filterv (:slow after {}) (ended :slow)))
+                  (op :slow-disk (changed (:slow after) (:slow before)))
+                  (op :pause (without (:paused after) (:paused before)))
+                  (crash :kill :killed)
+                  (crash :cut-power :unpowered)
+                  (when (not= (:grudge before) (:grudge after))
+                    (if (:grudge after)
+                      (op :start-partition (partition-value (:grudge after)))
+                      {:type :info, :f :stop-partition, :value nil}))
+                  (op :fast-disk (without (ended :slow) (keys (:slow after))))
+                  (restart :start :killed)
+                  (restart :restore-power :unpowered)
+                  (op :resume (without (:paused before) (:paused after)))
+                  (op :reset-clock reset :after-step? true)])))

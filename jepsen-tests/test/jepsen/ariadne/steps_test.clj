@@ -1,0 +1,61 @@
+(ns jepsen.ariadne.steps-test
+  {:plain true}
+  (:require
+   [clojure.test :refer [are deftest is testing]]
+   [jepsen.ariadne.steps :as steps])
+  (:import
+   (ariadne.faults ClockSetting ClockSkewFault DiskFault DiskTrouble FailoverStep FailoverStep$StepFault Grudge KillFault PartitionFault PauseFault PowerFault PowerLoss)
+   (java.util Optional TreeMap)))
+
+(defn- cut [links]
+  (PartitionFault. "" [] links "" false))
+
+(def ^:private isolate-n1 (cut (Grudge/between ["n1"] ["n2" "n3"])))
+(def ^:private isolate-n2 (cut (Grudge/between ["n2"] ["n1" "n3"])))
+(def ^:private slow-n3 (DiskFault. "" ["n3"] DiskTrouble/SLOW 150))
+
+(defn- pause [& nodes] (PauseFault. "" nodes))
+(defn- kill [& nodes] (KillFault. "" nodes))
+(defn- power [& nodes] (PowerFault. "" nodes PowerLoss/UNFORCED "" false))
+(defn- clock [node millis] (ClockSkewFault. "" (TreeMap. {node (ClockSetting/bump millis)})))
+
+(defn- state
+  "A fault in a vector ends at once."
+  [faults]
+  (steps/state (FailoverStep. [] false
+                              (for [fault faults]
+                                (if (vector? fault)
+                                  (FailoverStep$StepFault. (first fault) 0)
+                                  (FailoverStep$StepFault. fault Integer/MAX_VALUE)))
+                              (Optional/empty) {})))
+
+(defn- change [before after]
+  (for [{:keys [f value]} (steps/operations (state before) (state after))]
+    (if (= :start-partition f) f [f value])))
+
+(deftest a-leader-sleeps-and-wakes-inside-its-cut
+  (is (= [[:bump-clock {"n1" -30000}] [:pause ["n1"]] :start-partition]
+         (change [] [isolate-n1 (pause "n1") (clock "n1" -30000)])))
+  (is (= [[:resume ["n1"]]] (change [isolate-n1 (pause "n1")] [isolate-n1])))
+  (is (= [[:stop-partition nil] [:reset-clock ["n1"]]] (change [isolate-n1 (clock "n1" 5)] []))))
+
+(deftest the-power-fails-before-the-old-cut-heals-and-the-disk-gets-fast
+  (is (= [[:cut-power ["n2" "n3"]] :start-partition [:fast-disk ["n3"]]
+          [:restore-power ["n2" "n3"]]]
+         (change [isolate-n1 slow-n3] [isolate-n2 [(power "n2" "n3")]]))))
+
+(deftest only-what-differs-is-changed
+  (are [operations before after] (= operations (change before after))
+    []                                   [isolate-n1 slow-n3] [slow-n3 isolate-n1]
+    [[:pause ["n3"]] [:resume ["n1"]]]   [(pause "n1" "n2")]  [(pause "n2" "n3")]
+    [[:kill ["n2"]] [:start ["n1"]]]     [(kill "n1")]        [(kill "n2")]
+    []                                   [[(kill "n1")]]      []
+    [[:kill ["n1"]] [:start ["n1"]]]     [[(kill "n1")]]      [[(kill "n1")]])
+  (testing "a jump starts from the true time"
+    (is (= [[:reset-clock ["n1"]] [:bump-clock {"n1" 7}]]
+           (change [(clock "n1" 5)] [(clock "n1" 7)])))))
+
+(deftest a-cut-has-its-direction-and-its-links
+  (are [value fault] (= [value] (map :value (steps/operations {} (state [fault]))))
+    [nil :symmetric {"n1" #{"n2" "n3"}, "n2" #{"n1"}, "n3" #{"n1"}}] isolate-n1
+    [nil :one-way {"n2" #{"n1"}}] (cut (Grudge/oneWay ["n1"] ["n2"]))))
