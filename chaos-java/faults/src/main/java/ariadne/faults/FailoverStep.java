@@ -22,6 +22,9 @@ public record FailoverStep(
     List<StepFault> faults,
     Optional<Fault> slowdown,
     Map<String, LoadMix> loads) {
+  /** A slowdown starts this long before its step, which is enough for several writes. */
+  public static final long SLOWDOWN_LEAD_MILLIS = 200;
+
   static final FailoverStep REST = new FailoverStep(List.of(), false, List.of());
 
   FailoverStep(List<String> minority, boolean isOneWay, List<StepFault> faults) {

@@ -39,7 +39,7 @@ public final class StepPlayer implements StepSource {
   private final LongFunction<Optional<FaultScenario>> scenarios;
   private final long timeoutMillis;
   private final StepMeter meter;
-  private final LeaderGuess guess = new LeaderGuess();
+  private final RoleTracker tracker;
   private final Deque<WrittenStep> coming = new ArrayDeque<>();
   private final List<ScenarioResult> results = new ArrayList<>();
   private final Set<WrittenStep> fired = new HashSet<>();
@@ -50,18 +50,11 @@ public final class StepPlayer implements StepSource {
   private WrittenStep written = rest(FailoverPacer.WARM_UP_MILLIS);
   private FailoverStep step = FailoverStep.REST;
   private StepEnd lastEnd = written.end();
-  private StepRoles roles;
-
-  /** The nodes that the latest isolation had. */
-  private List<String> isolated = List.of();
-
   private ElectionDetector election;
   private boolean isChanging;
   private boolean isWaiting = true;
   private boolean isFinished;
   private boolean seesTraffic;
-  private boolean hasReports;
-  private boolean missedLeader;
   private int timeouts;
   private long beganMillis;
   private long dueMillis;
@@ -85,7 +78,7 @@ public final class StepPlayer implements StepSource {
     dueMillis = timeoutOf(written.end());
     List<String> order = new ArrayList<>(nodes);
     Collections.shuffle(order, random);
-    roles = StepRoles.of(order);
+    tracker = new RoleTracker(order);
   }
 
   /** Plays the steps of a schedule file. */
@@ -127,10 +120,9 @@ public final class StepPlayer implements StepSource {
     }
     written = coming.remove();
     if (!written.keepsRoles()) {
-      roles = roles.next(missedLeader ? Optional.empty() : guess.leader(), isolated);
-      missedLeader = false;
+      tracker.assign();
     }
-    step = written.resolve(roles, nodes);
+    step = written.resolve(tracker.roles(), nodes);
     isChanging = true;
     return Optional.of(step);
   }
@@ -157,7 +149,7 @@ public final class StepPlayer implements StepSource {
 
   private void endScenario(long nowMillis) {
     if (!meter.wasDisrupted()) {
-      missedLeader = !hasReports;
+      tracker.onMiss();
       lower(ScenarioOutcome.MISSED);
     }
     ScenarioResult result = playing.orElseThrow();
@@ -165,9 +157,6 @@ public final class StepPlayer implements StepSource {
         new ScenarioResult(result.name(), result.outcome(), result.startMillis(), nowMillis));
     playing = Optional.empty();
     coming.add(rest(REST_MILLIS));
-    if (!hasReports) {
-      guess.forgetName();
-    }
   }
 
   /** Makes the outcome of the current scenario no better than this. */
@@ -179,9 +168,8 @@ public final class StepPlayer implements StepSource {
   public void began(long nowMillis) {
     isChanging = false;
     beganMillis = nowMillis;
-    isolated = step.minority().isEmpty() ? isolated : step.minority();
     meter.beginStep(step, nowMillis);
-    guess.beginStep(step.minority());
+    tracker.beginStep(step.minority());
     StepEnd end = written.end();
     isWaiting = end.trigger() != StepTrigger.TIME;
     dueMillis = nowMillis + (isWaiting ? timeoutOf(end) : end.lingerMillis());
@@ -231,30 +219,19 @@ public final class StepPlayer implements StepSource {
 
   @Override
   public void onLeader(String node) {
-    hasReports = true;
     meter.onLeader(node);
-    if (!step.minority().contains(node)) {
-      guess.name(node);
-    }
+    tracker.onLeader(node);
   }
 
   @Override
   public boolean onData(DirectedLink link, int bytes, long nowMillis) {
     seesTraffic = true;
-    if (isChanging
-        || step.minority().contains(link.from())
-        || step.minority().contains(link.to())) {
-      return false;
-    }
-    guess.onData(link.from(), bytes);
-    if (!isWaiting
+    if (isChanging || !tracker.onData(link, bytes) || !isWaiting
         || written.end().trigger() != StepTrigger.TURN
         || election.turnOf(link, bytes, nowMillis) != written.end().turn()) {
       return false;
     }
-    String candidate = written.end().turn() % 2 == 1 ? link.from() : link.to();
-    guess.name(candidate);
-    roles = roles.withCandidate(candidate);
+    tracker.onTurn(written.end().turn(), link);
     fired.add(written);
     isWaiting = false;
     dueMillis = nowMillis;

@@ -69,7 +69,7 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
     boolean isOneWay =
         isolation
             .filter(it -> it.kind() == FaultKind.PARTITION)
-            .filter(it -> !it.links().equals(Grudge.between(isolated, others(isolated, nodes))))
+            .filter(it -> !it.links().equals(cutOff(isolated, nodes)))
             .isPresent();
     return new FailoverStep(isolated, isOneWay, faults, Optional.empty(), loads);
   }
@@ -137,6 +137,11 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** The links between a group and all other nodes. */
+  static Grudge cutOff(List<String> group, List<String> nodes) {
+    return Grudge.between(group, others(group, nodes));
   }
 
   private static List<String> others(List<String> group, List<String> nodes) {
