@@ -45,7 +45,7 @@ public final class AriadneUnderTest implements ClusterUnderTest {
     this.reopens = reopens;
     this.eventListener = eventListener;
     this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
-    this.connections = new WorkerConnections(lab, network, concurrency, pace == FaultPace.FAILOVER);
+    this.connections = new WorkerConnections(lab, network, concurrency, pace.isReactive());
     this.replacer =
         new NodeReplacer(
             lab,
@@ -120,12 +120,18 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   }
 
   @Override
+  public Optional<String> alarm() {
+    return sampler.alarm();
+  }
+
+  @Override
   public List<NodeState> samples() {
     return sampler.samples();
   }
 
   /**
-   * Waits until all running nodes have applied the same height, and reports an event if they don't.
+   * Waits until all running nodes have the same state or raise the alarm, and reports an event if
+   * they do neither.
    */
   @Override
   public List<NodeState> awaitSameState() throws InterruptedException {
@@ -139,8 +145,9 @@ public final class AriadneUnderTest implements ClusterUnderTest {
       boolean sameHeight =
           states.size() == lab.nodes().stream().filter(lab::isRunning).count()
               && states.stream().map(NodeState::applied).distinct().count() == 1
+              && states.stream().map(NodeState::stateHash).distinct().count() == 1
               && states.stream().anyMatch(NodeState::leading);
-      if (sameHeight) {
+      if (sameHeight || alarm().isPresent()) {
         return states;
       }
       TimeUnit.MILLISECONDS.sleep(250);

@@ -6,7 +6,6 @@ import ariadne.chaos.plan.SpecRules;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
-import ariadne.faults.FaultPace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -137,11 +136,7 @@ public final class MutantsCommand implements Subcommand {
   }
 
   private int runTest(String mutant, int seed) throws Exception {
-    TestOptions options =
-        TestOptions.parse(List.of(START_LIMIT))
-            .mutant(mutant)
-            .pace(FaultPace.FAILOVER)
-            .seconds(seconds);
+    TestOptions options = TestOptions.parse(List.of(START_LIMIT)).mutant(mutant).seconds(seconds);
     return TestProcess.run(options.seed((long) seed).store(store).resolve()).exitCode();
   }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /** Queries the status of each node five times a second, for the leaders and clocks on the page. */
@@ -32,6 +33,7 @@ final class NodeSampler implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
   private final List<NodeState> samples = new ArrayList<>();
   private final Map<String, NodeState> latest = new ConcurrentHashMap<>();
+  private final AtomicReference<String> alarm = new AtomicReference<>();
   private volatile boolean closed;
   private String lastReportedBallot;
 
@@ -77,9 +79,19 @@ final class NodeSampler implements AutoCloseable {
     // A node that is down or paused does not respond. That is a sample too, not an error.
     Outcome<ClientResponse.StatusReport> outcome = AriadneClient.await(clients.get(node).status());
     long wallMillis = System.currentTimeMillis();
-    return outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-        ? Optional.of(sampleOf(node, ok.value(), before, wallMillis))
-        : Optional.empty();
+    if (!(outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok)) {
+      return Optional.empty();
+    }
+    String difference = ok.value().get(StatusField.ALARM);
+    if (!difference.isEmpty()) {
+      alarm.compareAndSet(null, node + " raised the divergence alarm: " + difference + ".");
+    }
+    return Optional.of(sampleOf(node, ok.value(), before, wallMillis));
+  }
+
+  /** The first divergence alarm that a node has reported, as a sentence. */
+  Optional<String> alarm() {
+    return Optional.ofNullable(alarm.get());
   }
 
   static NodeState sampleOf(

@@ -1,52 +1,65 @@
 package ariadne.faults;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Follows an election by the times and sizes of messages. An election is an exchange that begins
- * after a silence. Its first sender is the candidate, which has the odd turns; the replies of all
- * other nodes are the even ones. In plain Raft, turn 1 requests the votes, turn 2 grants them, and
- * turn 3 is the winner's first append.
- *
- * <p>Heartbeats between followers do not break the silence: a size that keeps recurring on a link
- * is ignored.
+ * after a silence. Its first sender is the candidate, which has the odd turns; the replies of the
+ * voters are the even ones. In plain Raft, turn 1 requests the votes, turn 2 grants them, and turn
+ * 3 is the winner's first append. {@link BackgroundTraffic} does not break the silence.
  */
 final class ElectionDetector {
-  /** Too short for a term and a log position. */
-  private static final int KEEP_ALIVE_BYTES = 8;
+  private static final long MIN_SILENCE_MILLIS = 80;
 
-  private static final int MAX_REPEATS = 4;
-  private static final int MAX_SIZES = 10_000;
-
-  private record MessageSize(DirectedLink link, int bytes) {}
-
-  private final Map<MessageSize, Integer> repeats = new HashMap<>();
+  private final BackgroundTraffic background;
   private final long silenceMillis;
+  private final Set<String> asked = new HashSet<>();
+  private final Set<String> replied = new HashSet<>();
   private long lastMillis;
   private String candidate = "";
   private int turn;
 
-  ElectionDetector(long nowMillis, long silenceMillis) {
-    this.lastMillis = nowMillis;
-    this.silenceMillis = silenceMillis;
+  /**
+   * @param nowMillis when the leader was isolated
+   * @param failoverMillis the usual time from then to the next acknowledged write
+   */
+  ElectionDetector(long nowMillis, long failoverMillis) {
+    lastMillis = nowMillis;
+    silenceMillis = Math.max(MIN_SILENCE_MILLIS, failoverMillis / 5);
+    background = new BackgroundTraffic(nowMillis + failoverMillis * 2 / 3);
   }
 
   /** Returns the turn that this message begins, from 1; 0 if it begins none. */
   int turnOf(DirectedLink link, int bytes, long nowMillis) {
-    if (bytes <= KEEP_ALIVE_BYTES
-        || repeats.size() >= MAX_SIZES
-        || repeats.merge(new MessageSize(link, bytes), 1, Integer::sum) > MAX_REPEATS) {
+    if (background.includes(link, bytes, nowMillis)) {
       return 0;
     }
     boolean endsSilence = nowMillis - lastMillis >= silenceMillis;
-    boolean isReply = turn > 0 && link.from().equals(candidate) == (turn % 2 == 0);
     lastMillis = nowMillis;
-    candidate = endsSilence ? link.from() : candidate;
-    if (!endsSilence && !isReply) {
+    if (endsSilence) {
+      candidate = link.from();
+      asked.clear();
+      asked.add(link.to());
+      replied.clear();
+      return turn = 1;
+    } else if (link.from().equals(candidate)) {
+      // The candidate goes on only when all its voters have replied.
+      asked.add(link.to());
+      boolean goesOn = turn % 2 == 0 && replied.containsAll(asked);
+      replied.removeIf(voter -> goesOn);
+      return goesOn ? ++turn : 0;
+    } else if (turn == 1 && asked.equals(Set.of(link.to()))) {
+      // Two nodes address a third, so they reply to a request that looked like background traffic.
+      asked.clear();
+      asked.addAll(Set.of(candidate, link.from()));
+      replied.add(candidate);
+      candidate = link.to();
+    }
+    if (!link.to().equals(candidate)) {
       return 0;
     }
-    turn = endsSilence ? 1 : turn + 1;
-    return turn;
+    replied.add(link.from());
+    return turn % 2 == 1 ? ++turn : 0;
   }
 }

@@ -62,7 +62,7 @@ final class FailoverOdds {
 
   FailoverOdds(long seed, Random random) {
     this.random = random;
-    isVaried = seed >= FaultPace.FIRST_DENSE_SEED;
+    isVaried = seed >= FaultPace.FIRST_HUNT_SEED;
     for (PaceChance chance : PaceChance.values()) {
       double odds = drawFactor() * chance.usual / (1 - chance.usual);
       probabilities.put(chance, odds / (1 + odds));

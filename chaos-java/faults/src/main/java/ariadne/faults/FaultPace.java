@@ -16,21 +16,15 @@ public enum FaultPace implements NamedOption {
   /** A sequence of faults on one node; see {@link AimedDraw}. */
   AIMED,
   /** One failover after another, timed by the cluster's reactions; see {@link FailoverPacer}. */
-  FAILOVER;
+  FAILOVER,
+  /** The classic scenarios, and then failovers or the standard pace; see {@link ClassicPace}. */
+  CLASSIC;
 
-  /** The first seed that implies {@link #STANDARD}. */
-  public static final long FIRST_STANDARD_SEED = 1_000_000_000;
-
-  /** The first seed that implies {@link #DENSE}. */
-  public static final long FIRST_DENSE_SEED = 10_000_000_000L;
+  /** The seeds of a hunt's rounds begin here. */
+  public static final long FIRST_HUNT_SEED = 10_000_000_000L;
 
   /** With {@link #SERIAL}, a multiple of this seed starts the cycle from its beginning. */
   public static final int SERIAL_SEEDS = 1_000;
-
-  /** The pace of a command that names none. Recorded commands rely on these ranges. */
-  public static FaultPace impliedBy(long seed) {
-    return seed >= FIRST_DENSE_SEED ? DENSE : seed >= FIRST_STANDARD_SEED ? STANDARD : SPACED;
-  }
 
   /**
    * The pace of that name.
@@ -45,6 +39,11 @@ public enum FaultPace implements NamedOption {
   public boolean cutsOften(List<NemesisChoice> choices) {
     return (this == STANDARD || this == DENSE)
         && choices.stream().allMatch(choice -> choice.kind() == FaultKind.POWER);
+  }
+
+  /** Whether the cluster's reactions time the faults, so that a seed does not repeat them. */
+  public boolean isReactive() {
+    return this == FAILOVER || this == CLASSIC;
   }
 
   /** Whether hunts use this pace. */

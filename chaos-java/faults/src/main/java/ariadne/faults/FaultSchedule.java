@@ -79,7 +79,8 @@ public record FaultSchedule(
   }
 
   /**
-   * Draws a schedule. Different kinds overlap, two faults of one kind never do.
+   * Draws a schedule at the pace {@link FaultPace#SPACED}. Different kinds overlap, two faults of
+   * one kind never do.
    *
    * <p>The faults take the majority away one at a time, and leave one for most of the time, unless
    * the choices allow nothing else. Equal arguments give equal schedules.
@@ -93,7 +94,7 @@ public record FaultSchedule(
       FaultTiming timing,
       List<String> nodes,
       long durationMillis) {
-    return of(seed, FaultPace.impliedBy(seed), choices, timing, nodes, durationMillis);
+    return of(seed, FaultPace.SPACED, choices, timing, nodes, durationMillis);
   }
 
   /** The same at a given pace, without the faults that a {@link FailoverPacer} times. */
@@ -120,6 +121,8 @@ public record FaultSchedule(
       return new AimedDraw(seed, choices, nodes, kind -> List.of()).draw(timing, durationMillis);
     } else if (pace == FaultPace.SERIAL) {
       return new FaultSchedule(SerialDraw.draw(seed, choices, timing, nodes, durationMillis));
+    } else if (pace == FaultPace.CLASSIC) {
+      return new FaultSchedule(List.of()); // Its random faults are drawn after the scenarios.
     } else if (pace == FaultPace.FAILOVER) {
       List<NemesisChoice> others =
           choices.stream().filter(choice -> !FailoverDraw.times(choice)).toList();

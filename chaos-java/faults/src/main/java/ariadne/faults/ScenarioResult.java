@@ -35,6 +35,11 @@ public record ScenarioResult(
     return new ScenarioResult(name, other, startMillis, endMillis);
   }
 
+  /** Whether a fault that started at this time belongs to the attempt. */
+  public boolean includes(long millis) {
+    return startMillis <= millis && millis < endMillis;
+  }
+
   /** The best attempt at each scenario. */
   public static List<ScenarioResult> best(List<ScenarioResult> attempts) {
     Map<String, ScenarioResult> best = new LinkedHashMap<>();

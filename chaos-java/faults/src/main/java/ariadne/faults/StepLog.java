@@ -55,8 +55,10 @@ public final class StepLog implements StepSource {
     if (end.trigger() == StepTrigger.TURN) {
       interrupted.ifPresent(link -> tracker.onTurn(end.turn(), link));
     }
-    tracker.assign();
-    keepsRoles = false;
+    keepsRoles = !next.minority().isEmpty() && next.minority().equals(step.minority());
+    if (!keepsRoles) {
+      tracker.assign();
+    }
     if (next.slowdown().isPresent()) {
       List<String> slowed = actionsOf(step, false);
       slowed.add(action(next.slowdown().get()));

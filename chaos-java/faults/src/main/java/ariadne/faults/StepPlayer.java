@@ -24,7 +24,7 @@ public final class StepPlayer implements StepSource {
   /** The nodes that were isolated catch up in this time. */
   private static final long REST_MILLIS = 500;
 
-  /** An isolation that stalls no write lasts this long, so that it tests something. */
+  /** The last isolation of a scenario that stalls no write lasts this long, to test something. */
   private static final long MIN_ISOLATION_MILLIS = 1_000;
 
   private static final long MIN_TIMEOUT_MILLIS = 10_000;
@@ -50,7 +50,7 @@ public final class StepPlayer implements StepSource {
   private WrittenStep written = rest(FailoverPacer.WARM_UP_MILLIS);
   private FailoverStep step = FailoverStep.REST;
   private StepEnd lastEnd = written.end();
-  private ElectionDetector election;
+  private ElectionDetector election = new ElectionDetector(0, 0);
   private boolean isChanging;
   private boolean isWaiting = true;
   private boolean isFinished;
@@ -174,9 +174,9 @@ public final class StepPlayer implements StepSource {
     isWaiting = end.trigger() != StepTrigger.TIME;
     dueMillis = nowMillis + (isWaiting ? timeoutOf(end) : end.lingerMillis());
     long failoverMillis = meter.failoverMillis();
-    election =
-        new ElectionDetector(
-            nowMillis, Math.max(FailoverPacer.MIN_SILENCE_MILLIS, failoverMillis / 5));
+    if (meter.isolatedMillis() == nowMillis) {
+      election = new ElectionDetector(nowMillis, failoverMillis);
+    }
     if (isEstimating()) {
       dueMillis = meter.isolatedMillis() + (long) (failoverMillis * random.nextDouble(0.8, 1));
     }
@@ -212,7 +212,7 @@ public final class StepPlayer implements StepSource {
     }
     if (playing.isEmpty()) {
       dueMillis += meter.owedMillis(nowMillis);
-    } else if (!meter.wasDisrupted() && !step.minority().isEmpty()) {
+    } else if (coming.isEmpty() && !meter.wasDisrupted() && !step.minority().isEmpty()) {
       dueMillis = Math.max(dueMillis, meter.isolatedMillis() + MIN_ISOLATION_MILLIS);
     }
   }
@@ -226,12 +226,14 @@ public final class StepPlayer implements StepSource {
   @Override
   public boolean onData(DirectedLink link, int bytes, long nowMillis) {
     seesTraffic = true;
-    if (isChanging || !tracker.onData(link, bytes) || !isWaiting
-        || written.end().trigger() != StepTrigger.TURN
-        || election.turnOf(link, bytes, nowMillis) != written.end().turn()) {
+    if (isChanging || !tracker.onData(link, bytes) || playing.isEmpty()) {
       return false;
     }
-    tracker.onTurn(written.end().turn(), link);
+    int turn = election.turnOf(link, bytes, nowMillis);
+    if (!isWaiting || turn == 0 || turn != written.end().turn()) {
+      return false;
+    }
+    tracker.onTurn(turn, link);
     fired.add(written);
     isWaiting = false;
     dueMillis = nowMillis;

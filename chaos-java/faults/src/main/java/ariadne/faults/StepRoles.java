@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 record StepRoles(List<String> order, String candidate) {
   static final String NAMES =
-      "leader, follower1, follower2 and so on, followers, minority, majority, quorum, voters,"
-          + " candidate and all";
+      "leader, follower1, follower2 and so on, followers, minority, majority, quorum, pivot,"
+          + " last, candidate and all";
 
   StepRoles {
     order = List.copyOf(order);
@@ -40,7 +40,8 @@ record StepRoles(List<String> order, String candidate) {
           case "minority" -> order.subList(0, minority);
           case "majority" -> order.subList(minority, size);
           case "quorum" -> order.subList(0, quorum);
-          case "voters" -> order.subList(1, quorum);
+          case "pivot" -> order.subList(minority, quorum);
+          case "last" -> order.subList(size - 1, size);
           case "candidate" -> List.of(candidate);
           case "all" -> order;
           default ->

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class ElectionDetectorTest {
   private static final DirectedLink ASK = new DirectedLink("n1", "n2");
-  private final ElectionDetector detector = new ElectionDetector(0, 100);
+  private final ElectionDetector detector = new ElectionDetector(0, 500);
 
   @Test
   void eachChangeOfSenderAfterASilenceIsATurn() {

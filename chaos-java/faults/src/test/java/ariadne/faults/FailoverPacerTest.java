@@ -378,7 +378,7 @@ final class FailoverPacerTest {
   @ValueSource(longs = {300, 1_500, 4_000, 10_000})
   void everyDefaultKindOccursInTheFirstMinute(long timeoutMillis) {
     for (int i = 0; i < Scale.rounds(20); i++) {
-      long seed = i + i % 2 * FaultPace.FIRST_DENSE_SEED;
+      long seed = i + i % 2 * FaultPace.FIRST_HUNT_SEED;
       ModelCluster cluster =
           new ModelCluster(pacer(seed, DEFAULTS, THREE, false), THREE, timeoutMillis);
       assertThat(Stream.concat(cluster.faults(), cluster.slowdowns()).map(Fault::kind))
@@ -547,7 +547,7 @@ final class FailoverPacerTest {
     Random random = new Random(1);
     assertThat(new FailoverOdds(7, random).of(FailoverOdds.PaceChance.DUEL)).isEqualTo(0.5);
     assertThat(
-            Stream.generate(() -> new FailoverOdds(FaultPace.FIRST_DENSE_SEED, random))
+            Stream.generate(() -> new FailoverOdds(FaultPace.FIRST_HUNT_SEED, random))
                 .limit(50)
                 .map(it -> it.of(FailoverOdds.PaceChance.DUEL)))
         .anyMatch(it -> it < 0.25)

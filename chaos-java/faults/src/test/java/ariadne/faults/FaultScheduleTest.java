@@ -103,11 +103,12 @@ class FaultScheduleTest {
     for (String shapes : List.of("power", "power:one", "power:young")) {
       List<NemesisChoice> choices = NemesisChoice.parse(shapes);
       FaultTiming timing = FaultTiming.STANDARD;
-      for (long seed = FaultPace.FIRST_STANDARD_SEED; seed % 100 < 99; seed++) {
-        FaultSchedule often = FaultSchedule.of(seed, choices, timing, one, 20_000);
+      for (long seed = 0; seed < 99; seed++) {
+        FaultSchedule often =
+            FaultSchedule.of(seed, FaultPace.STANDARD, choices, timing, one, 20_000);
         assertThat(often.faults()).as("seed " + seed).hasSizeBetween(4, 14);
         assertThat(often.needsYoungDisks()).isEqualTo(shapes.endsWith("young"));
-        FaultSchedule before = FaultSchedule.of(seed % 100, choices, timing, one, 20_000);
+        FaultSchedule before = FaultSchedule.of(seed, choices, timing, one, 20_000);
         assertThat(before.faults()).hasSizeLessThan(4);
       }
     }
@@ -122,8 +123,7 @@ class FaultScheduleTest {
       faults +=
           FaultSchedule.of(seed, choices, FaultTiming.STANDARD, NODES, 60_000).faults().size();
       FaultSchedule hunted =
-          FaultSchedule.of(
-              FaultPace.FIRST_DENSE_SEED + seed, choices, FaultTiming.STANDARD, NODES, 60_000);
+          FaultSchedule.of(seed, FaultPace.DENSE, choices, FaultTiming.STANDARD, NODES, 60_000);
       huntedFaults += hunted.faults().size();
       hunted.faults().stream()
           .filter(fault -> fault.endMillis() < 60_000)

@@ -106,7 +106,7 @@ record HistoryChecks(
         List.of());
   }
 
-  HistoryEvidence evidence(FinalReadPhase finalReads) {
+  HistoryEvidence evidence(FinalReadPhase finalReads, Optional<String> alarm) {
     List<String> invariants = new ArrayList<>();
     whole()
         .report()
@@ -114,6 +114,7 @@ record HistoryChecks(
         .filter(HistoryChecks::isOfChains)
         .ifPresent(found -> invariants.add(found.sentence()));
     invariants.addAll(whole().anomalies());
+    alarm.ifPresent(invariants::add);
     List<Op> ops =
         all.anomaly().isPresent() ? Doubts.asIndeterminate(whole().history().ops()) : List.of();
     return new HistoryEvidence(

@@ -82,7 +82,7 @@ public record JudgedTest(
             recorded.runs(),
             LoggedCrashes.find(plan.contract(), recorded.test().nodes(), directory),
             recorded.recovery(),
-            checks.evidence(recorded.finalReads()),
+            checks.evidence(recorded.finalReads(), recorded.replicas().alarm()),
             recorded.unsynced(),
             plan.rate() == 0 ? Availability.UNMEASURED : availability(recorded),
             recorded.host(),

@@ -10,15 +10,28 @@ import java.util.Optional;
  * @param rotation empty if the lab forced no further failovers
  * @param copies one for each node if the database has local reads; otherwise none
  * @param quorums the isolations after the final reads; empty if there were none
+ * @param alarm a sentence if the nodes themselves reported that their copies have diverged
  */
 public record ReplicaChecks(
     Optional<RotationResult> rotation,
     List<ComparedCopy> copies,
-    Optional<List<QuorumIsolation>> quorums) {
+    Optional<List<QuorumIsolation>> quorums,
+    Optional<String> alarm) {
   public static final ReplicaChecks NONE = new ReplicaChecks(Optional.empty(), List.of());
 
   public ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy> copies) {
     this(rotation, copies, Optional.empty());
+  }
+
+  public ReplicaChecks(
+      Optional<RotationResult> rotation,
+      List<ComparedCopy> copies,
+      Optional<List<QuorumIsolation>> quorums) {
+    this(rotation, copies, quorums, Optional.empty());
+  }
+
+  public ReplicaChecks withAlarm(Optional<String> sentence) {
+    return new ReplicaChecks(rotation, copies, quorums, sentence);
   }
 
   /** When the lab began to check the quorums; never if it did not. */

@@ -124,6 +124,11 @@ public interface ClusterUnderTest extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** A sentence if a node has reported that the replicas diverged. Does not block. */
+  default Optional<String> alarm() {
+    return Optional.empty();
+  }
+
   /** What the nodes told of themselves during the test. */
   default List<NodeState> samples() {
     return List.of();

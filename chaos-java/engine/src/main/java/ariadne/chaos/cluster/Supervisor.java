@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ public final class Supervisor {
   private final Lab lab;
   private final NodeProber prober;
   private final TestClock clock;
+  private final BooleanSupplier isHopeless;
   private final Consumer<String> eventListener;
 
   /** For each node, how many faults had ended when it was last restarted between faults. */
@@ -45,8 +47,17 @@ public final class Supervisor {
   private RecoveryWatch watch;
   private boolean hasFinishedFaults;
 
+  /**
+   * @param isHopeless whether the nodes are known not to recover, which ends every wait for them
+   */
   public Supervisor(
-      TestSpec plan, Lab lab, NodeProber prober, TestClock clock, Consumer<String> eventListener) {
+      TestSpec plan,
+      Lab lab,
+      NodeProber prober,
+      TestClock clock,
+      BooleanSupplier isHopeless,
+      Consumer<String> eventListener) {
+    this.isHopeless = isHopeless;
     this.plan = plan;
     this.lab = lab;
     this.prober = prober;
@@ -165,7 +176,9 @@ public final class Supervisor {
     long deadline = clock.getAsLong() + startNanos();
     for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(MAX_PAUSE_NANOS, 2 * pause)) {
       List<NodeObservation> nodes = watch.observe();
-      if (retryExited(nodes, backoffs)) {
+      if (isHopeless.getAsBoolean()) {
+        return nodes;
+      } else if (retryExited(nodes, backoffs)) {
         deadline = clock.getAsLong() + startNanos();
       } else if (!finishFaults(nodes)) {
         ClusterHealth now = watch.duties().health(nodes);

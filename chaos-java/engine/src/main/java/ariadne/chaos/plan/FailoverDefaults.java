@@ -2,16 +2,21 @@ package ariadne.chaos.plan;
 
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.LossAllowance.CutScope;
+import ariadne.faults.ClassicPace;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
-import ariadne.faults.FaultPace;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.PowerLoss;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The cluster, faults and load of {@code --pace failover}, unless a user or target names them. */
+/**
+ * The faults and load of the classic and the failover pace, and the cluster of the latter, unless a
+ * user or target names them.
+ */
 public final class FailoverDefaults {
   /** With one of three nodes isolated, every vote and every acknowledgement is decisive. */
   public static final int NODES = 3;
@@ -46,18 +51,32 @@ public final class FailoverDefaults {
   }
 
   /**
-   * The default faults. Remote machines get clock steps and slowdowns only on request, and no late
-   * messages.
+   * The default faults. Remote machines get no late messages, and slowdowns only on request. The
+   * same holds for clock steps, except under Ariadne's own nodes.
    */
   public static List<String> faults(Target target, boolean isRemote) {
     List<String> all =
         FailoverDraw.KINDS.stream()
-            .filter(kind -> !(isRemote && kind == FaultKind.CLOCK))
+            .filter(
+                kind -> !isRemote || kind != FaultKind.CLOCK || target instanceof Target.OwnTarget)
             .map(kind -> kind == FaultKind.CLOCK ? "clock:jump" : kind.label())
             .toList();
     Stream<String> local =
         Stream.concat(FailoverDraw.SLOWDOWNS.values().stream(), Stream.of(FaultKind.LATE.label()));
     return faults(target.contract(), isRemote ? all : Stream.concat(all.stream(), local).toList());
+  }
+
+  /**
+   * Whether a test plays the classic scenarios unless it names another pace. They need equal nodes
+   * and their own partitions. Young disks would be old by the first power cut.
+   */
+  public static boolean suitsScenarios(Target target, FaultLimits limits) {
+    return !(target instanceof Target.MaelstromTarget)
+        && !target.contract().roles(List.of()).areNamed()
+        && ClassicPace.hasScenarios(limits)
+        && limits.choices().stream()
+            .flatMap(choice -> choice.shapes().stream())
+            .noneMatch(shape -> shape.name().equals(PowerLoss.YOUNG.label()));
   }
 
   /** The given faults that the pace times, and whose effects the contract does not excuse. */
@@ -89,7 +108,7 @@ public final class FailoverDefaults {
 
   /** Whether the test has the default faults, and so omits those that its lab does not support. */
   public static boolean hasDefaultFaults(TestSpec test) {
-    return test.pace() == FaultPace.FAILOVER
+    return test.pace().isReactive()
         && test.nemeses().equals(faults(test.target(), test.hosts().isRemote()));
   }
 }

@@ -38,16 +38,17 @@ public record FixCheck(TestSpec plan) {
 
   /** One test with a new seed. It leaves out the options that have their defaults. */
   public String once() {
-    // This seed implies no pace, so that the arguments name it.
-    TestSpec test =
-        plan.withSeed(FaultPace.FIRST_STANDARD_SEED).with(it -> it.stopGoal = StopGoal.ANY);
+    TestSpec test = plan.with(it -> it.stopGoal = StopGoal.ANY);
     List<String> words = new ArrayList<>(test.arguments());
     omit(words, "seed", test.seed());
     omit(words, "time-limit", TestSpec.DEFAULT_SECONDS);
-    boolean isFailover = plan.pace() == FaultPace.FAILOVER;
-    omit(words, "workload", isFailover ? Workloads.forFailovers("register") : "register");
-    if (isFailover && !plan.hosts().isRemote()) {
-      omit(words, "nodes", FailoverDefaults.NODES);
+    boolean isReactive = plan.pace().isReactive();
+    omit(words, "workload", isReactive ? Workloads.forFailovers("register") : "register");
+    if (isReactive && !plan.hosts().isRemote()) {
+      omit(
+          words,
+          "nodes",
+          plan.pace() == FaultPace.FAILOVER ? FailoverDefaults.NODES : TestSpec.DEFAULT_NODES);
       omit(words, "rate", FailoverDefaults.rate(plan.target()));
       omit(words, "concurrency", FailoverDefaults.concurrency(plan.target(), plan.nodes()));
       if (plan.demands().faults() == FaultDemand.ANY) {

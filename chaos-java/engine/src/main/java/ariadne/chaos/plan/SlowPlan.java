@@ -61,7 +61,7 @@ public record SlowPlan(TestSpec plan, StoreCapacity capacity) {
                   Math.max(OPERATIONS * alone, LOADED_OPERATIONS * loaded));
           it.startSeconds =
               atLeast(ScalableSetting.START_SECONDS, it.startSeconds, RECOVERY_OPERATIONS * loaded);
-          it.tempo = new TestTempo(Set.of(), Optional.of(timing(alone)), true);
+          it.tempo = new TestTempo(Set.of(), Optional.of(timing(alone)), plan.runsOn(), true);
         });
   }
 

@@ -7,6 +7,7 @@ import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.AimedDraw;
+import ariadne.faults.ClassicPace;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
@@ -41,8 +42,13 @@ public final class SpecRules {
         Workloads.areSeveral(asked.workload()) ? asked : asked.withWorkload(asked.workload());
     requireTimeLimit(test.timeLimitSeconds());
     requireStartSeconds(test.startSeconds());
-    require(!test.hasRoles() || test.pace() != FaultPace.FAILOVER, "--pace failover" + NO_ROLES);
-    if (test.pacesFailovers()) {
+    require(
+        !test.hasRoles() || !test.pace().isReactive(), "--pace " + test.pace().label() + NO_ROLES);
+    if (test.playsScenarios()) {
+      require(
+          test.nodes() >= ClassicPace.MIN_NODES,
+          "--pace classic isolates a minority, so it needs --nodes 3 or more");
+    } else if (test.pacesFailovers()) {
       requireFailover(test);
     }
     requirePrograms(test);
@@ -94,7 +100,7 @@ public final class SpecRules {
         test.nodes() >= 3, "--pace failover isolates a minority, so it needs --nodes 3 or more");
     for (NemesisChoice choice : test.choices()) {
       require(
-          FailoverDraw.times(choice) || runsBesideFailovers(choice.kind()),
+          FailoverDraw.times(choice) || FailoverDraw.runsBeside(choice.kind()),
           "--pace failover can't be combined with "
               + choice.kind().label()
               + (choice.kind() == FaultKind.DISK ? ", except disk:slow" : "")
@@ -104,14 +110,6 @@ public final class SpecRules {
           "--pace failover can't be combined with power:young; use another pace");
     }
     require(FailoverDraw.ISOLATING.stream().anyMatch(test.faultKinds()::contains), NEEDS_ISOLATION);
-  }
-
-  /** A fault that stops no node can run on its own timer beside the failover pace. */
-  private static boolean runsBesideFailovers(FaultKind kind) {
-    return switch (kind.scope()) {
-      case PEER_LINKS, CLIENT_LINKS -> true;
-      case CRASH, NODE -> false;
-    };
   }
 
   private static void requirePrograms(TestSpec test) {

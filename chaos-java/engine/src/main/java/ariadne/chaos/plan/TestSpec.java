@@ -10,6 +10,7 @@ import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
+import ariadne.faults.ClassicPace;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -209,7 +209,36 @@ public record TestSpec(
 
   /** Whether the reactions of the cluster time the faults. A replay has them in a file instead. */
   public boolean pacesFailovers() {
-    return pace == FaultPace.FAILOVER && schedule.isEmpty() && !choices().isEmpty();
+    if (!playsScenarios()) {
+      return pace == FaultPace.FAILOVER && schedule.isEmpty() && !choices().isEmpty();
+    }
+    // One failover after another leaves no time in which a cluster owes availability.
+    return ClassicPace.suitsFailovers(choices())
+        && contract().minAvailablePercent().isEmpty()
+        && !hasOwnInterval();
+  }
+
+  /** Whether the test begins with the classic scenarios. */
+  public boolean playsScenarios() {
+    return pace == FaultPace.CLASSIC && schedule.isEmpty() && !choices().isEmpty();
+  }
+
+  /** The pace of this test if its command names none. */
+  public FaultPace defaultPace() {
+    boolean isClassic = schedule.isEmpty() && FailoverDefaults.suitsScenarios(target, limits());
+    return isClassic ? FaultPace.CLASSIC : FaultPace.STANDARD;
+  }
+
+  /** Whether the test may last longer than its time limit, until it has done what it must. */
+  public boolean runsOn() {
+    return tempo.isOpenEnded() && (timeLimitSeconds == DEFAULT_SECONDS || tempo.isScaled());
+  }
+
+  /** Whether the time between random faults was chosen, by the user or for a slow database. */
+  private boolean hasOwnInterval() {
+    FaultTiming timing = faultTiming();
+    return tempo.timing().isPresent()
+        && !timing.equals(FaultTiming.ofActive(timing.activeMinMillis(), timing.activeMaxMillis()));
   }
 
   /** The same without these kinds of drawn faults. */
@@ -251,8 +280,9 @@ public record TestSpec(
   public List<String> arguments() {
     List<String> words = new ArrayList<>();
     addIf(!program().folder().isEmpty(), words, "--target", program().folder());
-    words.addAll(settings());
-    words.addAll(option("--time-limit", timeLimitSeconds));
+    words.addAll(settings(false));
+    addIf(
+        !runsOn() || timeLimitSeconds != DEFAULT_SECONDS, words, "--time-limit", timeLimitSeconds);
     String faults = nemeses.isEmpty() ? "none" : String.join(",", aimedNemeses());
     words.addAll(schedule.isEmpty() ? option("--nemesis", faults) : option("--schedule", schedule));
     words.addAll(demands.arguments(target.folder(), !nemeses.isEmpty() || !schedule.isEmpty()));
@@ -266,36 +296,39 @@ public record TestSpec(
 
   /** For {@code test.edn}: the options without folder, faults, time, seed, rounds and store. */
   public String options() {
-    return ShellQuotes.words(settings());
+    return ShellQuotes.words(settings(true));
   }
 
-  private List<String> settings() {
+  /** Stored settings name the pace and its load, because they are combined with other faults. */
+  private List<String> settings(boolean isStored) {
     Set<String> overridden = target.folder().properties().keySet();
     List<String> words = new ArrayList<>(option("--workload", workload));
     words.addAll(targetOptions);
-    boolean hasOtherDefaults = pace == FaultPace.FAILOVER || tempo.isScaled();
+    boolean isClassic = pace == FaultPace.CLASSIC;
+    boolean namesLoad = pace == FaultPace.FAILOVER || tempo.isScaled() || isClassic && isStored;
+    double usualRate =
+        isClassic ? FailoverDefaults.rate(target) : program().defaultRate(DEFAULT_RATE);
+    int usualClients =
+        isClassic ? FailoverDefaults.concurrency(target, nodes) : DEFAULT_CONCURRENCY;
     addIf(
         nodes != DEFAULT_NODES
-            || hasOtherDefaults
+            || pace == FaultPace.FAILOVER
+            || tempo.isScaled()
             || overridden.contains("nodes")
             || hosts.isRemote(),
         words,
         "--nodes",
         nodes);
     addIf(
-        rate != target.program().defaultRate(DEFAULT_RATE) || hasOtherDefaults,
+        rate != usualRate || namesLoad,
         words,
         "--rate",
         rate == (long) rate ? "" + (long) rate : rate);
-    addIf(
-        concurrency != DEFAULT_CONCURRENCY || hasOtherDefaults,
-        words,
-        "--concurrency",
-        concurrency);
+    addIf(concurrency != usualClients || namesLoad, words, "--concurrency", concurrency);
     boolean isUsual =
         startSeconds == DEFAULT_START_SECONDS && !overridden.contains("start-seconds");
     addIf(!isUsual, words, "--start-seconds", startSeconds);
-    addIf(pace != FaultPace.impliedBy(seed), words, "--pace", pace.name().toLowerCase(Locale.ROOT));
+    addIf(isStored || pace != defaultPace(), words, "--pace", pace.label());
     FaultTiming timing = faultTiming();
     FaultTiming usual = FaultTiming.ofActive(timing.activeMinMillis(), timing.activeMaxMillis());
     addIf(
@@ -304,7 +337,7 @@ public record TestSpec(
         "--fault-seconds",
         timing.activeMinMillis() / 1000 + "-" + timing.activeMaxMillis() / 1000);
     addIf(
-        !usual.equals(timing) && tempo.timing().isPresent(),
+        hasOwnInterval(),
         words,
         "--fault-interval",
         timing.waitMinMillis() / 1000 + "-" + timing.waitMaxMillis() / 1000);

@@ -9,12 +9,16 @@ import java.util.Set;
  *
  * @param scalable the settings that nobody has chosen, and that the lab may therefore change
  * @param timing of random faults; empty if it is that of the target
+ * @param isOpenEnded whether nobody has set a time limit
  * @param isScaled whether the database turned out to be slow
  */
 public record TestTempo(
-    Set<ScalableSetting> scalable, Optional<FaultTiming> timing, boolean isScaled) {
+    Set<ScalableSetting> scalable,
+    Optional<FaultTiming> timing,
+    boolean isOpenEnded,
+    boolean isScaled) {
   /** The lab changes nothing. */
-  public static final TestTempo FIXED = new TestTempo(Set.of(), Optional.empty(), false);
+  public static final TestTempo FIXED = new TestTempo(Set.of(), Optional.empty(), false, false);
 
   /** Each is named after its option. */
   public enum ScalableSetting {

@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LabDelays;
+import ariadne.chaos.analysis.PlayedSteps;
 import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LateMessage;
@@ -13,6 +14,7 @@ import ariadne.faults.FailoverCounts;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.ScenarioResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +70,12 @@ record FaultSummary(JudgedTest result) {
     return String.join(", ", counts);
   }
 
+  /** Which of the classic scenarios happened; empty at another pace. */
+  String scenarios() {
+    List<ScenarioResult> all = PlayedSteps.scenarios(result.recorded());
+    return all.isEmpty() ? "" : ScenarioResult.summary(all);
+  }
+
   Optional<String> failovers() {
     FailoverCounts counts = result.recorded().failovers();
     if (counts.isolations() == 0) {
@@ -108,7 +116,7 @@ record FaultSummary(JudgedTest result) {
   }
 
   private boolean isSlowdown(NemesisChoice choice) {
-    return result.plan().pacesFailovers()
+    return result.plan().pace().isReactive()
         && FailoverDraw.times(choice)
         && FailoverDraw.allowsSlowdown(choice);
   }

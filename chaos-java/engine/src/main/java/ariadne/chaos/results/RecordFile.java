@@ -5,6 +5,7 @@ import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.LinkEffects;
+import ariadne.chaos.analysis.PlayedSteps;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.RequestCoverage;
@@ -36,6 +37,7 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.history.HistoryReader;
 import ariadne.command.BadInput;
 import ariadne.faults.FailoverCounts;
+import ariadne.faults.ScenarioResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +92,7 @@ public record RecordFile(
       List<String> missedEvents,
       List<SkippedFault> skipped,
       FailoverCounts failovers,
+      Optional<List<ScenarioResult>> scenarios,
       List<TimeSpan> freezes,
       List<MeasuredOffset> clockSteps,
       List<UnsyncedFile> unsynced) {}
@@ -134,6 +137,7 @@ public record RecordFile(
             it.missedEvents(),
             it.skippedFaults(),
             it.failovers(),
+            Optional.of(it.steps().attempts()).filter(all -> !all.isEmpty()),
             it.freezes(),
             it.clockSteps(),
             it.unsynced()),
@@ -201,6 +205,7 @@ public record RecordFile(
             faults.missedEvents,
             faults.skipped,
             faults.failovers,
+            new PlayedSteps(faults.scenarios.orElse(List.of()), ""),
             faults.freezes,
             faults.clockSteps,
             cluster.links,

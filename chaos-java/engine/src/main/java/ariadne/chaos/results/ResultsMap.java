@@ -1,6 +1,7 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
+import ariadne.chaos.analysis.PlayedSteps;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.evidence.EdnMap;
@@ -72,7 +73,10 @@ final class ResultsMap {
       map.put(
           Keyword.of("late-messages"), EdnRecords.toEdn(judged.recorded().links().lateMessages()));
     }
-    if (judged.plan().pacesFailovers()) {
+    if (!judged.recorded().steps().attempts().isEmpty()) {
+      map.put(Keyword.of("scenarios"), EdnRecords.toEdn(PlayedSteps.scenarios(judged.recorded())));
+    }
+    if (judged.plan().pacesFailovers() || judged.recorded().failovers().isolations() > 0) {
       map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
       map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().freezes()));
     }

@@ -2,6 +2,8 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.command.BadInput;
+import ariadne.command.ShellQuotes;
+import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,9 +52,21 @@ public record StoredSettings(
         test.texts("nemesis"),
         test.number("time-limit"),
         test.number("seed"),
-        test.text("options"),
+        withPace(test.text("options"), test.number("seed")),
         test.has("served"),
         !test.has("level"),
         test.isTrue("spare-majority"));
+  }
+
+  /** Up to 0.8.0, a test left out the pace if the number of digits of its seed implied it. */
+  private static String withPace(String options, long seed) {
+    if (options.isEmpty() || ShellQuotes.split(options).contains("--pace")) {
+      return options;
+    }
+    FaultPace pace =
+        seed >= FaultPace.FIRST_HUNT_SEED
+            ? FaultPace.DENSE
+            : seed >= 1_000_000_000 ? FaultPace.STANDARD : FaultPace.SPACED;
+    return " --pace " + pace.label() + " " + options.stripLeading();
   }
 }

@@ -78,6 +78,9 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     HistoryWriter.write(History.of(recorded.ops()), store.file("history.edn"));
     ProbeFile.write(store.path(), recorded.probes());
     Files.writeString(store.file("schedule.txt"), recorded.schedule());
+    if (!recorded.steps().text().isEmpty()) {
+      Files.writeString(store.file("steps.txt"), recorded.steps().text());
+    }
     for (NodeChain chain : recorded.chains()) {
       ChainDump.write(chain, store.file(chain.node()));
     }

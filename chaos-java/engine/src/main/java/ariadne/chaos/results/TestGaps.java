@@ -61,7 +61,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     gaps.addAll(unchecked(result));
     if (plan.nodes() >= FailoverDefaults.NODES
         && !plan.hasRoles()
-        && plan.pace() != FaultPace.FAILOVER) {
+        && plan.pace() != FaultPace.FAILOVER
+        && !plan.pacesFailovers()) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");
@@ -92,7 +93,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
             .unchecked();
     ReplicaChecks checks = result.recorded().replicas();
     if (checks.rotation().isEmpty() && checks.copies().isEmpty()) {
-      if (plan.pace() == FaultPace.FAILOVER && !plan.isOwnDatabase()) {
+      if (plan.pace().isReactive() && !plan.isOwnDatabase()) {
         gaps.add("replicas that only forward requests");
       }
     } else if (!unchecked.isEmpty()) {
@@ -124,7 +125,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     boolean namesAppend = option("--append").isPresent();
     if (model != SequentialModel.CAS_REGISTER
         || plan.isOwnDatabase()
-        || !(namesAppend || plan.pace() == FaultPace.FAILOVER)) {
+        || !(namesAppend || plan.pace().isReactive())) {
       return Optional.empty();
     }
     String client = option("--client").orElse("");
@@ -188,7 +189,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
 
   /** Only a partition that had an effect shows that the lab can isolate this target's nodes. */
   private boolean canPaceFailovers() {
-    if (plan.pace() == FaultPace.FAILOVER || !injected.contains(FaultKind.PARTITION)) {
+    if (plan.pace().isReactive() || !injected.contains(FaultKind.PARTITION)) {
       return false;
     }
     String named = plan.target().folder().property("nemesis", FaultKind.PARTITION.label());

@@ -110,14 +110,16 @@ record TestHints(JudgedTest result, TestSummary summary) {
         && result.passesWithLag();
   }
 
-  /** The failover pace injects two faults by default that not every database means to tolerate. */
+  /** Two faults are injected by default that not every database means to tolerate. */
   private Optional<String> optionalFaults() {
     List<FaultKind> kinds =
         Stream.of(FaultKind.CLOCK, FaultKind.POWER).filter(this::isLikelyCause).toList();
     List<FaultKind> preparing =
         kinds.contains(FaultKind.POWER) ? List.of(FaultKind.DISK) : List.of();
     List<String> rest = result.plan().without(kinds).without(preparing).nemeses();
-    if (!result.plan().pacesFailovers() || kinds.isEmpty() || rest.isEmpty()) {
+    if (!(result.plan().pacesFailovers() || result.plan().playsScenarios())
+        || kinds.isEmpty()
+        || rest.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -79,6 +79,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     notes.add(
         statistic("operations", operations(), passed() ? NotePriority.VERBOSE : NotePriority.HIGH));
     notes.add(statistic("faults", faults.faults(), NotePriority.LOW));
+    notes.add(statistic("scenarios", passed() ? faults.scenarios() : "", NotePriority.HIGH));
     notes.add(statistic("failover", faults.failovers().orElse(""), NotePriority.HIGH));
     notes.add(statistic("late", faults.lateMessages().orElse(""), NotePriority.LOW));
     notes.add(statistic("freezes", faults.freezes().orElse(""), NotePriority.VERBOSE));

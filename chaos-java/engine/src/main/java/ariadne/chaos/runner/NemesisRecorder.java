@@ -3,6 +3,7 @@ package ariadne.chaos.runner;
 import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.OccurredFault;
+import ariadne.chaos.analysis.PlayedSteps;
 import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.InjectedFault;
@@ -17,6 +18,7 @@ import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.nemesis.FaultGenerator;
 import ariadne.chaos.nemesis.FaultLeak;
 import ariadne.chaos.nemesis.FaultProbe;
+import ariadne.chaos.nemesis.FurtherFaults;
 import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.NemesisListener;
@@ -34,10 +36,10 @@ import ariadne.command.BadInput;
 import ariadne.command.TextFile;
 import ariadne.faults.ClientFault;
 import ariadne.faults.FailoverCounts;
-import ariadne.faults.FailoverPacer;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTraits;
 import ariadne.faults.LifecycleFault;
@@ -59,6 +61,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -76,6 +79,8 @@ final class NemesisRecorder implements NemesisListener {
 
   private final FaultSchedule planned;
   private final NemesisRunner runner;
+  private final TestLength length;
+  private final Optional<TestSteps> steps;
   private final Optional<FailoverWatch> failover;
   private final Lab lab;
   private final HistoryRecorder recorder;
@@ -146,17 +151,13 @@ final class NemesisRecorder implements NemesisListener {
     this.runner =
         new NemesisRunner(
             lab, planned, plan.limits(), cluster::leaders, this, NemesisClock.system());
-    this.failover =
-        plan.pacesFailovers()
-            ? Optional.of(
-                new FailoverWatch(
-                    pacer(plan, lab.nodes(), stalls),
-                    new TestLength(plan.timeLimitSeconds() * 1000L, false),
-                    !plan.sparesMajority() && plan.faultKinds().contains(FaultKind.PARTITION),
-                    lab,
-                    clockNanos))
-            : Optional.empty();
+    this.length = new TestLength(plan.timeLimitSeconds() * 1000L, plan.runsOn());
+    this.steps = TestSteps.of(plan, planned.steps(), length, lab, clockNanos, stalls);
+    this.failover = steps.map(TestSteps::watch);
     failover.ifPresent(runner::add);
+    if (!isWritten && !plan.choices().isEmpty()) {
+      runner.add(furtherFaults(plan));
+    }
     recorder.watchWrites(this::onWrite);
     // The parser has already warned of these.
     planned
@@ -171,14 +172,19 @@ final class NemesisRecorder implements NemesisListener {
                         false)));
   }
 
-  private static FailoverPacer pacer(TestSpec plan, List<String> nodes, StallMeter stalls) {
-    return new FailoverPacer(
-        plan.seed(),
-        plan.limits(),
-        plan.faultTiming(),
-        nodes,
-        () -> plan.timeLimitSeconds() * 1000L,
-        (from, to) -> stalls.between(from * 1_000_000, to * 1_000_000).totalNanos() / 1_000_000);
+  /** The random faults after the scenarios, and while the test runs on. */
+  private FurtherFaults furtherFaults(TestSpec plan) {
+    FaultPace pace =
+        plan.pacesFailovers()
+            ? FaultPace.FAILOVER
+            : plan.playsScenarios() ? FaultPace.STANDARD : plan.pace();
+    return new FurtherFaults(
+        length,
+        plan.playsScenarios() ? 0 : length.endMillis(),
+        () -> steps.filter(TestSteps::isPlayingScenarios).isEmpty(),
+        (start, millis) -> drawn(plan, plan.seed() + start, pace, lab.nodes(), millis),
+        lab.nodes(),
+        runner::knownLeaders);
   }
 
   private void onWrite(Op invocation, Op completion) {
@@ -195,25 +201,33 @@ final class NemesisRecorder implements NemesisListener {
 
   /** The faults of a test, drawn or from its file. */
   static FaultSchedule schedule(TestSpec plan, List<String> nodes) {
-    long durationMillis = plan.timeLimitSeconds() * 1000L;
-    return plan.schedule().isEmpty()
-        ? FaultSchedule.of(
-            plan.seed(),
-            plan.pace(),
-            plan.choices().stream()
-                .map(choice -> plan.sparesMajority() ? choice.sparingMajority() : choice)
-                .toList(),
-            plan.faultTiming(),
-            plan.contract().roles(nodes),
-            durationMillis)
-        : written(plan.schedule(), durationMillis, nodes);
+    long limitMillis = plan.timeLimitSeconds() * 1000L;
+    if (plan.schedule().isEmpty()) {
+      return drawn(plan, plan.seed(), plan.pace(), nodes, limitMillis);
+    }
+    // A schedule that repeats must also fill the time for which the test may run on.
+    boolean mayRunOn = plan.runsOn() && !plan.demands().requirements().isEmpty();
+    return written(plan.schedule(), new TestLength(limitMillis, mayRunOn).boundMillis(), nodes);
+  }
+
+  private static FaultSchedule drawn(
+      TestSpec plan, long seed, FaultPace pace, List<String> nodes, long durationMillis) {
+    return FaultSchedule.of(
+        seed,
+        pace,
+        plan.choices().stream()
+            .map(choice -> plan.sparesMajority() ? choice.sparingMajority() : choice)
+            .toList(),
+        plan.faultTiming(),
+        plan.contract().roles(nodes),
+        durationMillis);
   }
 
   private static FaultSchedule written(String file, long durationMillis, List<String> nodes) {
     try {
       FaultSchedule schedule =
           FaultSchedule.parse(TextFile.read(Path.of(file), "schedule"), durationMillis);
-      schedule.faults().forEach(fault -> fault.requireNodes(nodes));
+      schedule.requireNodes(nodes);
       return schedule;
     } catch (IllegalArgumentException e) {
       throw new BadInput(file + ": " + e.getMessage());
@@ -224,6 +238,15 @@ final class NemesisRecorder implements NemesisListener {
   void start(long zeroNanos) {
     offsetNanos = -zeroNanos;
     runner.start(zeroNanos);
+  }
+
+  /** When the workload ends, apart from the time that procedures add. */
+  TestLength length() {
+    return length;
+  }
+
+  PlayedSteps playedSteps() {
+    return steps.map(TestSteps::played).orElse(PlayedSteps.NONE);
   }
 
   FailoverCounts failovers() {
@@ -345,7 +368,10 @@ final class NemesisRecorder implements NemesisListener {
 
   /** A sentence for each line of the schedule whose event never came. */
   List<String> missedEvents() {
-    return runner.missedEvents();
+    return Stream.concat(
+            runner.missedEvents().stream(),
+            steps.stream().flatMap(it -> it.missedEvents().stream()))
+        .toList();
   }
 
   private boolean hasProcedure(Fault fault) {

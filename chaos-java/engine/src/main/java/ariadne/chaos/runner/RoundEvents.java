@@ -40,7 +40,7 @@ final class RoundEvents {
     long endMillis = plan.timeLimitSeconds() * 1000L - LONGEST_MILLIS;
     if (random.nextBoolean()
         || plan.pace() == FaultPace.SERIAL
-        || plan.pace() == FaultPace.FAILOVER
+        || plan.pace().isReactive()
         || choices.isEmpty()
         || plan.sparesMajority()
         || !plan.schedule().isEmpty()

@@ -35,6 +35,7 @@ import ariadne.chaos.lab.TrafficSource;
 import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.logs.LogFileWarnings;
 import ariadne.chaos.nemesis.NemesisEvent;
+import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.HostMeter;
 import ariadne.chaos.process.InterruptHandler;
@@ -65,6 +66,7 @@ import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.LabKind;
+import ariadne.faults.TestLength;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -111,6 +113,9 @@ final class TestRunner {
   private LinkEffects links = LinkEffects.UNOBSERVED;
   private RecoveryWatch watch;
   private RequirementWatch requirements;
+
+  /** A node that has diverged never recovers, so nothing waits for that after an alarm. */
+  private Optional<String> alarm = Optional.empty();
 
   /** The faults before the check of the quorums, which a replay could not repeat. */
   private Optional<String> schedule = Optional.empty();
@@ -160,7 +165,8 @@ final class TestRunner {
     this.output = output;
     this.roundRuns = roundRuns;
     this.copiers = copiers;
-    this.supervisor = new Supervisor(plan, lab, serving.prober(), clock, this::event);
+    this.supervisor =
+        new Supervisor(plan, lab, serving.prober(), clock, this::noteAlarm, this::event);
   }
 
   /** Creates the client of a process. */
@@ -214,7 +220,7 @@ final class TestRunner {
     }
     requirements = new RequirementWatch(goal, plan.timeLimitSeconds(), () -> tally(nemesis));
     long workedNanos = workUnderFaults(nemesis, check);
-    if (plan.rate() == 0 || (stoppedEarly && !workload.needsFinalReads())) {
+    if (plan.rate() == 0 || alarm.isPresent() || (stoppedEarly && !workload.needsFinalReads())) {
       return recordStopped(nemesis, workedNanos);
     }
     attempt(supervisor::startAll);
@@ -227,6 +233,10 @@ final class TestRunner {
     List<NodeState> finalStates = new ArrayList<>();
     List<NodeChain> chains = new ArrayList<>();
     attempt(() -> finalStates.addAll(cluster.awaitSameState()));
+    if (noteAlarm()) {
+      recovery = RecoveryEvidence.NONE;
+      return recordStopped(nemesis, workedNanos);
+    }
     attempt(this::finalReads);
     if (round == 0) { // Later ones would hold what no client of the round has written.
       attempt(() -> chains.addAll(cluster.chains()));
@@ -311,6 +321,7 @@ final class TestRunner {
             stoppedEarly ? List.of() : nemesis.missedEvents(),
             nemesis.skipped(),
             nemesis.failovers(),
+            nemesis.playedSteps(),
             nemesis.freezes(),
             clockSteps(occurred.stream().map(OccurredFault::event).toList()),
             links,
@@ -323,7 +334,7 @@ final class TestRunner {
             runs,
             recovery,
             stoppedEarly ? finalReads.afterStop() : finalReads,
-            replicas,
+            replicas.withAlarm(alarm),
             coverage(ops, nemesis.injected(), workedNanos),
             unsynced,
             LogFileWarnings.of(plan.target().folder().list("log-file"), copiers),
@@ -632,8 +643,8 @@ final class TestRunner {
   /** Runs clients and nemesis until the time limit; returns how long the clients worked. */
   private long workUnderFaults(NemesisRecorder nemesis, RunningCheck check)
       throws InterruptedException {
-    long limitNanos = TimeUnit.SECONDS.toNanos(plan.timeLimitSeconds());
-    LongSupplier endNanos = () -> limitNanos + nemesis.stalledNanos();
+    TestLength length = nemesis.length();
+    LongSupplier endNanos = () -> length.endMillis() * 1_000_000 + nemesis.stalledNanos();
     stalls.start();
     WorkerThreads workers = new WorkerThreads(plan.concurrency());
     for (int i = 0; i < plan.workers(); i++) {
@@ -643,7 +654,7 @@ final class TestRunner {
               .withLoad(() -> nemesis.load(node)));
     }
     TestProgress progress =
-        new TestProgress(output, plan.timeLimitSeconds(), recorder::okCount, nemesis::activeFaults);
+        new TestProgress(output, length::endMillis, recorder::okCount, nemesis::activeFaults);
     long workedNanos;
     try (stalls;
         check) {
@@ -661,7 +672,10 @@ final class TestRunner {
                     }));
         TimeUnit.MILLISECONDS.sleep(200);
         progress.second((int) ((clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000_000L));
-        if (check.hasMetGoal()) {
+        if (!requirements.areMet(clock.getAsLong())) {
+          length.runOn((clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000);
+        }
+        if (check.hasMetGoal() || (noteAlarm() && plan.stopGoal().equals(StopGoal.ANY))) {
           stoppedEarly = true;
           recorder.stop();
           workers.endWaiting();
@@ -696,6 +710,15 @@ final class TestRunner {
             nemesis.occurred().stream().map(it -> nemesis.record(it, effects)).toList(), links),
         events.counts(),
         List.of());
+  }
+
+  /** Returns whether the nodes have reported that they diverged. */
+  private boolean noteAlarm() {
+    if (alarm.isEmpty()) {
+      alarm = cluster.alarm();
+      alarm.ifPresent(it -> event("FAILED: the nodes have raised the divergence alarm"));
+    }
+    return alarm.isPresent();
   }
 
   private RunningCheck.LabState labState(NemesisRecorder nemesis) {

@@ -219,6 +219,7 @@ public final class WholeTest {
             : plan.nemeses().isEmpty()
                 ? "none"
                 : String.join(", ", plan.aimedNemeses())
+                    + (plan.playsScenarios() ? "; the classic scenarios" : "")
                     + (plan.pacesFailovers() ? "; one failover after another" : "")
                     + (plan.sparesMajority() ? "; at most a minority at a time" : ""));
     plan.contract()

@@ -10,7 +10,7 @@ public final class TestProgress {
   private static final int FILE_PERIOD_SECONDS = 10;
 
   private final TestOutput output;
-  private final int timeLimitSeconds;
+  private final LongSupplier endMillis;
   private final LongSupplier okCount;
   private final Supplier<List<String>> faults;
   private long lastOkCount;
@@ -22,11 +22,11 @@ public final class TestProgress {
    */
   public TestProgress(
       TestOutput output,
-      int timeLimitSeconds,
+      LongSupplier endMillis,
       LongSupplier okCount,
       Supplier<List<String>> faults) {
     this.output = output;
-    this.timeLimitSeconds = timeLimitSeconds;
+    this.endMillis = endMillis;
     this.okCount = okCount;
     this.faults = faults;
   }
@@ -45,7 +45,7 @@ public final class TestProgress {
                 Locale.ROOT,
                 "%3d/%d s  %,d ok  %,d/s  %s",
                 second,
-                timeLimitSeconds,
+                endMillis.getAsLong() / 1000,
                 ok,
                 rate,
                 String.join("; ", faults.get()))

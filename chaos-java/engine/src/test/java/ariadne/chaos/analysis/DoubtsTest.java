@@ -122,7 +122,7 @@ final class DoubtsTest {
                 List.of(),
                 model,
                 level)
-            .evidence(new FinalReadPhase(0, 0))
+            .evidence(new FinalReadPhase(0, 0), Optional.empty())
             .whole();
     return check.validity() == Validity.INVALID ? check.doubt().orElse("proved") : "valid";
   }

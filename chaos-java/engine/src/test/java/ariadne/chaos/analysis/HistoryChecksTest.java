@@ -60,7 +60,7 @@ final class HistoryChecksTest {
             windows,
             model,
             IsolationLevel.STRICT_SERIALIZABLE)
-        .evidence(new FinalReadPhase(0, 0));
+        .evidence(new FinalReadPhase(0, 0), Optional.empty());
   }
 
   @Test

@@ -63,7 +63,7 @@ final class SupervisorTest {
       new NodeProber(lab, node -> PROBES, SimulatedClient::new, clock, requests);
 
   private Supervisor supervisor(TestSpec plan) {
-    return new Supervisor(plan, lab, prober, clock, event -> {});
+    return new Supervisor(plan, lab, prober, clock, () -> false, event -> {});
   }
 
   private RecoveryWatch watch(List<NodeObservation> baseline) {

@@ -179,7 +179,7 @@ final class WorkerTest {
     for (int i = 0; i < 15; i++) {
       ManualClock own = new ManualClock();
       new Worker(i, plan, workload(1_000_000), Client::new, recorder, own, () -> 20 * SECOND).run();
-      assertThat(own.getAsLong()).isLessThan(20 * SECOND);
+      assertThat(own.getAsLong()).isLessThanOrEqualTo(20 * SECOND);
     }
     System.out.println("seed " + plan.seed());
     assertThat(recorder.okCount()).isBetween(5_700L, 6_300L);

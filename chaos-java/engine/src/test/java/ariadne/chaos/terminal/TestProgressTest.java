@@ -32,7 +32,7 @@ final class TestProgressTest {
 
   private String minute(TestOutput output) {
     TestProgress progress =
-        new TestProgress(output, 60, ok::get, () -> List.of("pause n1", "kill n2"));
+        new TestProgress(output, () -> 60_000, ok::get, () -> List.of("pause n1", "kill n2"));
     for (int fifth = 0; fifth <= 300; fifth++) {
       ok.set(60 * fifth);
       progress.second(fifth / 5);

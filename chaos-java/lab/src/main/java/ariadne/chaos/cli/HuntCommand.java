@@ -253,7 +253,7 @@ public final class HuntCommand implements Subcommand {
                 workloads(plan),
                 plan.timeLimitSeconds(),
                 plan.hosts().isRemote() ? 1 : clusters,
-                FaultPace.FIRST_DENSE_SEED + first,
+                FaultPace.FIRST_HUNT_SEED + first,
                 share.number(),
                 share.count(),
                 variety(plan, failover)),
@@ -325,7 +325,11 @@ public final class HuntCommand implements Subcommand {
         words.addFirst(option);
       }
     }
-    return TestOptions.parse(words).seconds(ROUND_SECONDS).requirements("none").store(store);
+    return TestOptions.parse(words)
+        .pace(FaultPace.STANDARD)
+        .seconds(ROUND_SECONDS)
+        .requirements("none")
+        .store(store);
   }
 
   private static List<String> huntOptions(TargetFolder folder) {
@@ -404,7 +408,7 @@ public final class HuntCommand implements Subcommand {
     return Optional.of(
         options(plan.target().folder(), variables)
             .workload(plan.workload())
-            .pace(FaultPace.FAILOVER)
+            .replacePace(FaultPace.FAILOVER)
             .replaceNemeses(faults)
             .resolve());
   }

@@ -29,7 +29,6 @@ import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
-import ariadne.faults.FaultPace;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.FileSystemException;
@@ -97,7 +96,7 @@ final class LabLauncher {
     fetchUpgrade(test);
     // The failover pace's own delays are no reason for proxies.
     boolean isPaced =
-        test.pace() == FaultPace.FAILOVER
+        test.pace().isReactive()
             && test.choices().stream()
                 .allMatch(it -> it.kind() != FaultKind.DELAY || FailoverDraw.times(it));
     Set<FaultKind> deciding = needsNamespaces(test.target()) || isPaced ? Set.of() : kinds;

@@ -19,7 +19,6 @@ import ariadne.chaos.targets.DatabaseCache;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
-import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.ScheduledFault;
 import java.io.File;
@@ -215,7 +214,7 @@ final class ShrunkTest {
     FaultSchedule fewest =
         incidentFails
             ? reducer.reduceFailing(incident.faults())
-            : spec.pace() == FaultPace.FAILOVER
+            : spec.pace().isReactive()
                 ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
                 : reducer.reduce(test.schedule());
     return confirm(fewest, effort);
@@ -289,7 +288,7 @@ final class ShrunkTest {
       if (2 * with <= confirmations && paceNanos > 0) {
         return writeUnreliable(fewest, with, confirmations);
       } else if (with == 0
-          && spec.pace() == FaultPace.FAILOVER
+          && spec.pace().isReactive()
           && fewest.faults().size() < test.schedule().faults().size()) {
         // Other nodes lead in each replay, so a few cuts may have failed only by luck.
         listener.found("These faults fail too rarely, so the whole schedule is confirmed instead.");

@@ -6,6 +6,8 @@ import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.ScheduledFault;
+import ariadne.faults.TestLength;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +41,15 @@ record StoredTest(
         Files.exists(directory.resolve("schedule.txt")),
         "the test in " + directory + " did not finish, so it can't be repeated");
     try {
-      int seconds = Math.toIntExact(test.seconds());
+      String text = Files.readString(directory.resolve("schedule.txt"));
+      // A test without a time limit may have run on.
+      long boundMillis = new TestLength(test.seconds() * 1000, true).boundMillis();
+      long lastMillis =
+          FaultSchedule.parse(text, boundMillis).faults().stream()
+              .mapToLong(ScheduledFault::startMillis)
+              .max()
+              .orElse(0);
+      int seconds = Math.toIntExact(Math.max(test.seconds(), lastMillis / 1000 + 1));
       return new StoredTest(
           result,
           test.target(),
@@ -48,7 +58,7 @@ record StoredTest(
           test.seed(),
           seconds,
           test.nodes(),
-          FaultSchedule.parse(Files.readString(directory.resolve("schedule.txt")), seconds * 1000L),
+          FaultSchedule.parse(text, seconds * 1000L),
           test.hasImpliedLevel(),
           EdnMap.read(directory.resolve(RunResult.TEST_FILE)).number(RunResult.SLOW_KEY));
     } catch (ArithmeticException | IllegalArgumentException e) {

@@ -28,8 +28,10 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultTiming;
+import ariadne.faults.NemesisChoice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,8 +115,9 @@ public final class TestOptions {
       paramLabel = "SECONDS",
       defaultValue = "" + TestSpec.DEFAULT_SECONDS,
       description =
-          "Duration of the workload (default: ${DEFAULT-VALUE}; longer for a slow database,"
-              + " unless --seed or --schedule is given).")
+          "Duration of the workload. Without this option it is ${DEFAULT-VALUE}, and up to three"
+              + " times that until the scenarios have happened and --require is met. A slow"
+              + " database gets longer, unless --seed or --schedule is given.")
   private int seconds;
 
   @Option(
@@ -137,7 +140,9 @@ public final class TestOptions {
           "The faults to inject: any of ${COMPLETION-CANDIDATES}, or none. KIND:SHAPE+SHAPE selects"
               + " variants of a fault, and KIND:ROLE aims it at a role; program:NAME+NAME selects"
               + " programs in the faults directory"
-              + " of --target (default: ${DEFAULT-VALUE}; without clock for --start and --target).")
+              + " of --target. Default: partition, kill, pause, clock, power and late, with slow"
+              + " links and fsyncs, as far as the contract and the machine allow; at the standard"
+              + " pace, ${DEFAULT-VALUE}, without clock for --start and --target.")
   private List<String> nemeses;
 
   @Option(
@@ -159,8 +164,8 @@ public final class TestOptions {
       paramLabel = "PER_SECOND",
       defaultValue = "" + TestSpec.DEFAULT_RATE,
       description =
-          "Total operations per second of all clients (default: ${DEFAULT-VALUE}; lower for a slow"
-              + " database).")
+          "Total operations per second of all clients (default: 240, or 90 for client programs;"
+              + " ${DEFAULT-VALUE} at the standard pace; lower for a slow database).")
   double rate;
 
   @Option(
@@ -168,8 +173,9 @@ public final class TestOptions {
       paramLabel = "N",
       defaultValue = "" + TestSpec.DEFAULT_CONCURRENCY,
       description =
-          "Number of concurrent clients (default: ${DEFAULT-VALUE}; fewer for a slow database"
-              + " whose requests queue).")
+          "Number of concurrent clients (default: 150, or 30 for client programs;"
+              + " ${DEFAULT-VALUE} at the standard pace; fewer for a slow database whose requests"
+              + " queue).")
   int concurrency;
 
   @Option(
@@ -271,13 +277,14 @@ public final class TestOptions {
       names = "--pace",
       paramLabel = "PACE",
       description =
-          "Timing of faults: standard; spaced (power cuts are also several seconds apart);"
+          "Timing of faults: classic (the classic scenarios of consensus, then failovers);"
+              + " standard (random faults); spaced (power cuts are also several seconds apart);"
               + " dense (the next fault starts as soon as the cluster is available again); serial"
               + " (one at a time, through all kinds); aimed (a sequence on one node); or failover"
               + " (for replicated databases: isolates one minority after another, as soon as the"
               + " others recover or during their election, and has its own defaults for nodes,"
-              + " faults and load). Default: standard, or the pace that --seed implies"
-              + " (docs/faults.md).")
+              + " faults and load). Default: classic for three or more nodes with partitions,"
+              + " and otherwise standard (docs/faults.md).")
   private String pace;
 
   @Option(
@@ -338,10 +345,8 @@ public final class TestOptions {
     return parse(OptionWords.split(text));
   }
 
-  /** A random seed that implies the standard pace. */
   public static long newSeed() {
-    long least = FaultPace.FIRST_STANDARD_SEED;
-    return ThreadLocalRandom.current().nextLong(least, 2 * least);
+    return ThreadLocalRandom.current().nextLong(1_000_000_000);
   }
 
   /** Names a folder, a bundled target or a class. An empty name changes nothing. */
@@ -400,6 +405,12 @@ public final class TestOptions {
     return this;
   }
 
+  /** Overrides a pace that was set before. */
+  TestOptions replacePace(FaultPace value) {
+    pace = value.label();
+    return this;
+  }
+
   /** Takes the cluster size, load and pace of a stored round, overriding the user's arguments. */
   TestOptions loadOf(TestOptions round) {
     workload = round.workload;
@@ -449,8 +460,9 @@ public final class TestOptions {
             : target.resolve(mutant, level.name(), hosts.isRemote(), overrides);
     boolean namesWorkload = isGiven("--workload");
     boolean namesFaults = namesFaults(tested.folder());
-    boolean isFailover = FaultPace.FAILOVER.label().equals(pace);
-    if (isFailover) {
+    boolean choosesFaults =
+        !isGiven("--nemesis") && schedule == null && !namesFaults && !maelstrom.isGiven();
+    if (FaultPace.FAILOVER.label().equals(pace)) {
       useFailoverCluster(tested, hosts.isRemote());
     }
     switch (tested) {
@@ -471,13 +483,15 @@ public final class TestOptions {
       require(!deployed, "--deployed belongs to --lab ssh");
     }
     try {
-      if (isFailover) {
+      FaultPace paced = choosePace(tested, hosts.isRemote(), choosesFaults);
+      if (paced.isReactive()) {
         useFailoverLoad(tested, namesWorkload);
       } else if (tested.program().hasCostlyRequests()) {
         set("--rate", () -> rate = tested.program().defaultRate(TestSpec.DEFAULT_RATE));
       }
       namesFaults |= nemeses.equals(List.of("none")); // As the test's command will say it.
-      return SpecRules.checked(build(hosts, tested, demands.resolve(tested.folder(), namesFaults)));
+      return SpecRules.checked(
+          build(hosts, tested, paced, demands.resolve(tested.folder(), namesFaults)));
     } catch (IllegalArgumentException e) {
       throw new BadInput(e.getMessage());
     }
@@ -497,9 +511,9 @@ public final class TestOptions {
     return ContractOptions.with(contract, ContractKey.AVAILABILITY, availability);
   }
 
-  private TestSpec build(TestSpec.TestHosts hosts, Target tested, TestDemands demanded) {
+  private TestSpec build(
+      TestSpec.TestHosts hosts, Target tested, FaultPace paced, TestDemands demanded) {
     long first = seed == null ? newSeed() : seed;
-    FaultPace paced = pace == null ? FaultPace.impliedBy(first) : FaultPace.of(pace);
     boolean drawsNone = schedule != null || String.join(",", nemeses).strip().matches("|none");
     return new TestSpec(
         workload,
@@ -521,7 +535,7 @@ public final class TestOptions {
         rounds,
         paced,
         failFast ? StopGoal.ANY : new StopGoal(stopAt),
-        new TestTempo(scalable(tested), timing(tested), false),
+        new TestTempo(scalable(tested), timing(tested), !isGiven("--time-limit"), false),
         demanded);
   }
 
@@ -559,6 +573,29 @@ public final class TestOptions {
             ScalableSetting.FAULT_INTERVAL,
             hasNewFaults && faultInterval == null);
     return isOpen.keySet().stream().filter(isOpen::get).collect(Collectors.toSet());
+  }
+
+  /**
+   * The named pace, or else the classic one if the test can play a scenario. That pace has its own
+   * default faults.
+   */
+  private FaultPace choosePace(Target tested, boolean isRemote, boolean choosesFaults) {
+    FaultPace paced = pace == null ? FaultPace.CLASSIC : FaultPace.of(pace);
+    if (paced != FaultPace.CLASSIC) {
+      return paced;
+    }
+    List<String> faults = choosesFaults ? FailoverDefaults.faults(tested, isRemote) : nemeses;
+    boolean isPlayable =
+        schedule == null
+            && !tested.folder().roles().areNamed()
+            && FailoverDefaults.suitsScenarios(
+                tested,
+                new FaultLimits(
+                    nodes, spareMajority, NemesisChoice.parse(String.join(",", faults))));
+    if (isPlayable) {
+      nemeses = faults;
+    }
+    return isPlayable || pace != null ? FaultPace.CLASSIC : FaultPace.STANDARD;
   }
 
   private void useFailoverCluster(Target tested, boolean isRemote) {

@@ -36,8 +36,9 @@ public final class ChaosLabTest {
   }
 
   @Test
-  void aNewSeedHasTheStandardPaceAndAnOldOneKeepsItsPace() {
-    assertThat(lab.spec().pace()).isEqualTo(FaultPace.STANDARD);
-    assertThat(lab.seed(7).spec().pace()).isEqualTo(FaultPace.SPACED);
+  void thePaceIsClassicWithEverySeedUnlessAnOptionNamesAnother() {
+    assertThat(lab.spec().pace()).isEqualTo(FaultPace.CLASSIC);
+    assertThat(lab.seed(7).spec().pace()).isEqualTo(FaultPace.CLASSIC);
+    assertThat(lab.options("--pace spaced").spec().pace()).isEqualTo(FaultPace.SPACED);
   }
 }

@@ -15,6 +15,12 @@ final class FixCheckTest {
       strings = {
         "",
         "--seed 3",
+        "--pace standard",
+        "--start true",
+        "--start true --nodes 2",
+        "--start true --nemesis partition,kill --workload register --rate 300",
+        "--start true --may-exit partition",
+        "--target etcd",
         "--start true --pace failover",
         "--start true --pace failover --workload register --nodes 5 --rate 300",
         "--pace failover --nemesis kill --time-limit 9",
@@ -29,6 +35,13 @@ final class FixCheckTest {
     assertThat(again.seed()).isNotEqualTo(test.seed());
     assertThat(again.withSeed(test.seed()).arguments())
         .isEqualTo(test.with(it -> it.stopGoal = StopGoal.ANY).arguments());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --start true", " --start true --nodes 3"})
+  void theCommandOfADefaultTestNamesNoDefault(String options) {
+    assertThat(new FixCheck(TestOptions.parse(options).resolve()).once())
+        .endsWith("ariadne test" + options + " --fail-fast");
   }
 
   @ParameterizedTest

@@ -15,11 +15,15 @@ final class NextCommandTest {
       delimiter = '|',
       textBlock =
           """
-          --seed 1 --rate 5                      | test --pace failover
+          --seed 1 --rate 5                      | hunt
+          --pace standard --seed 1 --rate 5      | test --pace failover
           --pace failover                        | hunt
-          --workload set --store s               | test --workload set --store s --pace failover
-          --start db --env A=b --nodes 3         | test --start db --env A=b --pace failover
-          --start db                             | test --start db --nodes 5 --pace failover
+          --workload set --store s               | hunt --workload set --store s
+          --pace spaced --workload set --store s | test --workload set --store s --pace failover
+          --start db --env A=b --nodes 3         | hunt --start db --env A=b --nodes 3
+          --start db --pace standard --nodes 3   | test --start db --pace failover
+          --start db --pace standard             | test --start db --nodes 5 --pace failover
+          --start db                             | hunt --start db
           --start db --pace failover             | hunt --start db --nodes 3
           --start db --nodes 2                   | hunt --start db --nodes 2
           --start db --nodes 1 --nemesis kill    | hunt --start db --nodes 1

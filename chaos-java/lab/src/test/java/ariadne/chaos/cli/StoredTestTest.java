@@ -3,6 +3,8 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.results.StoredSettings;
+import ariadne.faults.FaultPace;
 import ariadne.faults.ScheduledFault;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that {@code ./ariadne test} of releases has stored, see {@code .ci/record}. {@code check}
@@ -74,6 +78,24 @@ class StoredTestTest {
           .containsExactlyInAnyOrderElementsOf(
               lines.subList(1, lines.size()).stream().map(StoredTestTest::withinTest).toList());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "999999999, '', SPACED",
+    "1000000000, '', STANDARD",
+    "9999999999, '', STANDARD",
+    "10000000000, '', DENSE",
+    "10000000000, --pace serial, SERIAL",
+    "7, --pace classic, CLASSIC"
+  })
+  void aTestWithoutAPaceKeepsTheOneThatItsSeedImplied(long seed, String option, FaultPace pace)
+      throws Exception {
+    Files.writeString(
+        temp.resolve(StoredSettings.FILE),
+        "{:seed %d :options \" --workload register --nodes 3 %s\"}".formatted(seed, option));
+    assertThat(TestOptions.parse(StoredSettings.read(temp).options()).resolve().pace())
+        .isEqualTo(pace);
   }
 
   /** A fault that outlasts the test, which took 15 s, ends with it. */

@@ -23,6 +23,8 @@ final class TestCommandTest {
   @ValueSource(
       strings = {
         "--seed 7",
+        "--seed 7 --rate 300 --concurrency 20",
+        "--seed 7 --pace standard",
         "--seed=7 --workload set --nodes 3 --time-limit 5 --nemesis none --rate 0.5",
         "--seed -3 --nemesis partition:one+bridge+one-way,clock:strobe --concurrency 4",
         "--seed 9223372036854775807 --lab proxy --mutant stale-reads --rate 1e4",

@@ -1,0 +1,37 @@
+package ariadne.chaos.analysis;
+
+import ariadne.chaos.report.FaultRecord;
+import ariadne.faults.ScenarioResult;
+import ariadne.faults.ScenarioResult.ScenarioOutcome;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The steps of a test.
+ *
+ * @param attempts at the classic scenarios; empty if the test had another pace
+ * @param text a schedule file with all steps; empty if there were none
+ */
+public record PlayedSteps(List<ScenarioResult> attempts, String text) {
+  public static final PlayedSteps NONE = new PlayedSteps(List.of(), "");
+
+  /** The best attempt at each scenario. One counts only if all its faults took effect. */
+  public static List<ScenarioResult> scenarios(RecordedTest test) {
+    long[] idleNanos =
+        LongStream.concat(
+                test.skippedFaults().stream().mapToLong(SkippedFault::dueNanos),
+                test.test().faults().stream()
+                    .filter(fault -> !EffectRule.isMetBy(fault, test.links()))
+                    .mapToLong(FaultRecord::startNanos))
+            .toArray();
+    return ScenarioResult.best(
+        test.steps().attempts.stream()
+            .map(
+                it ->
+                    it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
+                            && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
+                        ? it.with(ScenarioOutcome.INEFFECTIVE)
+                        : it)
+            .toList());
+  }
+}
