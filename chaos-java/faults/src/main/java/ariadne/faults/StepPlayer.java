@@ -34,6 +34,9 @@ public final class StepPlayer implements StepSource {
 
   private static final long SHORT_TIMEOUT_MILLIS = 2_000;
 
+  /** By this turn a winner has replicated an entry, so a write may come before any later turn. */
+  private static final int COMMIT_TURN = 5;
+
   private final List<String> nodes;
   private final Random random;
   private final LongFunction<Optional<FaultScenario>> scenarios;
@@ -205,7 +208,7 @@ public final class StepPlayer implements StepSource {
     }
     isWaiting = false;
     dueMillis = nowMillis + written.end().lingerMillis();
-    if (written.end().trigger() == StepTrigger.TURN) {
+    if (written.end().trigger() == StepTrigger.TURN && election.turn() < COMMIT_TURN) {
       lower(isEstimating() ? ScenarioOutcome.ESTIMATED : ScenarioOutcome.MISSED);
     } else {
       fired.add(written);

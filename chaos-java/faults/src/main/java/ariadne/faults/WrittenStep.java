@@ -119,7 +119,8 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
   private static String node(String position, List<String> nodes) {
     int index = position.matches("n\\d{1,2}") ? Integer.parseInt(position.substring(1)) - 1 : -1;
     if (index < 0 || index >= nodes.size()) {
-      throw WrittenFault.unknownNode(position, nodes);
+      throw new IllegalArgumentException(
+          position + " is no node or role of this cluster; the roles are " + StepRoles.NAMES);
     }
     return nodes.get(index);
   }

@@ -19,6 +19,39 @@ final class ElectionDetectorTest {
   }
 
   @Test
+  void theRepliesOfAllVotersAreOneTurn() {
+    DirectedLink other = new DirectedLink("n1", "n3");
+    assertThat(detector.turnOf(ASK, 60, 400)).isEqualTo(1);
+    assertThat(detector.turnOf(ASK.reversed(), 40, 401)).isEqualTo(2);
+    assertThat(detector.turnOf(other, 60, 402)).as("the second request is late").isZero();
+    assertThat(detector.turnOf(new DirectedLink("n2", "n3"), 70, 402)).isZero();
+    assertThat(detector.turnOf(ASK, 61, 403)).as("n3 has not replied").isZero();
+    assertThat(detector.turnOf(other.reversed(), 40, 404)).isZero();
+    assertThat(detector.turnOf(other, 90, 405)).isEqualTo(3);
+  }
+
+  @Test
+  void rareAndMergedPeriodicMessagesAreNoElection() {
+    for (int millis = 10; millis <= 60; millis += 10) {
+      assertThat(detector.turnOf(ASK, 30, millis)).isZero();
+      assertThat(detector.turnOf(ASK.reversed(), 30, millis)).isZero();
+    }
+    assertThat(detector.turnOf(ASK, 44, 70)).isZero();
+    assertThat(detector.turnOf(ASK.reversed(), 44, 80)).isZero();
+
+    assertThat(detector.turnOf(ASK, 44, 570)).isZero();
+    assertThat(detector.turnOf(ASK, 30 + 44, 600)).isZero();
+    assertThat(detector.turnOf(ASK.reversed(), 50, 610)).isEqualTo(1);
+  }
+
+  @Test
+  void twoRepliesShowTheCandidateWhoseRequestWasOverlooked() {
+    assertThat(detector.turnOf(ASK.reversed(), 40, 400)).isEqualTo(1);
+    assertThat(detector.turnOf(new DirectedLink("n3", "n1"), 40, 401)).isEqualTo(2);
+    assertThat(detector.turnOf(ASK, 90, 402)).isEqualTo(3);
+  }
+
+  @Test
   void steadyTrafficIsNoElection() {
     for (int i = 1; i < 50; i++) {
       assertThat(detector.turnOf(i % 2 == 0 ? ASK : ASK.reversed(), 50 + i, 99L * i)).isZero();
@@ -31,6 +64,6 @@ final class ElectionDetectorTest {
       assertThat(detector.turnOf(ASK, 30, millis)).isZero();
       assertThat(detector.turnOf(ASK.reversed(), 30, millis)).isZero();
     }
-    assertThat(detector.turnOf(ASK, 60, 610)).isEqualTo(1);
+    assertThat(detector.turnOf(ASK, 64, 610)).isEqualTo(1);
   }
 }

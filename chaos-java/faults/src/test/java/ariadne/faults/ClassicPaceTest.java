@@ -1,0 +1,205 @@
+package ariadne.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.faults.ModelCluster.ModelStore;
+import ariadne.faults.ModelCluster.SeenStep;
+import ariadne.faults.ScenarioResult.ScenarioOutcome;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ClassicPaceTest {
+  private static final String ALL = "partition,kill,pause,clock:jump,power,delay:slight,disk:slow";
+
+  private static FaultLimits limits(int nodes, String faults) {
+    return new FaultLimits(nodes, false, NemesisChoice.parse(faults));
+  }
+
+  private static ClassicPace pace(long seed, FaultLimits limits, TestLength length) {
+    return new ClassicPace(
+        seed, limits, FaultTiming.STANDARD, Nodes.named(limits.nodes()), length, true, (a, b) -> 0);
+  }
+
+  private static ClassicPace play(ModelCluster cluster, FaultLimits limits, TestLength length) {
+    ClassicPace pace = pace(1, limits, length);
+    cluster.run(pace, length::endMillis);
+    return pace;
+  }
+
+  private static List<String> named(ClassicPace pace, ScenarioOutcome outcome) {
+    return ScenarioResult.best(pace.results()).stream()
+        .filter(it -> it.outcome() == outcome)
+        .map(ScenarioResult::name)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5, 9})
+  void everyScenarioHappensOnceAndFailoversFollow(int nodes) {
+    for (long seed = 0; seed < 5; seed++) {
+      ModelCluster cluster = new ModelCluster(nodes, ModelStore.ELECTS);
+      TestLength length = new TestLength(60_000, true);
+      ClassicPace pace = pace(seed, limits(nodes, ALL), length);
+      cluster.run(pace, length::endMillis);
+
+      assertThat(pace.results())
+          .hasSameSizeAs(ClassicScenarios.ALL)
+          .allMatch(it -> it.outcome() == ScenarioOutcome.HAPPENED);
+      assertThat(length.endMillis()).isEqualTo(60_000);
+      long lastMillis = pace.results().getLast().endMillis();
+      assertThat(cluster.steps).filteredOn(it -> it.millis() > lastMillis).hasSizeGreaterThan(10);
+    }
+  }
+
+  @Test
+  void theFirstCutLeavesTheLeaderTheLargestMinority() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    play(cluster, limits(5, ALL), new TestLength(60_000, true));
+
+    SeenStep first = cluster.steps.getFirst();
+    assertThat(first.step().minority()).hasSize(2).contains(first.leader());
+  }
+
+  @Test
+  void theLeaderWakesInsideTheCutAfterTheOthersHaveWritten() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    play(cluster, limits(5, ALL), new TestLength(60_000, true));
+
+    SeenStep asleep = cluster.steps.get(2);
+    SeenStep awake = cluster.steps.get(3);
+    assertThat(asleep.step().faults().getLast().fault())
+        .isEqualTo(new PauseFault("written", List.of(asleep.leader())));
+    assertThat(awake.millis() - asleep.millis()).isGreaterThan(ModelCluster.FAILOVER_MILLIS);
+    assertThat(awake.step().faults()).containsExactly(asleep.step().faults().getFirst());
+  }
+
+  @Test
+  void theVotersRestartWhileTheirCandidateIsCutOff() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    play(cluster, limits(5, ALL), new TestLength(60_000, true));
+
+    SeenStep crash =
+        cluster.steps.stream()
+            .filter(it -> it.step().faults().stream().anyMatch(f -> f.fault().killsAtOnce()))
+            .findFirst()
+            .orElseThrow();
+    assertThat(crash.step().minority()).contains(crash.leader());
+    assertThat(crash.step().faults().getLast().fault().nodes())
+        .hasSize(3)
+        .doesNotContainAnyElementsOf(crash.step().minority());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "partition                      | sleep clock restart power duel",
+        "partition,kill,pause           | clock power",
+        "partition,kill:one,pause,power | clock restart",
+        "partition,pause,clock:strobe   | clock restart power"
+      })
+  void theNamedFaultsLimitTheScenarios(String faults, String omitted) {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    FaultLimits limits = limits(5, faults);
+    ClassicPace pace = play(cluster, limits, new TestLength(60_000, true));
+
+    assertThat(named(pace, ScenarioOutcome.OMITTED)).containsExactly(omitted.split(" "));
+    assertThat(cluster.faults())
+        .extracting(Fault::kind)
+        .isSubsetOf(limits.choices().stream().map(NemesisChoice::kind).toList());
+  }
+
+  @Test
+  void aSparedMajorityLeavesOutTheCrashesOfAQuorum() {
+    ClassicPace pace =
+        play(
+            new ModelCluster(5, ModelStore.ELECTS),
+            new FaultLimits(5, true, NemesisChoice.parse(ALL)),
+            new TestLength(60_000, true));
+
+    assertThat(named(pace, ScenarioOutcome.OMITTED)).contains("restart", "power");
+    assertThat(named(pace, ScenarioOutcome.HAPPENED)).contains("minority", "sleep", "alone");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "5 | partition,kill        | true  | true",
+        "5 | partition,loss        | true  | true",
+        "5 | partition,restart     | true  | false",
+        "5 | partition,kill:all    | true  | false",
+        "5 | partition:bridge,kill | false | false",
+        "5 | kill,pause            | false | true",
+        "2 | partition,kill        | false | true"
+      })
+  void scenariosNeedPartitionsOfAnyShape(
+      int nodes, String faults, boolean hasScenarios, boolean suitsFailovers) {
+    assertThat(ClassicPace.hasScenarios(limits(nodes, faults))).isEqualTo(hasScenarios);
+    assertThat(ClassicPace.suitsFailovers(NemesisChoice.parse(faults))).isEqualTo(suitsFailovers);
+  }
+
+  @Test
+  void aTestRunsOnUntilItsScenariosHaveHappened() {
+    TestLength length = new TestLength(15_000, true);
+    ClassicPace pace = play(new ModelCluster(5, ModelStore.ELECTS), limits(5, ALL), length);
+
+    assertThat(named(pace, ScenarioOutcome.HAPPENED)).hasSameSizeAs(ClassicScenarios.ALL);
+    assertThat(length.endMillis()).isBetween(30_000L, 45_000L);
+  }
+
+  @Test
+  void aTimeLimitHoldsAndLeavesTimeForEveryKindOfFault() {
+    TestLength length = new TestLength(10_000, false);
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    ClassicPace pace = play(cluster, limits(5, "partition,kill,pause,clock,power"), length);
+
+    assertThat(length.endMillis()).isEqualTo(10_000);
+    assertThat(named(pace, ScenarioOutcome.UNFINISHED)).contains("rewrite");
+    assertThat(cluster.faults()).extracting(Fault::kind).containsAll(FailoverDraw.KINDS);
+  }
+
+  @Test
+  void aStoreWithoutALeaderGetsEachScenarioOnceAndNoneCounts() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.LEADERLESS);
+    TestLength length = new TestLength(60_000, true);
+    ClassicPace pace = play(cluster, limits(5, ALL), length);
+
+    assertThat(pace.results())
+        .hasSameSizeAs(ClassicScenarios.ALL)
+        .allMatch(it -> it.outcome() == ScenarioOutcome.MISSED);
+    assertThat(length.endMillis()).isEqualTo(60_000);
+    assertThat(pace.counts(60_000).failovers()).isZero();
+    assertThat(cluster.faults()).extracting(Fault::kind).containsAll(FailoverDraw.KINDS);
+  }
+
+  @Test
+  void aStoreThatNeedsAllNodesStaysAvailableEnoughForAVerdict() {
+    ModelCluster cluster = new ModelCluster(3, ModelStore.NEEDS_ALL);
+    TestLength length = new TestLength(60_000, true);
+    ClassicPace pace = play(cluster, limits(3, ALL), length);
+
+    assertThat(named(pace, ScenarioOutcome.HAPPENED)).isEmpty();
+    assertThat(cluster.availableMillis).isGreaterThan(length.endMillis() / 4);
+    assertThat(length.endMillis()).isLessThanOrEqualTo(100_000);
+    assertThat(pace.counts(length.endMillis()).hungMillis()).isZero();
+  }
+
+  @Test
+  void withoutAViewOfTheTrafficTurnsAreOnlyEstimated() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    cluster.showsTraffic = false;
+    TestLength length = new TestLength(60_000, true);
+    ClassicPace pace = pace(1, limits(5, ALL), length);
+    pace.onLeader("n5");
+    cluster.run(pace, length::endMillis);
+
+    assertThat(ScenarioResult.summary(pace.results()))
+        .isEqualTo(
+            "6 of 10 happened: minority, sleep, clock, power, alone, commit; timed by estimate:"
+                + " restart, logs, duel, rewrite");
+  }
+}

@@ -1,0 +1,176 @@
+package ariadne.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ariadne.faults.ModelCluster.ModelStore;
+import ariadne.faults.ModelCluster.SeenStep;
+import ariadne.testing.Scale;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The steps of schedule files: their syntax, how they are played, and how they are recorded. */
+final class StepsTest {
+  private static final List<String> FIVE = Nodes.named(5);
+
+  private static FaultSchedule parse(String lines) {
+    return FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + lines.replace("; ", "\n"), 60_000);
+  }
+
+  private static StepPlayer player(FaultSchedule schedule) {
+    return StepPlayer.of(schedule.steps(), 1, FIVE, FaultTiming.STANDARD, (from, to) -> 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "isolate leader           | cut held n1-n2 n1-n3 n1-n4 n1-n5",
+        "isolate minority         | cut held n1-n3 n1-n4 n1-n5 n2-n3 n2-n4 n2-n5",
+        "isolate quorum           | cut held n1-n4 n1-n5 n2-n4 n2-n5 n3-n4 n3-n5",
+        "cut followers>leader     | cut n2>n1 n3>n1 n4>n1 n5>n1",
+        "cut leader / n4 pivot    | cut n1-n3 n1-n4",
+        "delay 50ms follower2>all | delay 50ms n3>n1 n3>n2 n3>n4 n3>n5",
+        "kill majority            | kill n3 n4 n5",
+        "clock leader -30s        | clock n1 -30000ms",
+        "disk slow 200ms pivot    | disk slow 200ms n3"
+      })
+  void rolesMeanNodes(String action, String fault) {
+    WrittenStep step = parse("step " + action + " for 1").steps().steps().getFirst();
+
+    assertThat(step.resolve(StepRoles.of(FIVE), FIVE).faults().getFirst().fault().text())
+        .isEqualTo(fault);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "step isolate leader                       | needs its faults and an end",
+        "step isolate leader until leader          | needs its faults and an end",
+        "step kill n1 for 1, pause n2 for 2        | has one end",
+        "step isolate for 1                        | isolate needs a node or a role",
+        "step isolate boss for 1                   | boss is no node or role",
+        "step isolate all for 1                    | leaves no link",
+        "step restart leader for 1                 | restart can't be part of a step",
+        "step heal until write within 0            | within needs",
+        "then isolate leader for 1                 | a step before it",
+        "scenario a; scenario b; step heal for 1   | the scenario a has no step",
+        "scenario Two Words                        | needs a name",
+        "loop                                      | this schedule has none"
+      })
+  void aMalformedStepIsRefusedWithItsCause(String lines, String cause) {
+    assertThatThrownBy(() -> parse(lines))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(cause);
+  }
+
+  @Test
+  void aRoleThatTheClusterLacksIsRefusedWithItsLine() {
+    assertThatThrownBy(
+            () -> parse("# Comment; step pause follower3 for 1").requireNodes(Nodes.named(3)))
+        .hasMessage("line 3: there is no follower3 of 3 nodes");
+  }
+
+  @Test
+  void stepsStandBesideTimedLines() {
+    FaultSchedule schedule = parse("1 kill n1 for 1; step  pause leader,reads all  for 1 # Why.");
+
+    assertThat(schedule.kinds()).containsExactly(FaultKind.KILL, FaultKind.PAUSE);
+    assertThat(schedule.faults()).hasSize(1);
+    assertThat(schedule.steps().steps().getFirst().text())
+        .isEqualTo("step pause leader, reads all for 1");
+  }
+
+  @Test
+  void anyLineIsReadOrRefusedAndWhatIsReadIsWrittenBack() {
+    long seed = new Random().nextLong();
+    System.out.println("StepsTest: seed " + seed);
+    Random random = new Random(seed);
+    List<String> words =
+        List.of(
+            ("step then isolate cut held pause clock -30s , / leader follower9 minority all>leader"
+                    + " n0 n2 it -  > reads for until write + 0.5 turn 3 within 99999999999 heal é")
+                .split(" "));
+    for (int round = 0; round < Scale.rounds(2_000); round++) {
+      List<WrittenStep> classic = ClassicScenarios.ALL.get(round % 10).steps();
+      List<String> line =
+          new ArrayList<>(List.of(classic.get(random.nextInt(classic.size())).text().split(" ")));
+      for (int edits = random.nextInt(3); edits > 0; edits--) {
+        int place = random.nextInt(line.size());
+        line.add(place, words.get(random.nextInt(words.size())));
+        line.subList(place + 1, place + 1 + random.nextInt(2)).clear();
+      }
+      List<WrittenStep> steps;
+      try {
+        steps = parse("step heal for 1; " + String.join(" ", line)).steps().steps();
+      } catch (IllegalArgumentException e) {
+        assertThat(e)
+            .as("seed %d: %s", seed, line)
+            .isExactlyInstanceOf(IllegalArgumentException.class);
+        continue;
+      }
+      String text = steps.stream().map(WrittenStep::text).collect(Collectors.joining("; "));
+      assertThat(parse(text).steps().steps()).as("seed %d: %s", seed, line).isEqualTo(steps);
+    }
+  }
+
+  @Test
+  void eachPassOfALoopFindsTheLeaderAnew() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    cluster.run(player(parse("step isolate leader until write + 0.1; loop")), () -> 10_000);
+
+    List<SeenStep> cuts =
+        cluster.steps.stream().filter(it -> !it.step().faults().isEmpty()).toList();
+    assertThat(cuts)
+        .hasSizeGreaterThan(5)
+        .allMatch(it -> it.step().minority().equals(List.of(it.leader())));
+  }
+
+  @Test
+  void aStepThatTimesOutEndsItsScenarioAndHasNotFired() {
+    FaultSchedule schedule =
+        parse("step isolate leader until write within 2; then kill leader until write");
+    StepPlayer player = player(schedule);
+    ModelCluster cluster = new ModelCluster(5, ModelStore.NEEDS_ALL);
+    cluster.run(player, () -> 10_000);
+
+    assertThat(cluster.steps).hasSize(2);
+    assertThat(cluster.steps.getLast().millis() - cluster.steps.getFirst().millis())
+        .isEqualTo(2_000);
+    assertThat(cluster.steps.getLast().step().faults()).isEmpty();
+    assertThat(schedule.steps().steps()).noneMatch(player::hasFired);
+  }
+
+  @Test
+  void theFailoverPaceProducesStepsThatCanBePlayed() {
+    FaultLimits limits =
+        new FaultLimits(
+            5,
+            false,
+            NemesisChoice.parse("partition,kill,pause,clock,power,delay:slight,disk:slow"));
+    for (long seed = 0; seed < 10; seed++) {
+      StepLog log =
+          new StepLog(
+              new FailoverPacer(
+                  seed, limits, FaultTiming.STANDARD, FIVE, () -> 60_000, (from, to) -> 0),
+              FIVE);
+      new ModelCluster(5, ModelStore.ELECTS).run(log, () -> 60_000);
+      assertThat(log.text())
+          .contains("isolate leader", "until turn")
+          .doesNotContainPattern("n\\d\\b");
+
+      FaultSchedule recorded = FaultSchedule.parse(log.text(), 60_000);
+      StepPlayer player = player(recorded);
+      ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+      cluster.run(player, () -> 90_000);
+      assertThat(recorded.kinds()).hasSameSizeAs(limits.choices());
+      assertThat(recorded.steps().steps()).as("seed %d", seed).allMatch(player::hasFired);
+    }
+  }
+}
