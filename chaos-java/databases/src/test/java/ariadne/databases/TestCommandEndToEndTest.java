@@ -214,6 +214,7 @@ final class TestCommandEndToEndTest {
                 Integer.toString(seconds),
                 "--seed",
                 Long.toString(SEED),
+                "--pace=spaced",
                 "--rate",
                 "100",
                 "--concurrency",
