@@ -4,8 +4,10 @@ import ariadne.faults.ScenarioResult.ScenarioOutcome;
 import ariadne.faults.StepScript.FaultScenario;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongFunction;
 
@@ -32,6 +34,10 @@ public final class ClassicPace implements StepSource {
 
   private final long minSequelMillis;
   private final Optional<LongFunction<FailoverPacer>> sequel;
+
+  /** The kinds of the test that a scenario could inject, and that none has injected yet. */
+  private final Set<FaultKind> missing = EnumSet.noneOf(FaultKind.class);
+
   private Optional<String> leader = Optional.empty();
 
   /** The player, and then the pacer. Each has its own time 0. */
@@ -63,8 +69,10 @@ public final class ClassicPace implements StepSource {
         ClassicScenarios.ALL.stream()
             .flatMap(it -> ClassicScenarios.within(limits, it, nodes).stream())
             .toList();
-    player = new StepPlayer(seed, nodes, this::next, timing, labDelayMillis);
+    player = new StepPlayer(seed, nodes, this::next, lastStartMillis, timing, labDelayMillis);
     current = player;
+    limits.choices().forEach(choice -> missing.add(choice.kind()));
+    missing.retainAll(FailoverDraw.KINDS);
     LongFunction<FailoverPacer> pacer =
         origin ->
             new FailoverPacer(
@@ -130,10 +138,18 @@ public final class ClassicPace implements StepSource {
     Optional<FailoverStep> step = current.poll(nowMillis - offsetMillis());
     if (wasPlaying && !isPlaying()) {
       originMillis = nowMillis;
-      sequel.ifPresent(it -> current = it.apply(nowMillis));
+      sequel.ifPresent(it -> beginFailovers(it.apply(nowMillis)));
       leader.ifPresent(current::onLeader);
     }
+    step.ifPresent(it -> it.faults().forEach(each -> missing.remove(each.fault().kind())));
     return step;
+  }
+
+  private void beginFailovers(FailoverPacer pacer) {
+    if (!missing.isEmpty()) {
+      pacer.hurry();
+    }
+    current = pacer;
   }
 
   private long offsetMillis() {

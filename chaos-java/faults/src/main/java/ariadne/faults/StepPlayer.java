@@ -41,6 +41,7 @@ public final class StepPlayer implements StepSource {
   private final Random random;
   private final LongFunction<Optional<FaultScenario>> scenarios;
   private final long timeoutMillis;
+  private final long deadlineMillis;
   private final StepMeter meter;
   private final RoleTracker tracker;
   private final Deque<WrittenStep> coming = new ArrayDeque<>();
@@ -64,6 +65,7 @@ public final class StepPlayer implements StepSource {
 
   /**
    * @param scenarios gets the time after each rest, and returns what to play; empty ends the play
+   * @param deadlineMillis when a scenario stops waiting for a store that has never failed over
    * @param timing its longest fault extends the wait for an event
    * @param labDelayMillis for how long the lab itself stalled between two times
    */
@@ -71,10 +73,12 @@ public final class StepPlayer implements StepSource {
       long seed,
       List<String> nodes,
       LongFunction<Optional<FaultScenario>> scenarios,
+      long deadlineMillis,
       FaultTiming timing,
       LongBinaryOperator labDelayMillis) {
     this.nodes = nodes;
     this.scenarios = scenarios;
+    this.deadlineMillis = deadlineMillis;
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     meter = new StepMeter(labDelayMillis);
     timeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, 2 * timing.activeMaxMillis());
@@ -99,7 +103,7 @@ public final class StepPlayer implements StepSource {
           }
           return Optional.ofNullable(left.poll());
         };
-    return new StepPlayer(seed, nodes, next, timing, labDelayMillis);
+    return new StepPlayer(seed, nodes, next, Long.MAX_VALUE, timing, labDelayMillis);
   }
 
   private static WrittenStep rest(long lingerMillis) {
@@ -195,8 +199,13 @@ public final class StepPlayer implements StepSource {
     } else if (playing.isEmpty() || meter.isRestarting()) {
       return timeoutMillis + FailoverPacer.HANG_MILLIS;
     }
-    boolean waitsForAll = timeouts > MAX_FULL_TIMEOUTS && !meter.suggestsFailovers();
-    return waitsForAll ? SHORT_TIMEOUT_MILLIS : Math.max(timeoutMillis, 3 * meter.failoverMillis());
+    long fullMillis = Math.max(timeoutMillis, 3 * meter.failoverMillis());
+    if (meter.suggestsFailovers()) {
+      return fullMillis;
+    }
+    return timeouts > MAX_FULL_TIMEOUTS
+        ? SHORT_TIMEOUT_MILLIS
+        : Math.clamp(deadlineMillis - beganMillis, SHORT_TIMEOUT_MILLIS, fullMillis);
   }
 
   @Override

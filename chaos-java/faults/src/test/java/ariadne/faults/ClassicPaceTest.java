@@ -162,6 +162,22 @@ final class ClassicPaceTest {
     assertThat(cluster.faults()).extracting(Fault::kind).containsAll(FailoverDraw.KINDS);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {10, 12, 15, 20, 25, 30, 45, 60})
+  void aStoreThatNeverFailsOverGetsEveryKindOfFaultWithinATimeLimit(int seconds) {
+    for (long seed = 0; seed < 50; seed++) {
+      ModelCluster cluster = new ModelCluster(3, ModelStore.NEEDS_ALL);
+      TestLength length = new TestLength(seconds * 1000L, false);
+      cluster.run(pace(seed, limits(3, "partition,kill,pause"), length), length::endMillis);
+
+      assertThat(cluster.faults())
+          .as("seed %d", seed)
+          .extracting(Fault::kind)
+          .contains(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE);
+      assertThat(cluster.availableMillis).as("seed %d", seed).isGreaterThan(length.endMillis() / 5);
+    }
+  }
+
   @Test
   void aStoreWithoutALeaderGetsEachScenarioOnceAndNoneCounts() {
     ModelCluster cluster = new ModelCluster(5, ModelStore.LEADERLESS);
