@@ -128,13 +128,13 @@ public final class ClassicPace implements StepSource {
 
   @Override
   public Optional<FailoverStep> poll(long nowMillis) {
-    if (isPlaying() || nowMillis < originMillis + minSequelMillis) {
-      length.runOn(nowMillis);
-    }
     if (nowMillis >= length.endMillis()) {
       return Optional.empty();
     }
     boolean wasPlaying = isPlaying();
+    if (wasPlaying) {
+      length.runOnUntil(nowMillis + minSequelMillis);
+    }
     Optional<FailoverStep> step = current.poll(nowMillis - offsetMillis());
     if (wasPlaying && !isPlaying()) {
       originMillis = nowMillis;

@@ -1,8 +1,8 @@
 package ariadne.faults;
 
 /**
- * The end of a test's workload. A test without a time limit runs on, in fixed portions and within a
- * bound, while it has not yet done what it must. Thread-safe, and never blocks for long.
+ * The end of a test's workload. A test without a time limit runs on, within a bound, while it has
+ * not yet done what it must. Thread-safe, and never blocks for long.
  */
 public final class TestLength {
   /** A test that runs on ends at this multiple of its usual length. */
@@ -43,7 +43,12 @@ public final class TestLength {
   /** Asks for more time. The end moves only if it is near, so a caller keeps asking. */
   public synchronized void runOn(long nowMillis) {
     if (nowMillis >= endMillis - NOTICE_MILLIS && nowMillis < endMillis) {
-      endMillis = Math.min(boundMillis, endMillis + PORTION_MILLIS);
+      runOnUntil(endMillis + PORTION_MILLIS);
     }
+  }
+
+  /** Moves the end to at least this time, as far as the bound allows. */
+  synchronized void runOnUntil(long millis) {
+    endMillis = Math.clamp(Math.ceilDiv(millis, 1_000) * 1_000, endMillis, boundMillis);
   }
 }

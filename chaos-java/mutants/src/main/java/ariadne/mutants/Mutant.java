@@ -103,7 +103,7 @@ enum Mutant {
   ACCEPT_NOT_FORCED(
       "a block is accepted before its fsync",
       "NATS 2.12.1",
-      LabResult.NEEDS_POWER_CUT,
+      LabResult.BY_CHANCE,
       1,
       MutantFactory.disk(
           chain -> new NotForcedDisk(chain, record -> record instanceof LogRecord.BlockAppended))),
@@ -131,28 +131,28 @@ enum Mutant {
       MutantFactory.protocol(PromiseMutants.ignoresAcceptedBlocks())),
   LONGEST_CHAIN(
       "phase 1 takes the longest chain, whatever its ballot",
-      LabResult.TOO_RARE,
+      LabResult.BY_CHANCE,
       4640,
       MutantFactory.protocol(PromiseMutants.longestChain())),
   LATE_PROMISE(
       "a promise that comes after phase 1 still changes the chain",
-      LabResult.TOO_RARE,
+      LabResult.BY_CHANCE,
       43,
       MutantFactory.protocol(PromiseMutants.adoptsLatePromise())),
   DECIDED_EARLY(
       "a block is decided with one vote fewer than a quorum",
-      LabResult.TOO_RARE,
+      LabResult.CATCHES,
       1,
       MutantFactory.protocol(LeaderMutants.decidesBelowMajority(1))),
   DECIDED_ALONE(
       "a block is decided on the leader's own fsync alone",
       "etcd#14370",
-      LabResult.BY_CHANCE,
+      LabResult.CATCHES,
       1,
       MutantFactory.protocol(LeaderMutants.decidesAlone())),
   OLD_BALLOT_ACCEPTED(
       "blocks are accepted below the promise",
-      LabResult.TOO_RARE,
+      LabResult.BY_CHANCE,
       28,
       MutantFactory.protocol(SyncMutants.acceptsOldBallots())),
   BELIEVES_ANYONE(
