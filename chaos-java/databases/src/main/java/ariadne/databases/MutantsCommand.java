@@ -1,5 +1,6 @@
 package ariadne.databases;
 
+import java.util.Optional;
 import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.cli.TestProcess;
 import ariadne.chaos.plan.SpecRules;
@@ -41,9 +42,8 @@ public final class MutantsCommand implements Subcommand {
   @Option(
       names = "--time-limit",
       paramLabel = "SECONDS",
-      defaultValue = "60",
-      description = "Duration of each test (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+      description = "Duration of each test (default: as for the command test).")
+  private Integer seconds;
 
   @Option(
       names = "--store",
@@ -67,7 +67,7 @@ public final class MutantsCommand implements Subcommand {
     if (tries < 1) {
       throw new BadInput("--tries " + tries + ": at least 1");
     }
-    SpecRules.requireTimeLimit(seconds);
+    Optional.ofNullable(seconds).ifPresent(SpecRules::requireTimeLimit);
     for (String name : names) {
       NodeLaunchers.requireMutant(name);
     }
@@ -136,7 +136,8 @@ public final class MutantsCommand implements Subcommand {
   }
 
   private int runTest(String mutant, int seed) throws Exception {
-    TestOptions options = TestOptions.parse(List.of(START_LIMIT)).mutant(mutant).seconds(seconds);
+    TestOptions options = TestOptions.parse(List.of(START_LIMIT)).mutant(mutant);
+    Optional.ofNullable(seconds).ifPresent(options::seconds);
     return TestProcess.run(options.seed((long) seed).store(store).resolve()).exitCode();
   }
 }

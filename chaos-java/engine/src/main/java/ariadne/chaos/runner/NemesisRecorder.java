@@ -1,5 +1,7 @@
 package ariadne.chaos.runner;
 
+import ariadne.chaos.plan.FailoverDefaults;
+import java.util.EnumSet;
 import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.OccurredFault;
@@ -178,11 +180,18 @@ final class NemesisRecorder implements NemesisListener {
         plan.pacesFailovers()
             ? FaultPace.FAILOVER
             : plan.playsScenarios() ? FaultPace.STANDARD : plan.pace();
+    // The lab's other default faults serve the scenarios. Together they would leave no quorum.
+    TestSpec random =
+        plan.playsScenarios() && !plan.pacesFailovers() && !plan.namesFaults()
+            ? plan.without(
+                EnumSet.complementOf(
+                    EnumSet.of(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE)))
+            : plan;
     return new FurtherFaults(
         length,
         plan.playsScenarios() ? 0 : length.endMillis(),
         () -> steps.filter(TestSteps::isPlayingScenarios).isEmpty(),
-        (start, millis) -> drawn(plan, plan.seed() + start, pace, lab.nodes(), millis),
+        (start, millis) -> drawn(random, plan.seed() + start, pace, lab.nodes(), millis),
         lab.nodes(),
         runner::knownLeaders);
   }
