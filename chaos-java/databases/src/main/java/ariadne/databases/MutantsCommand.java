@@ -1,6 +1,5 @@
 package ariadne.databases;
 
-import java.util.Optional;
 import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.cli.TestProcess;
 import ariadne.chaos.plan.SpecRules;
@@ -10,6 +9,7 @@ import ariadne.command.Subcommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

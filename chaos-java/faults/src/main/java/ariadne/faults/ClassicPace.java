@@ -95,7 +95,7 @@ public final class ClassicPace implements StepSource {
             .allMatch(
                 it ->
                     FailoverDraw.times(it)
-                        ? FailoverDraw.allowsSlowdown(it) || ClassicScenarios.allowsEveryStep(it)
+                        ? FailoverDraw.allowsSlowdown(it) || ClassicScenarios.namesNoShape(it)
                         : FailoverDraw.runsBeside(it.kind()));
   }
 

@@ -1,6 +1,7 @@
 package ariadne.faults;
 
 import ariadne.faults.FailoverStep.StepFault;
+import ariadne.faults.NemesisChoice.FaultShape;
 import ariadne.faults.StepScript.FaultScenario;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,9 @@ import java.util.Set;
 /** The scenarios of the default test, from the resource {@code classic-scenarios.txt}. */
 final class ClassicScenarios {
   static final List<FaultScenario> ALL = read();
+
+  private static final FaultShape JUMP = new FaultShape(ClockShape.JUMP.label());
+  private static final FaultShape DRIFT = new FaultShape(ClockShape.DRIFT.label());
 
   private ClassicScenarios() {}
 
@@ -64,12 +68,17 @@ final class ClassicScenarios {
         .anyMatch(
             it ->
                 it.kind() == fault.kind()
-                    && (FailoverDraw.allowsSlowdown(it) || allowsEveryStep(it)));
+                    && (FailoverDraw.allowsSlowdown(it)
+                        || namesNoShape(it)
+                        || it.shapes().contains(JUMP)));
   }
 
-  /** Whether a choice leaves it to a step which nodes its fault hits, and how. */
-  static boolean allowsEveryStep(NemesisChoice choice) {
+  /**
+   * Whether a choice leaves it to a step which nodes its fault hits, and how. The lab itself turns
+   * {@code clock} into a jump, or a jump and a drift.
+   */
+  static boolean namesNoShape(NemesisChoice choice) {
     return choice.equals(NemesisChoice.of(choice.kind(), List.of()))
-        || choice.equals(NemesisChoice.of(FaultKind.CLOCK, List.of(ClockShape.JUMP.label())));
+        || (choice.shapes().contains(JUMP) && List.of(JUMP, DRIFT).containsAll(choice.shapes()));
   }
 }

@@ -30,11 +30,6 @@ final class ElectionDetector {
     background = new BackgroundTraffic(nowMillis + failoverMillis * 2 / 3);
   }
 
-  /** The turn of the latest election; 0 before the first. */
-  int turn() {
-    return turn;
-  }
-
   /** Returns the turn that this message begins, from 1; 0 if it begins none. */
   int turnOf(DirectedLink link, int bytes, long nowMillis) {
     if (background.includes(link, bytes, nowMillis)) {

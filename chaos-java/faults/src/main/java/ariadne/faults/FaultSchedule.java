@@ -188,6 +188,14 @@ public record FaultSchedule(
   }
 
   /**
+   * The length of a test in which every line of a schedule file begins, and that is no shorter than
+   * the given one.
+   */
+  public static int secondsFor(String text, int minSeconds) {
+    return (int) Math.max(minSeconds, ScheduleParser.lastStartMillis(text) / 1000 + 1);
+  }
+
+  /**
    * Reads a schedule file.
    *
    * @param durationMillis of the test; a schedule with {@code repeat} fills it

@@ -137,6 +137,17 @@ final class ScheduleParser {
     return others;
   }
 
+  /** The latest time at which a line begins a fault; 0 if none does. */
+  static long lastStartMillis(String text) {
+    return text.lines()
+        .map(line -> TIMED.matcher(words(line)))
+        .filter(line -> line.matches() && !ends(ofLab(line.group(2))))
+        .filter(line -> !ONLY_SIMULATED.matcher(line.group(2)).matches())
+        .mapToLong(line -> Math.min(millis(line.group(1)), Integer.MAX_VALUE))
+        .max()
+        .orElse(0);
+  }
+
   /** A line without its comment. What was copied from a page may have spaces that don't break. */
   static String words(String line) {
     return SPACES.matcher(line.replaceFirst("(?s)#.*", "")).replaceAll(" ").strip();

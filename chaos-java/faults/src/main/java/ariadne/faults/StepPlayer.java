@@ -217,7 +217,7 @@ public final class StepPlayer implements StepSource {
     }
     isWaiting = false;
     dueMillis = nowMillis + written.end().lingerMillis();
-    if (written.end().trigger() == StepTrigger.TURN && election.turn() < COMMIT_TURN) {
+    if (written.end().trigger() == StepTrigger.TURN && written.end().turn() <= COMMIT_TURN) {
       lower(isEstimating() ? ScenarioOutcome.ESTIMATED : ScenarioOutcome.MISSED);
     } else {
       fired.add(written);

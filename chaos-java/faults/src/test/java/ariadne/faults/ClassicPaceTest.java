@@ -130,6 +130,8 @@ final class ClassicPaceTest {
       value = {
         "5 | partition,kill        | true  | true",
         "5 | partition,loss        | true  | true",
+        "5 | partition,clock:jump+drift  | true | true",
+        "5 | partition,clock:jump+strobe | true | false",
         "5 | partition,restart     | true  | false",
         "5 | partition,kill:all    | true  | false",
         "5 | partition:bridge,kill | false | false",
@@ -202,6 +204,15 @@ final class ClassicPaceTest {
     assertThat(cluster.availableMillis).isGreaterThan(length.endMillis() / 4);
     assertThat(length.endMillis()).isLessThanOrEqualTo(100_000);
     assertThat(pace.counts(length.endMillis()).hungMillis()).isZero();
+  }
+
+  @Test
+  void aShortTestOfSuchAStoreIsNotSpentOnWaiting() {
+    ModelCluster cluster = new ModelCluster(3, ModelStore.NEEDS_ALL);
+    play(cluster, limits(3, "partition,kill,pause"), new TestLength(10_000, false));
+
+    assertThat(cluster.availableMillis).isGreaterThan(2_500);
+    assertThat(cluster.faults()).extracting(Fault::kind).contains(FaultKind.KILL, FaultKind.PAUSE);
   }
 
   @Test

@@ -88,6 +88,13 @@ final class StepsTest {
   }
 
   @Test
+  void aTestLastsUntilTheLastFaultOfItsScheduleHasBegun() {
+    assertThat(FaultSchedule.secondsFor("1 kill n1\n74.2 pause n1\n99 resume n1", 60))
+        .isEqualTo(75);
+    assertThat(FaultSchedule.secondsFor("repeat 90\n1 kill n1 for 80", 60)).isEqualTo(60);
+  }
+
+  @Test
   void anyLineIsReadOrRefusedAndWhatIsReadIsWrittenBack() {
     long seed = new Random().nextLong();
     System.out.println("StepsTest: seed " + seed);

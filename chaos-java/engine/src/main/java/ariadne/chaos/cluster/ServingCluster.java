@@ -277,6 +277,7 @@ public final class ServingCluster {
     SlowPlan slow = new SlowPlan(plan, capacity);
     scale = cluster.adaptTo(slow).orElse(scale);
     plan = slow.scaled();
+    workloads = workloads.stream().map(slow::workload).toList();
     if (scale.isSlow()) {
       output.report(NoteKind.ASSUMPTION.note("slow", slowRemark(slow.plan())));
     }

@@ -106,6 +106,12 @@ public final class FailoverDefaults {
         || kind == FaultKind.POWER && (mayLoseWrites || excuses(contract, FaultKind.KILL));
   }
 
+  /** Whether the lab chose the faults, of which it may since have omitted some. */
+  public static boolean hasOnlyDefaultFaults(TestSpec test) {
+    List<String> defaults = faults(test.target(), test.hosts().isRemote());
+    return !test.namesFaults() && defaults.containsAll(test.nemeses());
+  }
+
   /** Whether the test has the default faults, and so omits those that its lab does not support. */
   public static boolean hasDefaultFaults(TestSpec test) {
     return test.pace().isReactive()

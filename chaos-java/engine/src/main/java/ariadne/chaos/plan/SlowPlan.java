@@ -1,6 +1,8 @@
 package ariadne.chaos.plan;
 
 import ariadne.chaos.plan.TestTempo.ScalableSetting;
+import ariadne.chaos.workload.Workloads;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultTiming;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -63,6 +65,13 @@ public record SlowPlan(TestSpec plan, StoreCapacity capacity) {
               atLeast(ScalableSetting.START_SECONDS, it.startSeconds, RECOVERY_OPERATIONS * loaded);
           it.tempo = new TestTempo(Set.of(), Optional.of(timing(alone)), plan.runsOn(), true);
         });
+  }
+
+  /** The workload to run. The many keys of the default one would take minutes to read. */
+  public String workload(String planned) {
+    boolean hasManyKeys =
+        plan.pace() == FaultPace.CLASSIC && planned.equals(Workloads.forFailovers("register"));
+    return hasManyKeys && latencyNanos() >= TimeScale.SLOW_NANOS ? "register" : planned;
   }
 
   private int atLeast(ScalableSetting setting, int planned, double seconds) {

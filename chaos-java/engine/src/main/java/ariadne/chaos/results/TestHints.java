@@ -128,7 +128,8 @@ record TestHints(JudgedTest result, TestSummary summary) {
                 .map(kind -> kind == FaultKind.CLOCK ? "clock steps" : "power cuts")
                 .collect(Collectors.joining(" or "))
             + ", leave them out with --nemesis "
-            + String.join(",", rest));
+            + String.join(",", rest)
+            + (result.plan().namesFaults() ? "" : " --require-faults any"));
   }
 
   /** That pace combines faults all the time, so it takes more than being near every incident. */

@@ -1,7 +1,5 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.plan.FailoverDefaults;
-import java.util.EnumSet;
 import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.OccurredFault;
@@ -25,6 +23,7 @@ import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.NemesisListener;
 import ariadne.chaos.nemesis.NemesisRunner;
+import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.FaultLook;
@@ -51,6 +50,7 @@ import ariadne.faults.TestLength;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -182,7 +182,9 @@ final class NemesisRecorder implements NemesisListener {
             : plan.playsScenarios() ? FaultPace.STANDARD : plan.pace();
     // The lab's other default faults serve the scenarios. Together they would leave no quorum.
     TestSpec random =
-        plan.playsScenarios() && !plan.pacesFailovers() && !plan.namesFaults()
+        plan.playsScenarios()
+                && !plan.pacesFailovers()
+                && FailoverDefaults.hasOnlyDefaultFaults(plan)
             ? plan.without(
                 EnumSet.complementOf(
                     EnumSet.of(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE)))

@@ -31,6 +31,7 @@ import ariadne.chaos.verdict.FindingType;
 import ariadne.checker.history.OpType;
 import ariadne.command.BadInput;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.ScheduledFault;
 import java.io.IOException;
@@ -281,7 +282,20 @@ public final class WholeTest {
     if (omitted.contains(FaultKind.POWER)) {
       omitted.add(FaultKind.DISK);
     }
-    return plan.without(omitted);
+    return withSupportedPace(plan.without(omitted), lab);
+  }
+
+  /** Scenarios hold packets and watch elections, which not every machine lets the lab do. */
+  private TestSpec withSupportedPace(TestSpec test, Lab lab) {
+    try {
+      if (test.playsScenarios() && lab instanceof TrafficSource traffic) {
+        traffic.interceptTraffic();
+      }
+      return test;
+    } catch (BadInput e) {
+      output.report(NoteKind.NOT_TESTED.note("the classic scenarios (" + e.getMessage() + ")"));
+      return test.with(it -> it.pace = FaultPace.STANDARD);
+    }
   }
 
   /** Judges a round if others may follow, and notes it if they do. */

@@ -6,8 +6,6 @@ import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultSchedule;
-import ariadne.faults.ScheduledFault;
-import ariadne.faults.TestLength;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,13 +41,7 @@ record StoredTest(
     try {
       String text = Files.readString(directory.resolve("schedule.txt"));
       // A test without a time limit may have run on.
-      long boundMillis = new TestLength(test.seconds() * 1000, true).boundMillis();
-      long lastMillis =
-          FaultSchedule.parse(text, boundMillis).faults().stream()
-              .mapToLong(ScheduledFault::startMillis)
-              .max()
-              .orElse(0);
-      int seconds = Math.toIntExact(Math.max(test.seconds(), lastMillis / 1000 + 1));
+      int seconds = FaultSchedule.secondsFor(text, Math.toIntExact(test.seconds()));
       return new StoredTest(
           result,
           test.target(),

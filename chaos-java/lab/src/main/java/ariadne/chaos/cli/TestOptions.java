@@ -26,10 +26,12 @@ import ariadne.chaos.workload.Workloads;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
+import ariadne.command.TextFile;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
+import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
 import java.nio.file.Path;
@@ -483,6 +485,10 @@ public final class TestOptions {
       require(!deployed, "--deployed belongs to --lab ssh");
     }
     try {
+      if (schedule != null && !isGiven("--time-limit")) { // Its test may have run on.
+        String text = TextFile.read(tested.folder().file(schedule), "schedule");
+        seconds = FaultSchedule.secondsFor(text, seconds);
+      }
       FaultPace paced = choosePace(tested, hosts.isRemote(), choosesFaults);
       if (paced.isReactive()) {
         useFailoverLoad(tested, namesWorkload);

@@ -52,6 +52,16 @@ final class SlowPlanTest {
   }
 
   @Test
+  void aSlowDatabaseGetsFewKeysUnlessThePaceIsFailover() {
+    String many = "register:failover";
+    assertThat(new SlowPlan(inChild("--pace classic"), SERIAL).workload(many))
+        .isEqualTo("register");
+    assertThat(new SlowPlan(inChild("--pace failover"), SERIAL).workload(many)).isEqualTo(many);
+    assertThat(new SlowPlan(inChild("--pace classic"), StoreCapacity.unlimited(0)).workload(many))
+        .isEqualTo(many);
+  }
+
+  @Test
   void aSeedKeepsItsFaults() {
     assertThat(settings(scaled("--seed 7"))).containsExactly(5, 0.38, 60, 80, FaultTiming.STANDARD);
   }
