@@ -6,6 +6,7 @@ import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.analysis.StaleReads;
 import ariadne.chaos.incident.HistoryIncidents;
 import ariadne.chaos.incident.StaleOutcome;
+import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType;
@@ -129,7 +130,7 @@ record TestHints(JudgedTest result, TestSummary summary) {
                 .collect(Collectors.joining(" or "))
             + ", leave them out with --nemesis "
             + String.join(",", rest)
-            + (result.plan().namesFaults() ? "" : " --require-faults any"));
+            + (result.plan().demands().faults() == FaultDemand.ANY ? " --require-faults any" : ""));
   }
 
   /** That pace combines faults all the time, so it takes more than being near every incident. */

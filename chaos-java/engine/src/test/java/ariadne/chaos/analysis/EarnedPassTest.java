@@ -21,6 +21,8 @@ import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.faults.DirectedLink;
 import ariadne.faults.FaultKind;
+import ariadne.faults.ScenarioResult;
+import ariadne.faults.ScenarioResult.ScenarioOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +69,33 @@ final class EarnedPassTest {
     JudgedTest judged = judged(run, plan);
     assertThat(judged.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(TestFixture.resultOf(judged).summary()).contains(phrases);
+  }
+
+  @Test
+  void aScenarioCountsOnlyIfItsFaultsTookEffect() {
+    TestFixture run =
+        TestFixture.valid()
+            .withFaults(PARTITION, IDLE_POWER)
+            .withScenarios(
+                new ScenarioResult("alone", ScenarioOutcome.MISSED, 0, 1_000),
+                new ScenarioResult("alone", ScenarioOutcome.HAPPENED, 1_000, 8_000),
+                new ScenarioResult("power", ScenarioOutcome.HAPPENED, 8_000, 11_000));
+
+    assertThat(ScenarioResult.summary(PlayedSteps.scenarios(judged(run, named()).recorded())))
+        .isEqualTo("1 of 2 happened: alone; a fault had no effect: power");
+  }
+
+  @Test
+  void aDivergenceAlarmIsInvalidWhateverTheHistorySays() {
+    String alarm = "n1 raised the divergence alarm: n2 has another block 7.";
+    JudgedTest judged =
+        judged(
+            TestFixture.valid().withReplicas(ReplicaChecks.NONE.withAlarm(Optional.of(alarm))),
+            named());
+
+    assertThat(judged.validity()).isEqualTo(Validity.INVALID);
+    assertThat(judged.findings().getFirst().type()).isEqualTo(FindingType.BROKEN_INVARIANT);
+    assertThat(TestFixture.resultOf(judged).summary()).contains(alarm);
   }
 
   @Test

@@ -42,6 +42,7 @@ import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultPace;
+import ariadne.faults.ScenarioResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -82,6 +83,7 @@ public final class TestFixture {
       new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE);
   private ReplicaChecks replicas = ReplicaChecks.NONE;
   private FailoverCounts failovers = FailoverCounts.NONE;
+  private PlayedSteps steps = PlayedSteps.NONE;
   private Exercise exercise = new Exercise(0.62, 0.71, false, 3, 2, 2, 1);
   private List<UnsyncedFile> unsynced = List.of();
   private LabException failure;
@@ -136,6 +138,11 @@ public final class TestFixture {
 
   public TestFixture withReplicas(ReplicaChecks checks) {
     replicas = checks;
+    return this;
+  }
+
+  TestFixture withScenarios(ScenarioResult... attempts) {
+    steps = new PlayedSteps(List.of(attempts), "");
     return this;
   }
 
@@ -433,7 +440,7 @@ public final class TestFixture {
             missedEvents,
             Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
             failovers,
-            PlayedSteps.NONE,
+            steps,
             List.of(),
             List.of(),
             links,
