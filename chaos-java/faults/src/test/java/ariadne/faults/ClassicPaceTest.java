@@ -71,7 +71,8 @@ final class ClassicPaceTest {
     SeenStep asleep = cluster.steps.get(2);
     SeenStep awake = cluster.steps.get(3);
     assertThat(asleep.step().faults().getLast().fault())
-        .isEqualTo(new PauseFault("written", List.of(asleep.leader())));
+        .isEqualTo(new PauseFault("written", asleep.step().minority()));
+    assertThat(asleep.step().minority()).contains(asleep.leader());
     assertThat(awake.millis() - asleep.millis()).isGreaterThan(ModelCluster.FAILOVER_MILLIS);
     assertThat(awake.step().faults()).containsExactly(asleep.step().faults().getFirst());
   }
@@ -96,10 +97,10 @@ final class ClassicPaceTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "partition                      | sleep clock restart power duel",
-        "partition,kill,pause           | clock power",
+        "partition                      | sleep clock restart power duel blackout",
+        "partition,kill,pause           | clock power blackout",
         "partition,kill:one,pause,power | clock restart",
-        "partition,pause,clock:strobe   | clock restart power"
+        "partition,pause,clock:strobe   | clock restart power blackout"
       })
   void theNamedFaultsLimitTheScenarios(String faults, String omitted) {
     ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
@@ -226,7 +227,7 @@ final class ClassicPaceTest {
 
     assertThat(ScenarioResult.summary(pace.results()))
         .isEqualTo(
-            "6 of 10 happened: minority, sleep, clock, power, alone, commit; timed by estimate:"
-                + " restart, logs, duel, rewrite");
+            "7 of 11 happened: minority, sleep, clock, power, alone, commit, blackout;"
+                + " timed by estimate: restart, logs, duel, rewrite");
   }
 }

@@ -105,7 +105,8 @@ final class StepsTest {
                     + " n0 n2 it -  > reads for until write + 0.5 turn 3 within 99999999999 heal é")
                 .split(" "));
     for (int round = 0; round < Scale.rounds(2_000); round++) {
-      List<WrittenStep> classic = ClassicScenarios.ALL.get(round % 10).steps();
+      List<WrittenStep> classic =
+          ClassicScenarios.ALL.get(round % ClassicScenarios.ALL.size()).steps();
       List<String> line =
           new ArrayList<>(List.of(classic.get(random.nextInt(classic.size())).text().split(" ")));
       for (int edits = random.nextInt(3); edits > 0; edits--) {
