@@ -112,7 +112,7 @@ final class OneOutcomeTest {
   @ParameterizedTest
   @CsvSource({"INT, 2, interrupted", "TERM, 143, signal ended the run"})
   void aCancelledTestDoesNotPass(String signal, int exitCode, String reason) throws Exception {
-    start("test --nodes=1 --schedule=late --budget=5");
+    start("test --nodes=1 --schedule=late --time-limit=60 --budget=5");
     signalWhen(signal, () -> Files.exists(place.resolve("busy")));
     assertOutcome(exitCode, "store/latest", LATE, reason);
   }
