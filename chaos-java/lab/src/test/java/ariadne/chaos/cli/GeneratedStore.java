@@ -27,6 +27,10 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
       Path.of("src/test/resources/ariadne/chaos/cli").toAbsolutePath();
   private static final int CANDIDATE_SEEDS = 3_000;
   static final String SLOW = "1600";
+
+  /** The values of {@link StoreTrait#FAULTS} with which the lab chooses the faults. */
+  private static final String PACES = "dense|failover|classic";
+
   private static final Map<String, String> SIMILAR =
       Map.of(
           "TOPOLOGY=rebalanced",
@@ -35,6 +39,8 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
           "FAULTS=kill",
           "FAULTS=kill-in-cut",
           "FAULTS=cut",
+          "FAULTS=classic",
+          "FAULTS=failover",
           "FAULTS=blackout",
           "FAULTS=silent-power",
           "WORKLOAD=queue",
@@ -45,6 +51,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
    */
   GeneratedStore {
     traits = new EnumMap<>(traits);
+    fitScenarios(bug, traits);
     if (!traits.get(StoreTrait.ROLES).equals("none")) {
       traits.put(StoreTrait.LAB, "namespaces");
       traits.replace(StoreTrait.FAULTS, "failover", "dense");
@@ -56,10 +63,11 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (traits.get(StoreTrait.LATENCY).equals(SLOW)) {
       traits.replace(StoreTrait.ERRORS, "most", "some");
     }
-    if (faults.matches("silent-power|blackout")) {
+    if (faults.matches("silent-power|blackout")
+        || traits.get(StoreTrait.SCENARIOS).equals("power")) {
       traits.put(StoreTrait.LAB, "namespaces");
     }
-    if (!faults.matches("dense|failover")
+    if (!faults.matches(PACES)
         || !traits.get(StoreTrait.TOPOLOGY).equals("fixed")
         || (bug != StoreBug.NONE && bug != StoreBug.DEAD_FOLLOWER)) {
       traits.put(StoreTrait.REPLICATION, "none");
@@ -83,6 +91,22 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
       traits.put(StoreTrait.APPEND_ORDER, "no");
     }
     fitAnswers(traits);
+  }
+
+  private static void fitScenarios(StoreBug bug, Map<StoreTrait, String> traits) {
+    if (!traits.get(StoreTrait.FAULTS).equals("classic")) {
+      traits.put(StoreTrait.SCENARIOS, "first");
+      return;
+    }
+    traits.put(StoreTrait.ROLES, "none");
+    traits.put(StoreTrait.CLIENTS, StoreTrait.CLIENTS.choices().getFirst());
+    // The bugs wake in the first seconds, and a slow store would need minutes.
+    if (bug != StoreBug.NONE || traits.get(StoreTrait.LATENCY).equals(SLOW)) {
+      traits.replace(StoreTrait.SCENARIOS, "all", "first");
+    }
+    if (traits.get(StoreTrait.SCENARIOS).equals("all")) {
+      traits.put(StoreTrait.ROUNDS, "1");
+    }
   }
 
   private static void fitAnswers(Map<StoreTrait, String> traits) {
@@ -119,7 +143,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     String topology = traits.get(StoreTrait.TOPOLOGY);
     boolean isOverloaded = traits.get(StoreTrait.ERRORS).equals("most");
     return switch (traits.get(StoreTrait.CONTRACT)) {
-      case "quorum-all" -> !isOverloaded && !faults.matches("dense|failover");
+      case "quorum-all" -> !isOverloaded && !faults.matches(PACES);
       // A pause of the others leaves no quorum, and the victim is never the fixed leader.
       case "served" ->
           !isOverloaded
@@ -171,11 +195,14 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
 
   /**
    * A forbidden bug, or each trait of a correct store; and all pairs of traits. Slow stores take a
-   * minute each, so one correct one stands for all.
+   * minute each, so one correct one stands for all. The same holds for the long classic tests.
    */
   private Set<String> features() {
     if (has(StoreTrait.LATENCY, SLOW)) {
       return new HashSet<>(bug == StoreBug.NONE ? Set.of(SLOW) : Set.of());
+    }
+    if (has(StoreTrait.SCENARIOS, "all") && !has(StoreTrait.TOPOLOGY, "moving")) {
+      return new HashSet<>();
     }
     List<String> all = traits.entrySet().stream().map(Object::toString).toList();
     Set<String> features = new HashSet<>();
@@ -196,8 +223,8 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
 
   /** The wording of answers is paired only with the traits that decide who gives which answer. */
   private static boolean interact(String trait, String other) {
-    if (Stream.of(trait, other).anyMatch(it -> it.startsWith("REPLICATION="))) {
-      return false; // Only a fixed leader under drawn faults has it.
+    if (Stream.of(trait, other).anyMatch(it -> it.matches("(REPLICATION|SCENARIOS)=.*"))) {
+      return false; // Only some paces have them.
     }
     String wording = "(ACK|ABSENCE|VALUE|FAILURE)=.*";
     return Stream.of(trait, other).noneMatch(it -> it.matches(wording))
@@ -225,6 +252,12 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
         && has(StoreTrait.FAULTS, "kill-in-pause")
         && has(StoreTrait.CONTRACT, "served")) {
       cases.add("available except in overlapping faults");
+    }
+    if (isCorrect && has(StoreTrait.FAULTS, "classic")) {
+      cases.add(
+          has(StoreTrait.TOPOLOGY, "moving") && has(StoreTrait.SCENARIOS, "all")
+              ? "all scenarios with failovers"
+              : "scenarios, " + family("TOPOLOGY=" + traits.get(StoreTrait.TOPOLOGY)));
     }
     if (bug == StoreBug.LOST_TAIL && !forbidsBug()) {
       cases.add("allowed loss");
@@ -313,10 +346,8 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
                 "--env=BUG=" + bug.label(),
                 "--env=VICTIM=" + victim(),
                 "--nodes=" + (nodes().size() + (hasRoles() ? 1 : 0)),
-                "--concurrency=" + traits.get(StoreTrait.CLIENTS),
                 "--lab=" + traits.get(StoreTrait.LAB),
                 "--rounds=" + traits.get(StoreTrait.ROUNDS),
-                has(StoreTrait.PROTOCOL, "command") ? "--rate=80" : "--rate=240",
                 "--start-seconds=" + (isSlow ? 60 : 5),
                 "--env=WORKLOAD_SECONDS=" + seconds(),
                 (has(StoreTrait.WORKLOAD, "register|counter|queue")
@@ -324,6 +355,10 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
                         : "--workload=register:")
                     + traits.get(StoreTrait.WORKLOAD)));
     traits.forEach((trait, value) -> words.add("--env=" + trait + "=" + value));
+    if (!has(StoreTrait.FAULTS, "classic")) {
+      words.add("--concurrency=" + traits.get(StoreTrait.CLIENTS));
+      words.add(has(StoreTrait.PROTOCOL, "command") ? "--rate=80" : "--rate=240");
+    }
     words.addAll(faultOptions(directory));
     words.addAll(clientOptions());
     words.addAll(verdictOptions());
@@ -372,7 +407,15 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     String timeLimit = "--time-limit=" + seconds();
     if (faults.equals("none")) {
       return List.of(timeLimit, "--nemesis=none");
-    } else if (faults.matches("dense|failover")) {
+    } else if (faults.equals("classic")) {
+      // It is the default pace, so no option names it.
+      return switch (traits.get(StoreTrait.SCENARIOS)) {
+        case "clock" -> withFaults(timeLimit, "partition,clock:jump");
+        case "restart" -> withFaults(timeLimit, "partition,kill");
+        case "power" -> withFaults(timeLimit, "partition,power,disk:slow");
+        default -> List.of(timeLimit);
+      };
+    } else if (faults.matches(PACES)) {
       return List.of(
           timeLimit,
           "--pace=" + faults,
@@ -397,15 +440,23 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     return List.of(timeLimit, "--schedule=" + file);
   }
 
+  /** A store that never fails over spends a short test in its first partition. */
+  private static List<String> withFaults(String timeLimit, String nemesis) {
+    return List.of(timeLimit, "--nemesis=" + nemesis, "--require-faults=any");
+  }
+
   private String allExcept(String node) {
     return nodes().stream().filter(it -> !it.equals(node)).collect(Collectors.joining(" "));
   }
 
   private int seconds() {
     int usual =
-        has(StoreTrait.FAULTS, "dense|failover")
-            ? 5
-            : has(StoreTrait.FAULTS, "cut|kill-in-.*") ? 4 : 3;
+        switch (traits.get(StoreTrait.FAULTS)) {
+          case "classic" -> has(StoreTrait.SCENARIOS, "all") ? 40 : 9;
+          case "dense", "failover" -> 5;
+          case "cut", "kill-in-pause", "kill-in-cut" -> 4;
+          default -> 3;
+        };
     return has(StoreTrait.LATENCY, SLOW) ? usual + 7 : usual;
   }
 

@@ -58,6 +58,10 @@ final class GeneratedStoresTest {
             "rejects foreign keys, rebalanced",
             "read-only replicas",
             "available except in overlapping faults",
+            "all scenarios with failovers",
+            "scenarios, TOPOLOGY=fixed",
+            "scenarios, TOPOLOGY=leaderless",
+            "scenarios, TOPOLOGY=sharded",
             "allowed loss",
             "no excuse for a large count",
             "unknown with mostly errors");

@@ -161,6 +161,7 @@ final class StoreOracle {
         .isBetween(0.0, 1.0);
     checkEarlyEnd();
     checkScreen();
+    checkScenarios();
     journal.assertAcknowledgements(history, store.nodes());
     assertThat(results.nested("exercised").number("restarts"))
         .as("restarts")
@@ -251,6 +252,32 @@ final class StoreOracle {
       assertThat(firstView)
           .as("two stories")
           .anyMatch(row -> row.startsWith(time) && row.contains(">>"));
+    }
+  }
+
+  /** Only the classic pace plays scenarios. A pass has begun one, and invents no restart. */
+  private void checkScenarios() {
+    List<EdnMap> attempts =
+        results.has("scenarios")
+            ? results.maps("scenarios").stream()
+                .filter(it -> it.number("start-millis") > 0)
+                .toList()
+            : List.of();
+    if (!store.has(StoreTrait.FAULTS, "classic")) {
+      assertThat(attempts).as("unasked scenarios").isEmpty();
+    } else if (exitCode == 0) {
+      assertThat(attempts).as("no scenario").isNotEmpty();
+    }
+    for (EdnMap attempt : attempts) {
+      if (attempt.text("name").matches("restart|power")
+          && attempt.text("outcome").equals("happened")) {
+        long startNanos = attempt.number("start-millis") * 1_000_000;
+        // The first restarted node may end the scenario before the others have started.
+        long endNanos = attempt.number("end-millis") * 1_000_000 + 2 * SECOND;
+        assertThat(journal.between("starts", startNanos, endNanos))
+            .as("invented scenario")
+            .hasSizeGreaterThan(store.nodes().size() / 2);
+      }
     }
   }
 

@@ -35,11 +35,21 @@ enum StoreTrait {
   /** The kind of a further node, n1, which serves no clients: with a port, or without. */
   ROLES("none none none listener worker"),
   NODES("3 3 5"),
+
+  /** The classic pace has its default load instead. */
   CLIENTS("15 20 11"),
   LAB("namespaces proxy"),
 
   /** A scheduled fault on the victim, alone or during a fault of other nodes; or a pace. */
-  FAULTS("none none cut cut kill pause silent-power kill-in-pause kill-in-cut dense failover"),
+  FAULTS(
+      "none none cut cut kill pause silent-power kill-in-pause kill-in-cut dense failover"
+          + " classic".repeat(7)),
+
+  /**
+   * A short test at the classic pace has time for about two scenarios. Those are the first ones,
+   * unless it names only the faults of a later one. A long test has time for all.
+   */
+  SCENARIOS("first first first clock restart power all"),
   ROUNDS("1 1 1 1 1 2"),
   CONTRACT("none served served quorum-all may-lag may-lose"),
   LOCAL_READ("no yes"),
