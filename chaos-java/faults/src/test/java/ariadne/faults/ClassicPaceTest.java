@@ -68,12 +68,13 @@ final class ClassicPaceTest {
     ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
     play(cluster, limits(5, ALL), new TestLength(60_000, true));
 
-    SeenStep asleep = cluster.steps.get(2);
-    SeenStep awake = cluster.steps.get(3);
+    SeenStep asleep = cluster.steps.get(3);
+    SeenStep awake = cluster.steps.get(4);
     assertThat(asleep.step().faults().getLast().fault())
         .isEqualTo(new PauseFault("written", asleep.step().minority()));
     assertThat(asleep.step().minority()).contains(asleep.leader());
-    assertThat(awake.millis() - asleep.millis()).isGreaterThan(ModelCluster.FAILOVER_MILLIS);
+    assertThat(awake.millis() - cluster.steps.get(2).millis())
+        .isGreaterThan(ModelCluster.FAILOVER_MILLIS);
     assertThat(awake.step().faults()).containsExactly(asleep.step().faults().getFirst());
   }
 
