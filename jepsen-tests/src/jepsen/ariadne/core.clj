@@ -44,7 +44,7 @@
     (->> (:generator workload)
          (gen/stagger (/ rate))
          (gen/nemesis (pace/nemesis-generator pace (:generator nemesis)))
-         (pace/workload pace (:as-read workload)))
+         (pace/workload pace (:loads workload)))
     (gen/nemesis (gen/once #(pace/end-of-workload pace)))
     (gen/nemesis (gen/log "the workload has ended; healing all faults"))
     (gen/nemesis (:final-generator nemesis))

@@ -175,11 +175,14 @@
     (min (.endMillis length) (max limit-millis alarm-millis))
     (.endMillis length)))
 
-(defn- only-reads? [{:keys [state]} {:keys [nodes]} {:keys [process]}]
-  (and (integer? process)
-       (= LoadMix/READS (get (:loads @state) (nth nodes (mod process (count nodes)))))))
+(defn- with-load
+  "Converts a client's operation to the kind that the step wants at its node."
+  [{:keys [state]} loads {:keys [nodes]} {:keys [process] :as operation}]
+  (let [wanted (when (integer? process)
+                 (get (:loads @state) (nth nodes (mod process (count nodes)))))]
+    ((get loads ({LoadMix/READS :reads, LoadMix/WRITES :writes} wanted) identity) operation)))
 
-(defrecord Workload [pace as-read inner]
+(defrecord Workload [pace loads inner]
   gen/Generator
   (op [this test ctx]
     (let [{:keys [^TestLength length state seen]} pace
@@ -190,18 +193,17 @@
       (when-let [[operation inner] (when (< now (end-millis pace)) (gen/op inner test ctx))]
         (cond (= :pending operation) [:pending (assoc this :inner inner)]
               (< (millis pace (:time operation)) (end-millis pace))
-              [(cond-> operation (only-reads? pace test operation) as-read)
-               (assoc this :inner inner)]))))
+              [(with-load pace loads test operation) (assoc this :inner inner)]))))
   (update [this test ctx event]
     (observe! pace event)
     (assoc this :inner (gen/update inner test ctx event))))
 
 (defn workload
   "Runs the generator of the clients and the nemesis until the time is over. A test without a time
-  limit runs on until it has played its scenarios and injected each kind of fault. While a step
-  wants only reads at a node, `as-read` converts the operations of its clients."
-  [pace as-read generator]
-  (->Workload pace (or as-read identity) generator))
+  limit runs on until it has played its scenarios and injected each kind of fault. A step may want
+  only :reads or :writes at a node; `loads` may map those to functions that convert an operation."
+  [pace loads generator]
+  (->Workload pace loads generator))
 
 (defn end-of-workload
   "The operation that records the :end of the workload, the attempts at :scenarios, and the number

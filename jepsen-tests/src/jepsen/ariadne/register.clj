@@ -40,7 +40,9 @@
                     (->> (operations values seen k)
                          (gen/limit ops-per-key)
                          (gen/process-limit (+ (count nodes) max-crashes-per-key)))))
-     :as-read   #(assoc % :f :read, :value (independent/tuple (key (:value %)) nil))
+     :loads     {:reads  #(assoc % :f :read, :value (independent/tuple (key (:value %)) nil))
+                 :writes #(assoc % :f :write
+                                 :value (independent/tuple (key (:value %)) (swap! values inc)))}
      :last-reads #(for [k (sort @used-keys)] {:f :read, :value (independent/tuple k nil)})
      :checker   {:knossos (independent/checker
                             (checker/compose

@@ -29,6 +29,15 @@
     (is (apply distinct? written))
     (is (= #{:read :write :cas} (set (map :f ops))))))
 
+(deftest a-step-can-turn-an-operation-into-a-read-or-a-new-write
+  (let [{:keys [generator loads]} (register/workload options)
+        [op] (invocations 1 generator)
+        [k] (:value op)
+        writes (repeatedly 2 #((:writes loads) op))]
+    (is (= [:read [k nil]] ((juxt :f :value) ((:reads loads) op))))
+    (is (= [[:write k] [:write k]] (map (juxt :f (comp first :value)) writes)))
+    (is (apply distinct? (map :value (cons op writes))))))
+
 (deftest a-key-has-few-operations-and-clients
   (let [ops (invocations 400 (:generator (register/workload options)))
         by-key (group-by (comp first :value) ops)]

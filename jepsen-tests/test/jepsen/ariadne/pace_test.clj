@@ -41,7 +41,7 @@
                                  options))
             ops (->> (gen/delay 0.05 (gen/repeat {:f :write}))
                      (gen/nemesis (pace/nemesis-generator pace random))
-                     (pace/workload pace #(assoc % :f :read))
+                     (pace/workload pace {:reads #(assoc % :f :read)})
                      (#(gen.test/simulate (gen.test/n+nemesis-context 5) %
                                           (fn [_ op] (complete cluster seen op))))
                      (filterv (complement :done?)))]
