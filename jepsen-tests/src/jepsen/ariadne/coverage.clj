@@ -131,9 +131,13 @@
                (get-in (faults/started-by op) [:no-effect used] "none had an observed effect"))]))
 
 (defn- with-aftermath
-  "A node that is restarted at once is down for longer than its fault lasts."
-  [{:keys [op] :as fault}]
-  (cond-> fault (:restarts? op) (update :end + aftermath-nanos)))
+  "Nodes that are restarted at once are down for longer than their fault lasts, and may be a quorum.
+  The aftermath therefore begins with the next of the successful calls `ok`."
+  [ok {:keys [op end] :as fault}]
+  (if (:restarts? op)
+    (let [recovered (some (fn [[call done]] (when (< end (:time call)) (:time done))) ok)]
+      (assoc fault :end (+ (or recovered end) aftermath-nanos)))
+    fault))
 
 (defn- why-unearned
   "Why the faults of a test do not justify a pass, or nil. The user has `named` those kinds."
@@ -161,7 +165,7 @@
         ok-during (fn [faults] (count (filter (fn [call] (some #(during? % call) faults)) ok)))
         injected (filter (comp (set requested) :kind) (injected-faults history))
         counts (fn [faults]
-                 (let [observed (map with-aftermath (filter :observed? faults))]
+                 (let [observed (map #(with-aftermath ok %) (filter :observed? faults))]
                    {:ok           (ok-during observed)
                     :ok-per-fault (mapv #(ok-during [%]) observed)
                     :unobserved   (- (count faults) (count observed))}))

@@ -43,9 +43,12 @@
 
 (deftest operations-after-an-immediate-restart-count-for-its-fault
   (are [counted restarts?]
-       (= counted (-> (successes [:kill] (serial (conj kill {:restarts? restarts?}) start ok))
-                      :by-fault :kill :ok))
-       1 true
+       (= counted (->> (serial (conj kill {:restarts? restarts?}) start ok ok ok)
+                       (map (fn [seconds op] (assoc op :time (* seconds 1000000000)))
+                            [0 1 2 3 20 21 22 23 30 31])
+                       (successes [:kill])
+                       :by-fault :kill :ok))
+       2 true
        0 false))
 
 (deftest a-pause-lasts-until-its-own-nodes-are-resumed

@@ -4,7 +4,8 @@
    [clojure.java.shell :refer [sh]]
    [clojure.test :refer [deftest is]]
    [jepsen.ariadne.remote :as remote]
-   [jepsen.control.core :as core])
+   [jepsen.control.core :as core]
+   [jepsen.util :as util])
   (:import
    (java.nio.file Files)
    (java.nio.file.attribute FileAttribute)))
@@ -13,6 +14,11 @@
   "A connection to this machine that fails if it is asked to copy a file."
   (reify core/Remote
     (execute! [_ _ {:keys [cmd in]}] (sh "sh" "-c" cmd :in in))))
+
+(deftest a-shell-is-opened-outside-the-threads-that-jepsen-interrupts
+  (let [group #(.getThreadGroup (Thread/currentThread))
+        [[callers used]] (util/real-pmap (fn [_] [(group) (#'remote/in-main-group group)]) [1 2])]
+    (is (not (.parentOf ^ThreadGroup callers used)))))
 
 (deftest files-travel-over-the-connection
   (let [directory (.toFile (Files/createTempDirectory "my files" (make-array FileAttribute 0)))
