@@ -3,21 +3,25 @@
   (:require [jepsen.ariadne.database :as database]
             [jepsen.client :as client]))
 
-(defrecord Client [run-operation cluster state db]
+;; A read that is :hasty? gets one attempt. A read can be stale only if it began after the newer
+;; write, so the few clients of a paused leader must not all wait for answers to older reads.
+(defrecord Client [run-operation cluster state db hasty-db]
   client/Client
   (open! [this _ node]
-    (assoc this :db (database/open @cluster node)))
+    (assoc this
+           :db       (database/open @cluster node)
+           :hasty-db (database/open @cluster node database/attempt-millis)))
   (setup! [_ _])
-  (invoke! [_ _ op] (run-operation state db op))
+  (invoke! [_ _ op] (run-operation state (if (:hasty? op) hasty-db db) op))
   ;; Jepsen also calls this before the first setup!.
   (teardown! [_ _])
-  (close! [_ _] (database/close db)))
+  (close! [_ _] (run! database/close [db hasty-db])))
 
 (defn client
   "`run-operation` is a function of jepsen.ariadne.operations, and `state` its first argument.
   `cluster` is an atom that is set before a client is opened."
   [run-operation cluster state]
-  (->Client run-operation cluster state nil))
+  (->Client run-operation cluster state nil nil))
 
 (defrecord BriefClient [client node]
   client/Client

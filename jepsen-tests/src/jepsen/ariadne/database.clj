@@ -183,11 +183,12 @@
 (defn open
   "A database that connects to `node` first. Reads only go to that node, so that stale reads are
   found. A write that it does not answer is sent to other nodes."
-  [cluster node]
-  (->Client (.client (network cluster)
-                     (.withReadsPinned (settings cluster (endpoints cluster node)
-                                                 (str "jepsen-" node)
-                                                 operation-millis attempt-millis)))))
+  ([cluster node] (open cluster node operation-millis))
+  ([cluster node timeout-millis]
+   (->Client (.client (network cluster)
+                      (.withReadsPinned (settings cluster (endpoints cluster node)
+                                                  (str "jepsen-" node)
+                                                  timeout-millis attempt-millis))))))
 
 (defn properties
   "A Java properties file as a map of strings."

@@ -40,7 +40,8 @@
                     (->> (operations values seen k)
                          (gen/limit ops-per-key)
                          (gen/process-limit (+ (count nodes) max-crashes-per-key)))))
-     :loads     {:reads  #(assoc % :f :read, :value (independent/tuple (key (:value %)) nil))
+     :loads     {:reads  #(assoc % :f :read, :hasty? true
+                                 :value (independent/tuple (key (:value %)) nil))
                  :writes #(assoc % :f :write
                                  :value (independent/tuple (key (:value %)) (swap! values inc)))}
      :last-reads #(for [k (sort @used-keys)] {:f :read, :value (independent/tuple k nil)})
