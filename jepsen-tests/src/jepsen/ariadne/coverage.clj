@@ -131,10 +131,10 @@
                (get-in (faults/started-by op) [:no-effect used] "none had an observed effect"))]))
 
 (defn- with-aftermath
-  "Nodes that are restarted at once are down for longer than their fault lasts, and may be a quorum.
-  The aftermath therefore begins with the next of the successful calls `ok`."
-  [ok {:keys [op end] :as fault}]
-  (if (:restarts? op)
+  "A step may crash a quorum, and restart it at once. The aftermath of a step's crash therefore
+  begins with the next of the successful calls `ok`."
+  [ok {:keys [kind op end] :as fault}]
+  (if (and (:step op) (#{:kill :power} kind))
     (let [recovered (some (fn [[call done]] (when (< end (:time call)) (:time done))) ok)]
       (assoc fault :end (+ (or recovered end) aftermath-nanos)))
     fault))

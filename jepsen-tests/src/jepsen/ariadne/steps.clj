@@ -65,9 +65,7 @@
   [before after]
   (let [op (fn [f value & {:as more}]
              (when (seq value) (merge {:type :info, :f f, :value value} more)))
-        crash (fn [f cause]
-                (let [nodes (without (cause after) (down before cause))]
-                  (op f nodes (when (some (:restarted after #{}) nodes) {:restarts? true}))))
+        crash (fn [f cause] (op f (without (cause after) (down before cause))))
         restart (fn [f cause]
                   (op f (without (into (down before cause) (cause after)) (down after cause))))
         ended (fn [k] (keys (changed (k before) (k after))))

@@ -42,14 +42,14 @@
            (:ineffective (check [] [in-vain kill ok]))))))
 
 (deftest operations-after-an-immediate-restart-count-for-its-fault
-  (are [counted restarts?]
-       (= counted (->> (serial (conj kill {:restarts? restarts?}) start ok ok ok)
+  (are [counted step]
+       (= counted (->> (serial (conj kill {:step step}) start ok ok ok)
                        (map (fn [seconds op] (assoc op :time (* seconds 1000000000)))
                             [0 1 2 3 20 21 22 23 30 31])
                        (successes [:kill])
                        :by-fault :kill :ok))
-       2 true
-       0 false))
+       2 7
+       0 nil))
 
 (deftest a-pause-lasts-until-its-own-nodes-are-resumed
   (is (= [[1 6] [3 4]]
