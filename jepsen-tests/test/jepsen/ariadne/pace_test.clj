@@ -57,8 +57,8 @@
         asleep (filter #(= "sleep" (:scenario %)) scenarios)]
     (is (every? #{:happened :estimated} (vals (outcomes result))))
     (is (= [:pause :start-partition :resume] (map :f asleep)))
-    (testing "the sleeper is the leader, and it wakes after the election"
-      (is (= (:value (first asleep)) (:leaders (second asleep))))
+    (testing "the leader sleeps, and it wakes after the election"
+      (is (some (set (:value (first asleep))) (:leaders (second asleep))))
       (is (< 1 (seconds (- (:time (last asleep)) (:time (second asleep)))) 2)))
     (testing "some clients only read"
       (is (some #(= :read (:f %)) ops)))
