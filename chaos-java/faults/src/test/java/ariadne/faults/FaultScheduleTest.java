@@ -314,7 +314,7 @@ class FaultScheduleTest {
       for (FaultPace pace : FaultPace.values()) {
         if (pace == FaultPace.AIMED && !List.of("kill", "power").contains(kind)) {
           continue; // That pace has no step for the others, and the lab refuses them.
-        } else if (pace == FaultPace.FAILOVER) {
+        } else if (pace.isReactive()) {
           continue; // Two nodes have no minority.
         }
         assertThat(
