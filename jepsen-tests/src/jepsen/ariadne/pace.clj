@@ -69,6 +69,7 @@
      :limit-millis limit-millis
      :source       (source opts length)
      :hands-over?  (and (= :classic (chosen opts)) (boolean (seq (random-faults opts))))
+     :clock?       (contains? faults :clock)
      :seen         seen
      :state        (atom {:missing (set faults), :steps 0})}))
 
@@ -90,8 +91,8 @@
 
 (defn- step-operations
   "Returns the operations of a step, and the state of the faults after them."
-  [active ^FailoverStep step]
-  (let [after (steps/state step)
+  [active clock? ^FailoverStep step]
+  (let [after (cond-> (steps/state step) clock? steps/suspended)
         slowed (some->> (.orElse (.slowdown step) nil) (steps/with-fault active))]
     [(concat (when slowed
                [(first (steps/operations {} (select-keys slowed [:slow])))
@@ -99,8 +100,8 @@
              (steps/operations (or slowed active) after))
      after]))
 
-(defn- enqueue! [{:keys [state] :as pace} ^FailoverStep step]
-  (let [[operations after] (step-operations (:active @state) step)
+(defn- enqueue! [{:keys [state clock?] :as pace} ^FailoverStep step]
+  (let [[operations after] (step-operations (:active @state) clock? step)
         scenario (scenario-in-progress pace)
         labels (cond-> {:step (inc (:steps @state))} scenario (assoc :scenario scenario))]
     (swap! state assoc

@@ -3,7 +3,7 @@
 
   A step replaces all faults of the previous one. Its state has the :grudge, the sets of nodes that
   are :paused, :killed and :unpowered, and the milliseconds of each node's clock offset (:clocks)
-  and slow fsyncs (:slow). Nodes in :restarted start again at once."
+  and slow fsyncs (:slow). Clocks run at their :rates, and nodes in :restarted start again at once."
   (:require
    [clojure.set :as set]
    [jepsen.ariadne.grudge :as grudge])
@@ -38,6 +38,14 @@
           {}
           (.faults step)))
 
+(def ^:private suspended-rate 0.1)
+
+(defn suspended
+  "Nearly stops the clocks of the paused nodes, as in a suspended virtual machine. Otherwise a
+  leader closes its silent links soon after it wakes, often before a client has reached it."
+  [{:keys [paused clocks] :as state}]
+  (assoc state :rates (zipmap (remove (or clocks {}) paused) (repeat suspended-rate))))
+
 (defn- down
   "The nodes that stay down by one cause, :killed or :unpowered."
   [state cause]
@@ -70,9 +78,12 @@
                   (op f (without (into (down before cause) (cause after)) (down after cause))))
         ended (fn [k] (keys (changed (k before) (k after))))
         ;; In a virtual machine a second jump would add to the first.
-        {set-again true, reset false} (group-by #(contains? (:clocks after) %) (ended :clocks))]
+        {set-again true, reset false}
+        (group-by #(contains? (merge (:clocks after) (:rates after)) %)
+                  (concat (ended :clocks) (ended :rates)))]
     (remove nil? [(op :reset-clock set-again)
                   (op :bump-clock (changed (:clocks after) (:clocks before)))
+                  (op :drift-clock (changed (:rates after) (:rates before)))
                   (op :fast-disk (filterv (:slow after {}) (ended :slow)))
                   (op :slow-disk (changed (:slow after) (:slow before)))
                   (op :pause (without (:paused after) (:paused before)))

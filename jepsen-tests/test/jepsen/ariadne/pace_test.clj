@@ -56,10 +56,11 @@
                                       (filter :step ops))
         asleep (filter #(= "sleep" (:scenario %)) scenarios)]
     (is (every? #{:happened :estimated} (vals (outcomes result))))
-    (is (= [:pause :start-partition :resume] (map :f asleep)))
+    (is (= [:drift-clock :pause :start-partition :resume :reset-clock] (map :f asleep)))
     (testing "the leader sleeps, and it wakes after the election"
-      (is (some (set (:value (first asleep))) (:leaders (second asleep))))
-      (is (< 1 (seconds (- (:time (last asleep)) (:time (second asleep)))) 2)))
+      (let [[_ pause cut resume] asleep]
+        (is (some (set (:value pause)) (:leaders cut)))
+        (is (< 1 (seconds (- (:time resume) (:time cut))) 2))))
     (testing "some clients only read"
       (is (some #(= :read (:f %)) ops)))
     (is (< 3 (count (filter #(and (= :start-partition (:f %)) (nil? (:scenario %))) later))))

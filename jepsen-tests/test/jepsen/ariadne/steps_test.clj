@@ -39,6 +39,13 @@
   (is (= [[:resume ["n1"]]] (change [isolate-n1 (pause "n1")] [isolate-n1])))
   (is (= [[:stop-partition nil] [:reset-clock ["n1"]]] (change [isolate-n1 (clock "n1" 5)] []))))
 
+(deftest the-clock-of-a-suspended-node-is-slow-until-it-has-woken
+  (let [asleep (steps/suspended (state [(pause "n1" "n2") (clock "n2" 5)]))
+        change #(map (juxt :f :value) (steps/operations %1 %2))]
+    (is (= [[:bump-clock {"n2" 5}] [:drift-clock {"n1" 0.1}] [:pause ["n1" "n2"]]]
+           (change {} asleep)))
+    (is (= [[:resume ["n1" "n2"]] [:reset-clock ["n2" "n1"]]] (change asleep {})))))
+
 (deftest the-power-fails-before-the-old-cut-heals-and-the-disk-gets-fast
   (is (= [[:cut-power ["n2" "n3"]] :start-partition [:fast-disk ["n3"]]
           [:restore-power ["n2" "n3"]]]
