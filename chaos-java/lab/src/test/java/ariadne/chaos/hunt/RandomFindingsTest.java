@@ -100,7 +100,8 @@ final class RandomFindingsTest {
       }
       Path test = Files.createDirectories(cluster.store().resolve("test"));
       Files.writeString(test.resolve("test.edn"), "{:workload \"set\"}");
-      Files.writeString(test.resolve("rounds.edn"), "{:workload \"set\" :valid? true}\n");
+      Files.writeString(
+          test.resolve("rounds.edn"), "{:workload \"set\" :valid? true :faults {:kill 1}}\n");
       Files.writeString(
           test.resolve("results.edn"),
           "{:valid? %s :nemesis [{:kind :kill}] :findings [%s]}"
