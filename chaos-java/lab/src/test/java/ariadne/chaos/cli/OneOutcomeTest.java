@@ -93,7 +93,7 @@ final class OneOutcomeTest {
 
   @Test
   void aFailedStartReplacesAPass() throws Exception {
-    start("test --nodes=1 --schedule=late --time-limit=1 --may-lag=1");
+    start("test --nodes=1 --schedule=late --time-limit=1 --may-lag=1 --require-faults=none");
     assertOutcome(0, "store/latest", LATE, "may-lag=1", "disk errors", "But --may-lag excused");
     start("test --nodes=1 --schedule=late --time-limit=1 --env=BUG=start");
     assertOutcome(254, "store/latest", LATE, "store.conf is missing");
