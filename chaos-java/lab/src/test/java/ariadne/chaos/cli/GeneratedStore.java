@@ -408,7 +408,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     if (faults.equals("none")) {
       return List.of(timeLimit, "--nemesis=none");
     } else if (faults.equals("classic")) {
-      // It is the default pace, so no option names it.
+      // No option names the classic pace, which is the default.
       return switch (traits.get(StoreTrait.SCENARIOS)) {
         case "clock" -> withFaults(timeLimit, "partition,clock:jump");
         case "restart" -> withFaults(timeLimit, "partition,kill");
