@@ -5,6 +5,7 @@ import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.plan.Requirement;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.verdict.FindingText;
@@ -37,6 +38,7 @@ final class CoverageObstacles {
     search.checkFaults();
     search.checkRequirements();
     search.checkRequests();
+    search.checkPartitionedRequests();
     if (!search.excusesUnavailableData()) {
       search.checkFinalReads();
     }
@@ -142,6 +144,30 @@ final class CoverageObstacles {
           ObstacleKind.NODE_WITHOUT_REQUESTS,
           ReportFormatter.listed(idle)
               + " got no request during the workload. Raise --time-limit, --rate or --concurrency");
+    }
+  }
+
+  /**
+   * A split brain shows late in a cut, when client programs that timed out may still be starting.
+   */
+  private void checkPartitionedRequests() {
+    TestSpec plan = test.plan();
+    RequestCoverage coverage = test.recorded().coverage();
+    if (plan.concurrency() < plan.clientNodes() || !coverage.idleNodes().isEmpty()) {
+      return; // Clients that take turns wait for each other.
+    }
+    List<String> unasked =
+        coverage.unaskedInCuts(
+            test.recorded().ops(),
+            test.recorded().faults(),
+            test.test().workedNanos(),
+            plan.rate() / plan.clientNodes());
+    if (!unasked.isEmpty()) {
+      add(
+          ObstacleKind.NODE_WITHOUT_REQUESTS,
+          ReportFormatter.listed(unasked)
+              + " had no request in the second half of any partition. Let its clients start"
+              + " faster, or raise --fault-seconds or --concurrency");
     }
   }
 

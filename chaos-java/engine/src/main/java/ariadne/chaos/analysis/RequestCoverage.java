@@ -16,6 +16,8 @@ public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
   /** In a shorter time, a node may get no request by chance. */
   private static final long MIN_SPAN_NANOS = 1_000_000_000;
 
+  private static final int MIN_EXPECTED_REQUESTS = 10;
+
   /**
    * @param requests sent to the node during the workload
    * @param missedCuts partitions during which it was sent none
@@ -45,11 +47,7 @@ public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
     for (RecordedRequest request : RequestLog.of(ops, nodes)) {
       requests.computeIfAbsent(request.asked(), node -> new TreeSet<>()).add(request.startNanos());
     }
-    List<TimeSpan> cuts =
-        faults.stream()
-            .filter(it -> it.kind() == FaultKind.PARTITION && it.startNanos() < workedNanos)
-            .map(it -> new TimeSpan(it.startNanos(), Math.min(it.endNanos(), workedNanos)))
-            .toList();
+    List<TimeSpan> cuts = cuts(faults, workedNanos);
     TreeSet<Long> starts = new TreeSet<>(List.of(workedNanos));
     cuts.forEach(cut -> starts.add(cut.startNanos()));
     List<TimeSpan> heals =
@@ -64,6 +62,43 @@ public record RequestCoverage(List<NodeCoverage> nodes, KeyCoverage keys) {
               node, times.headSet(workedNanos).size(), missed(cuts, times), missed(heals, times)));
     }
     return coverage;
+  }
+
+  /**
+   * The nodes that had no request in flight during the second half of any partition, although those
+   * halves were long enough to rule out chance.
+   */
+  List<String> unaskedInCuts(
+      List<Op> ops, List<InjectedFault> faults, long workedNanos, double ratePerNode) {
+    List<TimeSpan> halves =
+        cuts(faults, workedNanos).stream()
+            .map(it -> new TimeSpan(it.endNanos() - it.lengthNanos() / 2, it.endNanos()))
+            .toList();
+    long nanos = halves.stream().mapToLong(TimeSpan::lengthNanos).sum();
+    if (nodes.isEmpty()
+        || nanos < MIN_SPAN_NANOS
+        || nanos / 1e9 * ratePerNode < MIN_EXPECTED_REQUESTS) {
+      return List.of();
+    }
+    List<String> names = nodes.stream().map(NodeCoverage::node).toList();
+    List<RecordedRequest> requests = RequestLog.of(ops, names);
+    return names.stream()
+        .filter(
+            node -> requests.stream().noneMatch(it -> it.asked().equals(node) && isIn(halves, it)))
+        .toList();
+  }
+
+  private static boolean isIn(List<TimeSpan> spans, RecordedRequest request) {
+    return spans.stream()
+        .anyMatch(
+            it -> request.startNanos() < it.endNanos() && it.startNanos() <= request.endNanos());
+  }
+
+  private static List<TimeSpan> cuts(List<InjectedFault> faults, long workedNanos) {
+    return faults.stream()
+        .filter(it -> it.kind() == FaultKind.PARTITION && it.startNanos() < workedNanos)
+        .map(it -> new TimeSpan(it.startNanos(), Math.min(it.endNanos(), workedNanos)))
+        .toList();
   }
 
   private static int missed(List<TimeSpan> spans, TreeSet<Long> requestNanos) {

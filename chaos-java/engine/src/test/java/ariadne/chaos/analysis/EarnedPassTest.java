@@ -10,6 +10,7 @@ import ariadne.chaos.analysis.ReplicaChecks.ComparedCopy;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.analysis.RequestCoverage.KeyCoverage;
 import ariadne.chaos.analysis.RequestCoverage.NodeCoverage;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.lab.PeerTraffic;
@@ -205,6 +206,35 @@ final class EarnedPassTest {
         "n3 got no request",
         "final read of 2 of 9 keys",
         "replica on n2 was not compared");
+  }
+
+  @Test
+  void aNodeMustBeAskedLateInSomePartition() {
+    // Only n2 has a request between 7 s and 8 s, and only n1 has one between 5 s and 6 s.
+    InjectedFault late = cut(6_400, 7_800);
+    InjectedFault early = cut(4_400, 5_800);
+    TestSpec fast = named().with(it -> it.concurrency = 3);
+    List<NodeCoverage> nodes =
+        TestFixture.NODES.stream().map(node -> new NodeCoverage(node, 4, 0, 0)).toList();
+    TestFixture run =
+        TestFixture.valid().withCoverage(new RequestCoverage(nodes, KeyCoverage.NONE));
+
+    assertUnknown(run.withInjected(early, cut(5_800, 8_000)), fast, "n3 had no request");
+    assertThat(TestFixture.resultOf(judged(run, fast)).summary()).doesNotContain("n1", "n2");
+    assertPasses(run, fast.with(it -> it.rate = 3));
+    assertPasses(run, fast.with(it -> it.concurrency = 2));
+    assertPasses(run.withInjected(late), fast);
+  }
+
+  private static InjectedFault cut(long fromMillis, long toMillis) {
+    return new InjectedFault(
+        FaultKind.PARTITION,
+        List.of("n1"),
+        fromMillis * 1_000_000,
+        toMillis * 1_000_000,
+        "",
+        "",
+        List.of());
   }
 
   @Test

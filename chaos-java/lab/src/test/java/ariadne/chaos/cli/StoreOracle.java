@@ -112,6 +112,12 @@ final class StoreOracle {
             .allMatch(it -> it.texts("tags").contains("low-availability"));
   }
 
+  /** On a busy machine, the client programs of a node may take a whole partition to restart. */
+  private boolean hadIdleClients() {
+    return store.has(StoreTrait.PROTOCOL, "program")
+        && output.replaceAll("\\s+", " ").contains("second half of any partition");
+  }
+
   private boolean mayFail() {
     return (store.forbidsBug()
             || store.bug() == StoreBug.NO_RECOVERY
@@ -142,7 +148,7 @@ final class StoreOracle {
       assertThat(mayFail()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
       checkExample();
-    } else if (mustFail() && !store.mayBeUnknown()) {
+    } else if (mustFail() && !store.mayBeUnknown() && !hadIdleClients()) {
       // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
       // If most nodes reject updates, answers are so rare that a short outage may be chance.
       boolean isShortOutage =
