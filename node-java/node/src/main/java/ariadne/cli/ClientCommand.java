@@ -58,17 +58,10 @@ public final class ClientCommand implements Subcommand {
     try (ClusterSession opened = new ClusterSession(file, id)) {
       session = opened;
       keys = new KeyOperations(session, options, output, null);
-      new Shell("client " + id + "> ", history, COMMANDS, System.out).loop(this::runAndPrintErrors);
+      new Shell("client " + id + "> ", history, COMMANDS, System.out)
+          .loop(this::run, why -> output.printError(new LinkedHashMap<>(), why, Main.BAD_INPUT));
     }
     return Shell.isPiped() ? keys.worstFailure() : Main.DONE;
-  }
-
-  private void runAndPrintErrors(String line) {
-    try {
-      run(line);
-    } catch (BadInput e) {
-      output.printError(new LinkedHashMap<>(), e.getMessage(), Main.BAD_INPUT);
-    }
   }
 
   private void run(String line) {

@@ -95,7 +95,8 @@ public final class ConsoleCommand implements Subcommand {
             "help",
             "quit");
     Path history = cluster.directory().resolve(".console-" + node + ".history");
-    new Shell(node + " console> ", history, completions, System.out).loop(this::run);
+    new Shell(node + " console> ", history, completions, System.out)
+        .loop(this::run, System.out::println);
     return 0;
   }
 

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -20,7 +21,7 @@ import org.jline.terminal.TerminalBuilder;
 /** Reads and runs lines: with history and completion on a terminal, plainly from a pipe. */
 final class Shell {
   interface CommandHandler {
-    /** Runs a line that is not blank. The shell prints a {@link BadInput} and goes on. */
+    /** Runs a line that is not blank. Throws {@link BadInput} for a line that it cannot run. */
     void run(String line) throws IOException, InterruptedException;
   }
 
@@ -44,25 +45,39 @@ final class Shell {
     return !Boolean.getBoolean("ariadne.terminal"); // The launcher has checked stdin and stdout.
   }
 
-  void loop(CommandHandler handler) throws IOException, InterruptedException {
+  /**
+   * Runs lines until the input ends.
+   *
+   * @param errors told of each bad line on a terminal
+   * @throws BadInput at the first bad line of a pipe
+   */
+  void loop(CommandHandler handler, Consumer<String> errors)
+      throws IOException, InterruptedException {
     if (isPiped()) {
       readPipe(handler);
     } else {
-      readTerminal(handler);
+      readTerminal(handler, errors);
     }
   }
 
   private void readPipe(CommandHandler handler) throws IOException, InterruptedException {
     BufferedReader reader =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-      if (isQuit(line) || !run(handler, line)) {
-        return;
+    int number = 1;
+    for (String line; (line = reader.readLine()) != null && !isQuit(line); number++) {
+      try {
+        if (out.checkError()) {
+          throw new BadInput("the output is closed");
+        }
+        run(handler, line);
+      } catch (BadInput e) {
+        throw new BadInput("stopped at line " + number + ": " + e.getMessage());
       }
     }
   }
 
-  private void readTerminal(CommandHandler handler) throws IOException, InterruptedException {
+  private void readTerminal(CommandHandler handler, Consumer<String> errors)
+      throws IOException, InterruptedException {
     DefaultParser parser = new DefaultParser();
     parser.setEscapeChars(new char[0]);
     parser.setQuoteChars(new char[0]);
@@ -91,8 +106,13 @@ final class Shell {
         } catch (EndOfFileException e) {
           return;
         }
-        if (isQuit(line) || !run(handler, line)) {
+        if (isQuit(line) || out.checkError()) {
           return;
+        }
+        try {
+          run(handler, line);
+        } catch (BadInput e) {
+          errors.accept(e.getMessage());
         }
       }
     }
@@ -102,16 +122,10 @@ final class Shell {
     return List.of("quit", "exit").contains(line.trim());
   }
 
-  private boolean run(CommandHandler handler, String line)
+  private static void run(CommandHandler handler, String line)
       throws IOException, InterruptedException {
-    if (line.isBlank()) {
-      return true;
-    }
-    try {
+    if (!line.isBlank() && !line.trim().startsWith("#")) {
       handler.run(line.trim());
-    } catch (BadInput e) {
-      out.println(e.getMessage());
     }
-    return !out.checkError();
   }
 }

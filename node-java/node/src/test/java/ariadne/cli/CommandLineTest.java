@@ -17,11 +17,14 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** The command line without a cluster, or with wrong arguments. */
@@ -122,17 +125,11 @@ class CommandLineTest {
   }
 
   @Test
-  void lineThatIsNotUtf8IsRefusedAndTheShellContinues() throws IOException {
+  void aPipeStopsAtALineThatIsNotUtf8() throws IOException {
     InputStream latin =
-        new ByteArrayInputStream(
-            "put Zürich 1\nput Zörich 2\nfly\n".getBytes(StandardCharsets.ISO_8859_1));
-    CommandOutput output =
-        CommandOutput.withInput(latin, "client", "--cluster-file", deadCluster());
-    assertThat(output.out().lines())
-        .hasSize(3)
-        .first()
-        .asString()
-        .startsWith("this can't be read as UTF-8: Z\ufffdrich 1");
+        new ByteArrayInputStream("put Zürich 1\nfly\n".getBytes(StandardCharsets.ISO_8859_1));
+    CommandOutput.withInput(latin, "client", "--cluster-file", deadCluster())
+        .assertBadInput("line 1: this can't be read as UTF-8: Z\ufffdrich 1");
   }
 
   @Test
@@ -295,61 +292,36 @@ class CommandLineTest {
     }
   }
 
-  @Test
-  void shellReportsMistakesAndContinues() throws IOException {
-    CommandOutput output =
-        CommandOutput.withInput(
-            """
-            help
-
-            fly
-            get
-            put a
-            put a b c
-            cas a {"b
-            nominate n9
-            nominate
-            quit
-            get never
-            """,
-            "client",
-            "--cluster-file",
-            deadCluster());
-    assertThat(output.code()).isZero();
-    assertThat(output.out())
-        .contains(
-            "get KEY",
-            "unknown command fly; try help",
-            "get needs KEY; try help",
-            "put needs KEY VALUE; try help",
-            "a \" is not closed: a {\"b",
-            "no node n9; there are: n1",
-            "no node ; there are: n1");
-    assertThat(output.out()).doesNotContain("Exception").doesNotContain("never");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          client     | fly          | unknown command fly; try help
+          client     | gte k        | unknown command gte; did you mean get?
+          client     | get          | get needs KEY; try help
+          client     | put a        | put needs KEY VALUE; try help
+          client     | put a b c    | put needs KEY VALUE; try help
+          client     | cas a {"b    | a " is not closed: a {"b
+          client     | nominate n9  | no node n9; there are: n1
+          console n1 | fly          | unknown command fly; try help
+          console n1 | print        | print needs what to print
+          console n1 | failLink     | failLink needs a node's name
+          console n1 | print status | n1 does not answer at 127.0.0.1:
+          """)
+  void aPipeStopsAtABadLine(String command, String line, String message) throws IOException {
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    words.addAll(List.of("--cluster-file", deadCluster()));
+    CommandOutput.withInput("# a comment\n\n" + line + "\nhelp\n", words.toArray(String[]::new))
+        .assertBadInput("stopped at line 3: " + message);
   }
 
   @Test
-  void consoleReportsMistakesAndContinues() throws IOException {
+  void aPipeEndsAtQuit() throws IOException {
     CommandOutput output =
-        CommandOutput.withInput(
-            """
-            help
-            fly
-            print
-            failLink
-            print status
-            exit
-            """,
-            "console",
-            "n1",
-            "--cluster-file",
-            deadCluster());
+        CommandOutput.withInput("help\nquit\nfly\n", "client", "--cluster-file", deadCluster());
     assertThat(output.code()).isZero();
-    assertThat(output.out())
-        .contains(
-            "print blockchain|kvstore", "unknown command fly; try help",
-            "print needs what to print", "failLink needs a node's name",
-            "n1 does not answer at 127.0.0.1:", "is it running?");
+    assertThat(output.out()).contains("get KEY");
   }
 
   @Test

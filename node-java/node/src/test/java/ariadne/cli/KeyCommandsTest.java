@@ -259,8 +259,6 @@ class KeyCommandsTest {
                 cas k 1 2
                 delete k
                 delete k
-                get 'open
-                gte k
                 nominate n1
                 """))
         .isEqualTo(
@@ -273,8 +271,6 @@ class KeyCommandsTest {
             ok
             deleted
             there was no k
-            a ' is not closed: 'open
-            unknown command gte; did you mean get?
             n1 can't campaign: n1 is not connected to a majority
             """);
     assertThat(node.valueOf("my key")).isEqualTo("it's \"5\"");
@@ -300,9 +296,8 @@ class KeyCommandsTest {
             ok   (at 3:0, by n1)
             """);
     assertThat(node.valueOf("\"k\"")).isEqualTo("7");
-    assertThat(shell("get\nnominate n1\nhelp\n", "--output=json").lines())
+    assertThat(shell("nominate n1\nhelp\n", "--output=json").lines())
         .startsWith(
-            "{\"error\":\"get needs KEY; try help\"}",
             "{\"node\":\"n1\",\"campaigns\":false,\"error\":\"n1 can't campaign: n1 is not"
                 + " connected to a majority\"}");
   }
@@ -347,6 +342,16 @@ class KeyCommandsTest {
         CommandOutput.withInput("put a 2\nget a\n", "client", "--cluster-file", file);
     assertThat(output.out()).contains("refused").endsWith("\n1\n");
     assertThat(output.code()).isEqualTo(1);
+  }
+
+  @Test
+  void aPipedShellWritesNothingAfterABadLine() {
+    CommandOutput output =
+        CommandOutput.withInput("put a 1\npt a 2\nput a 3\n", "client", "--cluster-file", file);
+    assertThat(output.code()).isEqualTo(254);
+    assertThat(output.out()).isEqualTo("ok\n");
+    assertThat(output.err()).contains("line 2");
+    assertThat(node.valueOf("a")).isEqualTo("1");
   }
 
   @Test

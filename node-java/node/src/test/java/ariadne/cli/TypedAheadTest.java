@@ -20,7 +20,7 @@ class TypedAheadTest {
   /** The shell, on the terminal that {@code script} makes. */
   public static void main(String[] args) throws Exception {
     new Shell("> ", Path.of(args[0]), List.of(), System.out)
-        .loop(line -> System.out.println("read " + line));
+        .loop(line -> System.out.println("read " + line), System.out::println);
   }
 
   @Test
