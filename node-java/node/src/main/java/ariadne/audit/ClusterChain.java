@@ -72,7 +72,7 @@ public final class ClusterChain extends RetainedChain {
   private long decided;
   private List<Block> part = List.of();
   private SnapshotOffer offer;
-  private boolean mayLag;
+  private boolean mayLag = true;
 
   /**
    * Asks each node for its height.
@@ -154,9 +154,9 @@ public final class ClusterChain extends RetainedChain {
     return cluster;
   }
 
-  /** Records that no quorum has confirmed the heights of the nodes. */
-  public void onNoQuorum() {
-    mayLag = true;
+  /** Records the height of a linearizable read that preceded this chain. */
+  public void onQuorumRead(long height) {
+    mayLag = decided < height; // The node that answered the read may have failed since.
   }
 
   @Override

@@ -14,6 +14,7 @@ import ariadne.paxos.Block;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The chain in a data directory and its archive. */
@@ -49,9 +50,14 @@ public final class DirectoryChain extends RetainedChain {
     return reader.snapshots().intact().reversed().stream().map(this::copyOf).toList();
   }
 
-  /** See {@link DirectoryReader#undecidedBlocks}. */
-  public HeightRange undecidedBlocks() throws ChainException {
-    return reader.undecidedBlocks();
+  /** Names the {@link DirectoryReader#undecidedBlocks}, if they begin at or below this height. */
+  public Optional<String> describeUndecided(long lastHeight) throws ChainException {
+    HeightRange undecided = reader.undecidedBlocks();
+    return undecided.isEmpty() || lastHeight < undecided.first()
+        ? Optional.empty()
+        : Optional.of(
+            "%s accepted %s without learning of a decision"
+                .formatted(reader.identity().name(), undecided));
   }
 
   /** Makes those blocks a part of the chain. Call it before any read. */

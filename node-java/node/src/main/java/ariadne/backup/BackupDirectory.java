@@ -22,6 +22,7 @@ public final class BackupDirectory implements Closeable {
   static final String KEPT = ".kept";
   static final String SUSPECT = ".suspect";
   private static final String UNCHECKED = ".unchecked";
+  private static final String ORPHAN = "orphan";
   private static final int ID_CHARS = 8;
   private static final long DEFAULT_FREE_BYTES = 1L << 30;
   private static final DateTimeFormatter TIME =
@@ -32,6 +33,8 @@ public final class BackupDirectory implements Closeable {
   private final Path unaccepted;
   private final long minFreeBytes;
   private final FileChannel lock;
+  private Optional<Path> latestBackup;
+  private Optional<Path> unacceptedBackup;
 
   /**
    * Blocks while another backup uses the directory, and removes the drafts of a killed one.
@@ -55,30 +58,56 @@ public final class BackupDirectory implements Closeable {
       for (Path draft : list(BackupDraft.PREFIX, "")) {
         Files.delete(draft);
       }
-      if (!Files.isSymbolicLink(latest)) {
-        requireSymbolicLinks();
-      }
+      latestBackup = findBackup(latest);
+      unacceptedBackup = findBackup(unaccepted);
     } catch (IOException e) {
       lock.close();
       throw e;
     }
   }
 
-  /** Without links, every run would write a whole export, and then fail to name it. */
-  private void requireSymbolicLinks() throws IOException {
-    try {
-      Files.delete(Files.createSymbolicLink(draftLink(), latest.getFileName()));
-    } catch (FileSystemException | UnsupportedOperationException e) {
-      throw new IOException(
-          "can't create a symbolic link there ("
-              + e.getMessage()
-              + "); back up to another file system and copy the result, or use chain export",
-          e);
+  /**
+   * Finds the backup of which this file is a second name, or a copy if the directory was copied.
+   */
+  private Optional<Path> findBackup(Path name) throws IOException {
+    if (!Files.exists(name)) {
+      return Optional.empty();
     }
+    Path backup = null;
+    for (Path file : list("", EXTENSION)) {
+      if (file.equals(latest) || file.equals(unaccepted) || !Files.isRegularFile(file)) {
+        continue;
+      } else if (Files.isSameFile(file, name)) {
+        backup = file;
+        break;
+      } else if (Files.size(file) == Files.size(name) && Files.mismatch(file, name) < 0) {
+        backup = file;
+      }
+    }
+    if (backup == null) { // It may have the only copy of pruned blocks, so it must not be replaced.
+      backup = nextName(ORPHAN, Files.getLastModifiedTime(name).toInstant());
+      link(name.toRealPath(), backup);
+    }
+    if (Files.isSymbolicLink(name)) { // As releases up to 0.8.0 wrote it.
+      link(backup, name);
+    }
+    return Optional.of(backup);
   }
 
-  private Path draftLink() {
-    return path.resolve(BackupDraft.PREFIX + "link");
+  /** Gives a file a second name, atomically and durably. Without hard links, it is copied. */
+  private void link(Path file, Path name) throws IOException {
+    Path link = path.resolve(BackupDraft.PREFIX + "link");
+    try {
+      Files.createLink(link, file);
+    } catch (FileSystemException noHardLinks) {
+      try (BackupDraft copy = draft()) {
+        Files.copy(file, copy);
+        copy.copyPermissions(file);
+        copy.publish(name);
+      }
+      return;
+    }
+    new LocalFileSystem().publish(link, name);
   }
 
   /** The start of the id in cluster.secret, which ends the full name of a cluster. */
@@ -102,30 +131,22 @@ public final class BackupDirectory implements Closeable {
     return list(idOf(cluster) + "-", EXTENSION).reversed();
   }
 
-  /** The result of the last run, even if the clock was set back. The file may have been deleted. */
-  Optional<Path> lastBackup() throws IOException {
-    return hasUnaccepted() ? target(unaccepted) : latestBackup();
+  /** The result of the last run, even if the clock was set back. */
+  Optional<Path> lastBackup() {
+    return unacceptedBackup.or(() -> latestBackup);
   }
 
-  Optional<Path> latestBackup() throws IOException {
-    return target(latest);
+  Optional<Path> latestBackup() {
+    return latestBackup;
   }
 
   boolean hasUnaccepted() {
-    return Files.isSymbolicLink(unaccepted);
-  }
-
-  /** A copy of the directory may have a regular file in place of a link, which is ignored. */
-  private Optional<Path> target(Path link) throws IOException {
-    return Files.isSymbolicLink(link)
-        ? Optional.of(path.resolve(Files.readSymbolicLink(link)))
-        : Optional.empty();
+    return unacceptedBackup.isPresent();
   }
 
   /** Whether a link names this backup, so that it must stay a whole export. */
-  boolean isLinked(Path backup) throws IOException {
-    return target(latest).equals(Optional.of(backup))
-        || target(unaccepted).equals(Optional.of(backup));
+  boolean isLinked(Path backup) {
+    return latestBackup.equals(Optional.of(backup)) || unacceptedBackup.equals(Optional.of(backup));
   }
 
   BackupDraft draft() throws IOException {
@@ -145,8 +166,8 @@ public final class BackupDirectory implements Closeable {
     if (suspect) {
       keep(backup, SUSPECT);
     }
-    Path link = Files.createSymbolicLink(draftLink(), backup.getFileName());
-    new LocalFileSystem().publish(link, unaccepted);
+    link(backup, unaccepted);
+    unacceptedBackup = Optional.of(backup);
     Files.deleteIfExists(acceptance(cluster));
     return backup;
   }
@@ -163,6 +184,8 @@ public final class BackupDirectory implements Closeable {
   /** Makes the newest backup latest.chain. */
   void accept() throws IOException {
     new LocalFileSystem().publish(unaccepted, latest);
+    latestBackup = unacceptedBackup;
+    unacceptedBackup = Optional.empty();
   }
 
   /** Runs within one second get successive names, so that names stay in the order of the runs. */
@@ -183,16 +206,8 @@ public final class BackupDirectory implements Closeable {
   /** Gives a backup a second name, which rotation ignores. */
   void keep(Path backup, String suffix) throws IOException {
     Path kept = Path.of(backup + suffix);
-    if (Files.exists(backup) && !Files.exists(kept)) {
-      try {
-        Files.createLink(kept, backup);
-        new LocalFileSystem().forceDirectory(path);
-      } catch (FileSystemException noHardLinks) {
-        try (BackupDraft copy = draft()) {
-          Files.copy(backup, copy);
-          copy.publish(kept);
-        }
-      }
+    if (!Files.exists(kept)) {
+      link(backup, kept);
     }
   }
 

@@ -1,6 +1,7 @@
 package ariadne.cli;
 
 import ariadne.audit.ChainSource;
+import ariadne.audit.DirectoryChain;
 import ariadne.backup.BackupDirectory;
 import ariadne.backup.BackupRotation;
 import ariadne.backup.BackupRun;
@@ -11,6 +12,7 @@ import ariadne.command.Main;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,6 +66,9 @@ final class ChainBackupCommand extends ChainReadCommand {
               + " pruned. By default, backups keep all blocks.")
   private Long retentionBytes;
 
+  @Option(names = "--decided-only", description = DECIDED_ONLY)
+  private boolean decidedOnly;
+
   private BackupDirectory directory;
 
   @Override
@@ -74,6 +79,15 @@ final class ChainBackupCommand extends ChainReadCommand {
   @Override
   boolean toleratesAlarms() {
     return true;
+  }
+
+  @Override
+  void onUndecided(DirectoryChain chain, String found, Consumer<String> warnings)
+      throws ChainException, IOException {
+    if (!decidedOnly) {
+      throw new IOException("no backup was written: " + found + UNDECIDED_ADVICE);
+    }
+    super.onUndecided(chain, found, warnings);
   }
 
   @Override

@@ -17,7 +17,6 @@ import ariadne.audit.StateFinding;
 import ariadne.audit.StateReport;
 import ariadne.chain.AtomicOutputFile;
 import ariadne.chain.ChainException;
-import ariadne.chain.HeightRange;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
@@ -94,6 +93,11 @@ public final class ChainCommand implements Subcommand {
     @Override
     Path source() {
       return source;
+    }
+
+    @Override
+    long lastHeight() {
+      return height;
     }
 
     @Override
@@ -187,6 +191,9 @@ public final class ChainCommand implements Subcommand {
                 + " decided. Use it only if the cluster is lost.")
     private boolean includeUndecided;
 
+    @Option(names = "--decided-only", description = DECIDED_ONLY)
+    private boolean decidedOnly;
+
     @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
     private Path source;
 
@@ -208,6 +215,8 @@ public final class ChainCommand implements Subcommand {
       } else if (recovery.height != null && file.toFile().length() > 0) {
         throw new BadInput(
             file + " exists, and --height never shortens an export; name another file");
+      } else if (includeUndecided && decidedOnly) {
+        throw new BadInput("give either --include-undecided or --decided-only, not both");
       } else if (includeUndecided && (source == null || Files.isRegularFile(source))) {
         throw new BadInput("--include-undecided needs a data directory as SOURCE");
       } else if (includeUndecided && file.toFile().length() > 0) {
@@ -218,32 +227,28 @@ public final class ChainCommand implements Subcommand {
 
     @Override
     ChainSource open(Path path, Consumer<String> warnings) throws ChainException, IOException {
-      if (!recovery.salvage || !Files.exists(path)) {
-        ChainSource chain = super.open(path, warnings);
-        return chain instanceof DirectoryChain directory ? prepare(directory, warnings) : chain;
-      }
-      DirectoryChain directory =
-          Files.isDirectory(path) ? prepare(new DirectoryChain(path), warnings) : null;
-      return SalvagedChain.open(path, directory, warnings);
+      return recovery.salvage && Files.exists(path)
+          ? SalvagedChain.open(
+              path, Files.isDirectory(path) ? openDirectory(path, warnings) : null, warnings)
+          : super.open(path, warnings);
     }
 
-    private DirectoryChain prepare(DirectoryChain directory, Consumer<String> warnings)
-        throws ChainException {
-      HeightRange undecided = directory.undecidedBlocks();
-      if (undecided.isEmpty() || (recovery.height != null && recovery.height < undecided.first())) {
-        return directory;
-      }
-      String found = "this node accepted " + undecided + " without learning of a decision";
+    @Override
+    long lastHeight() {
+      return recovery.lastHeight();
+    }
+
+    @Override
+    void onUndecided(DirectoryChain directory, String found, Consumer<String> warnings)
+        throws ChainException, IOException {
       if (includeUndecided) {
         directory.includeUndecided();
         warnings.accept(found + "; the export may include writes that were never acknowledged");
+      } else if (decidedOnly) {
+        super.onUndecided(directory, found, warnings);
       } else {
-        warnings.accept(
-            found
-                + ", so the export may lack acknowledged writes; if the cluster is lost, export"
-                + " to a new file with --include-undecided");
+        throw new IOException(file + " was not written: " + found + UNDECIDED_ADVICE);
       }
-      return directory;
     }
 
     @Override

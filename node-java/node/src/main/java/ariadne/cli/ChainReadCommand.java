@@ -12,19 +12,33 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** A command that reads the chain of a cluster, a data directory or an export. */
 abstract class ChainReadCommand implements Subcommand {
   static final String SOURCE = "A data directory or an export. The default is the running cluster.";
+  static final String DECIDED_ONLY =
+      "Leave out a data directory's undecided blocks, whose writes may have been acknowledged.";
+  static final String UNDECIDED_ADVICE =
+      ", and such writes may have been acknowledged. Omit the directory to read the running"
+          + " cluster. If the cluster is lost, run chain export --include-undecided. To leave them"
+          + " out, add --decided-only";
 
   @Mixin private ClusterOption cluster;
   @Mixin private OutputOption format;
   @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--allow-stale",
+      description =
+          "Without a quorum, read the nodes that respond. They may lack acknowledged writes.")
+  private boolean allowStale;
 
   /** Null for the running cluster. */
   abstract Path source();
@@ -35,6 +49,11 @@ abstract class ChainReadCommand implements Subcommand {
   /** Whether the command reads a cluster whose members report that they differ. */
   boolean toleratesAlarms() {
     return false;
+  }
+
+  /** The last block that the result depends on. A source that has it needs no quorum. */
+  long lastHeight() {
+    return Long.MAX_VALUE;
   }
 
   abstract int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
@@ -54,6 +73,7 @@ abstract class ChainReadCommand implements Subcommand {
             session == null
                 ? open(source(), output::printWarning)
                 : session.chain(toleratesAlarms(), output::printWarning)) {
+      requireCurrent(chain, output::printWarning);
       return run(chain, new ChainPrinter(output), progress);
     } catch (ChainException e) {
       return output.printError(
@@ -68,11 +88,51 @@ abstract class ChainReadCommand implements Subcommand {
     }
   }
 
+  private void requireCurrent(ChainSource chain, Consumer<String> warnings)
+      throws ChainException, IOException {
+    if (!chain.mayLag() || chain.head().height() >= lastHeight()) {
+      return;
+    }
+    String problem =
+        "no quorum confirms that the chain ends at height %d, so acknowledged writes may be missing"
+            .formatted(chain.head().height());
+    if (!allowStale) {
+      throw new IOException(
+          problem + "; start the other nodes, or add --allow-stale to read those that respond");
+    }
+    warnings.accept(problem);
+  }
+
   ChainSource open(Path path, Consumer<String> warnings) throws ChainException, IOException {
     try {
-      return Files.isDirectory(path) ? new DirectoryChain(path) : new ExportedChain(path);
+      return Files.isDirectory(path) ? openDirectory(path, warnings) : new ExportedChain(path);
     } catch (ChainException e) {
       throw new BadInput(e.getMessage());
     }
+  }
+
+  final DirectoryChain openDirectory(Path path, Consumer<String> warnings)
+      throws ChainException, IOException {
+    DirectoryChain directory = new DirectoryChain(path);
+    try {
+      Optional<String> undecided = directory.describeUndecided(lastHeight());
+      if (undecided.isPresent()) {
+        onUndecided(directory, undecided.get(), warnings);
+      }
+      return directory;
+    } catch (ChainException | IOException e) {
+      directory.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Decides what to do with a directory whose last blocks are undecided.
+   *
+   * @throws IOException if the user must choose
+   */
+  void onUndecided(DirectoryChain directory, String found, Consumer<String> warnings)
+      throws ChainException, IOException {
+    warnings.accept(found + ", so acknowledged writes may be missing");
   }
 }

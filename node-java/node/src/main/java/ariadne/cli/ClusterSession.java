@@ -10,6 +10,7 @@ import ariadne.client.MemberEndpoints;
 import ariadne.client.Outcome;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
+import ariadne.kv.Bytes;
 import ariadne.port.PeerAuthentication;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
@@ -104,8 +105,10 @@ final class ClusterSession implements Closeable {
         cluster.members().entrySet().stream()
             .map(node -> Endpoint.parse(node.getKey(), node.getValue()))
             .toList();
-    // After this linearizable read, some node has applied every acknowledged write.
+    // The height of a linearizable read covers every acknowledged write, whatever its key.
+    var read = client.get(Bytes.of(new byte[] {0}));
     Outcome<ClientResponse.MemberList> members = AriadneClient.await(client.members());
+    Outcome<ClientResponse.ReadResult> confirmed = AriadneClient.await(read);
     Function<Endpoint, ClientSettings> settings =
         node -> ClientSettings.standard(cluster.cluster(), List.of(node)).withoutRetries();
     ClusterChain chain =
@@ -117,9 +120,8 @@ final class ClusterSession implements Closeable {
             node -> open(settings.apply(node).withName(ClusterChain.AUDITOR)),
             toleratesAlarms,
             warnings);
-    if (!(members instanceof Outcome.Ok)) {
-      chain.onNoQuorum();
-      warnings.accept("no quorum responded, so the newest blocks may be missing");
+    if (confirmed instanceof Outcome.Ok<ClientResponse.ReadResult> ok) {
+      chain.onQuorumRead(ok.value().height());
     }
     return chain;
   }

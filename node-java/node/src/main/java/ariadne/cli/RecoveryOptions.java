@@ -18,6 +18,10 @@ final class RecoveryOptions {
       description = "Stop after this block, for example the last one before a mistaken delete.")
   Long height;
 
+  long lastHeight() {
+    return height == null ? Long.MAX_VALUE : height;
+  }
+
   void check() {
     if (height != null && height < 1) {
       throw new BadInput("--height " + height + ": blocks are numbered from 1");

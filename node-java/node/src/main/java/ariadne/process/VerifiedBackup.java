@@ -3,6 +3,7 @@ package ariadne.process;
 import ariadne.audit.BlockId;
 import ariadne.audit.ChainPrefix;
 import ariadne.audit.ChainSource;
+import ariadne.audit.DirectoryChain;
 import ariadne.audit.ExportedChain;
 import ariadne.audit.SalvagedChain;
 import ariadne.audit.StateReport;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * An export that was verified and replayed, from which a new cluster can start.
@@ -29,9 +31,7 @@ record VerifiedBackup(String cluster, BlockId head, InitialState state) {
   /** Throws {@link BadInput} unless the file passes the check. */
   static VerifiedBackup read(Path export, RestoreCheck check) {
     try (ChainSource source =
-        check.salvage()
-            ? SalvagedChain.open(export, check.warnings())
-            : new ExportedChain(export)) {
+        check.salvage() ? salvage(export, check) : new ExportedChain(export)) {
       StateReport report =
           check.verify(check.height() == null ? source : new ChainPrefix(source, check.height()));
       BlockId head = report.coverage().head();
@@ -46,6 +46,23 @@ record VerifiedBackup(String cluster, BlockId head, InitialState state) {
                   ? ""
                   : "; if the file is damaged, --salvage uses its intact parts"));
     }
+  }
+
+  private static ChainSource salvage(Path source, RestoreCheck check)
+      throws ChainException, IOException {
+    if (Files.isDirectory(source)) {
+      try (DirectoryChain directory = new DirectoryChain(source)) {
+        Optional<String> undecided =
+            directory.describeUndecided(check.height() == null ? Long.MAX_VALUE : check.height());
+        if (undecided.isPresent()) {
+          throw new ChainException(
+              undecided.get()
+                  + ", and such writes may have been acknowledged; restore the file that chain"
+                  + " export --salvage --state --include-undecided writes");
+        }
+      }
+    }
+    return SalvagedChain.open(source, check.warnings());
   }
 
   private static Bytes utf8(String text) {

@@ -73,7 +73,8 @@ class BackupCommandTest {
   private List<Path> files(String pattern) throws IOException {
     try (Stream<Path> files = Files.walk(backups)) {
       return files
-          .filter(file -> Files.isRegularFile(file) && !Files.isSymbolicLink(file))
+          .filter(Files::isRegularFile)
+          .filter(file -> !file.endsWith("latest.chain") && !file.endsWith("unaccepted.chain"))
           .filter(file -> file.toString().matches(".*" + pattern))
           .sorted()
           .toList();
@@ -244,7 +245,7 @@ class BackupCommandTest {
     byte[] intact = Files.readAllBytes(latest);
     byte[] misread = intact.clone();
     misread[misread.length - 1] ^= 1;
-    Path last = Files.write(latest.toRealPath(), misread);
+    Path last = Files.write(files("chain").getLast(), misread);
     Path good = Files.write(dir.resolve("good"), intact);
     ChainSource source = new ExportedChain(chain(7, 0).export(dir.resolve("source")));
     List<String> warnings = new ArrayList<>();
@@ -461,19 +462,51 @@ class BackupCommandTest {
   }
 
   @Test
-  void aRemovedBackupGivesAWarningAndNoAlarm() throws Exception {
-    failComparison(chain(3, 0), Instant.EPOCH); // So the next backup does not reuse its name.
-    Files.delete(files("chain").getFirst());
-    assertThat(backUp(0, chain(6, 0))).contains("was removed");
+  void theLatestBackupIsARegularFileThatTakesNoSpace() throws Exception {
+    backUp(0, chain(3, 0));
+    assertThat(Files.isSymbolicLink(latest)).isFalse();
+    assertThat(Files.isSameFile(latest, files("chain").getLast())).isTrue();
   }
 
   @Test
-  void anAlarmKeepsTheNewestBackupThatStillExists() throws Exception {
+  void theSymbolicLinksOfAnEarlierReleaseAreReplacedEvenDuringAnAlarm() throws Exception {
+    backUp(0, chain(5, 0));
+    backUp(1, chain(6, 2));
+    List<Path> names = List.of(latest, backups.resolve("unaccepted.chain"));
+    for (int i = 0; i < names.size(); i++) {
+      Files.delete(names.get(i));
+      Files.createSymbolicLink(names.get(i), files("chain").get(i).getFileName());
+    }
+    backUp(1, chain(7, 2), "--keep=1");
+    assertThat(names).noneMatch(Files::isSymbolicLink);
+    assertThat(new ExportedChain(latest).head().height()).isEqualTo(5);
+    assertThat(heights("chain")).containsExactly(5L, 7L);
+    assertThat(heights("suspect")).containsExactly(6L);
+  }
+
+  @Test
+  void aCopyOfTheDirectoryWithoutHardLinksStillNoticesAnotherCluster() throws Exception {
+    backUp(0, chain(5, 0));
+    byte[] content = Files.readAllBytes(latest);
+    Files.delete(latest);
+    Files.write(latest, content);
+    assertThat(backUp(1, Path.of(getClass().getResource("export-1").toURI())))
+        .contains("was replaced by");
+    assertThat(heights("chain")).containsExactly(5L, 3L);
+  }
+
+  @Test
+  void theLatestBackupIsExtendedIfItsOtherNameWasRemoved() throws Exception {
+    backUp(0, chain(6, 0));
+    Files.delete(files("chain").getFirst());
+    assertThat(backUp(0, pruned(9, 0, 6))).isEmpty();
+    assertThat(latest).hasSameBinaryContentAs(chain(9, 0).export(dir.resolve("whole")));
+  }
+
+  @Test
+  void anAlarmKeepsTheNewestBackupThatWasChecked() throws Exception {
     backUp(0, chain(3, 0));
     failComparison(chain(5, 0), Instant.EPOCH);
-    for (Path file : files("-1970.*")) {
-      Files.delete(file);
-    }
     GeneratedChain forged = chain(9, 0);
     forged.copies.add(forged.copy("n2", 7, ForgedState.with(forged.images.get(7), "k0", "999")));
     backUp(1, forged);

@@ -173,12 +173,23 @@ class ClusterChainTest {
   private String backUp(boolean quorum) throws Exception {
     try (BackupDirectory backups = new BackupDirectory(dir.resolve("backups"), 0L);
         ClusterChain source = open(true)) {
-      if (!quorum) {
-        source.onNoQuorum();
+      if (quorum) {
+        source.onQuorumRead(source.head().height());
       }
       new BackupRun(backups, source, Instant.EPOCH, warnings::add, height -> {})
           .run(false, Long.MAX_VALUE);
       return backups.hasAlarm() ? Files.readString(backups.alarmFile()) : "";
+    }
+  }
+
+  @Test
+  void theNodesThatRespondMustHaveTheHeightOfTheQuorum() throws Exception {
+    try (ClusterChain source = open(false)) {
+      assertThat(source.mayLag()).isTrue();
+      source.onQuorumRead(source.head().height() + 1);
+      assertThat(source.mayLag()).isTrue();
+      source.onQuorumRead(source.head().height());
+      assertThat(source.mayLag()).isFalse();
     }
   }
 

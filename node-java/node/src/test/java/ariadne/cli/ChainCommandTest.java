@@ -159,6 +159,12 @@ class ChainCommandTest extends HistoryFixture {
         .contains("rolled back");
   }
 
+  private Path newConfig() throws Exception {
+    return Files.writeString(
+        dir.resolve("new.properties"),
+        "cluster=c\nnode=n1\nmember.n1=127.0.0.1:1\ndata=" + dir.resolve("new/data"));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRescueNamesTheUndecidedBlocksAndIncludesThemOnRequest(boolean damaged) throws Exception {
@@ -176,8 +182,22 @@ class ChainCommandTest extends HistoryFixture {
       damage("n1", 3);
     }
     Path decided = dir.resolve("decided");
-    assertThat(expect(0, "export", "--salvage", decided, data))
+    Path backups = dir.resolve("backups");
+    assertThat(expect(2, "export", "--salvage", decided, data))
         .contains("accepted block " + height + " without", "--include-undecided");
+    assertThat(expect(2, "backup", backups, data)).contains("--decided-only");
+    assertThat(decided).doesNotExist();
+    assertThat(backups.resolve("latest.chain")).doesNotExist();
+    CommandOutput.of("format", "--config", "" + newConfig(), "--salvage", "--restore", "" + data)
+        .assertBadInput("--include-undecided");
+    if (!damaged) {
+      assertThat(expect(0, "head", data)).contains("may be missing");
+      expect(0, "export", "--height", height - 1, dir.resolve("below"), data);
+      assertThat(expect(0, "backup", "--decided-only", "--min-free-bytes=0", backups, data))
+          .contains("up to " + (height - 1));
+    }
+    assertThat(expect(0, "export", "--salvage", "--decided-only", decided, data))
+        .contains("may be missing");
     assertThat(new ExportedChain(decided).head().height()).isEqualTo(height - 1);
     Path all = dir.resolve("all");
     assertThat(expect(0, "export", "--salvage", "--include-undecided", all, data))

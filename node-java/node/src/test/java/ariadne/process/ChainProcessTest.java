@@ -36,6 +36,32 @@ class ChainProcessTest {
   }
 
   @Test
+  void aLaggingMinorityDoesNotPassForTheCluster() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(dir, 3, List.of())) {
+      cluster.startAll();
+      assertThat(cluster.clientOf(2).put(bytes("a"), bytes("old")).join().why()).isEmpty();
+      cluster.kill(List.of(2));
+      assertThat(cluster.client(0).put(bytes("a"), bytes("new")).join().why()).isEmpty();
+      cluster.kill(List.of(0, 1));
+      cluster.start(2);
+      Path export = dir.resolve("export");
+      Path backups = dir.resolve("backups");
+      assertThat(expect(0, "chain", "head", "--allow-stale")).contains("may be missing");
+      assertThat(expect(2, "chain", "export", export.toString())).contains("no quorum");
+      assertThat(expect(2, "chain", "backup", backups.toString())).contains("no quorum");
+      assertThat(expect(2, "chain", "history", "a")).doesNotContain("old");
+      assertThat(export).doesNotExist();
+      assertThat(backups.resolve("latest.chain")).doesNotExist();
+
+      cluster.start(0);
+      assertThat(cluster.client(0).members().join().why()).isEmpty();
+      expect(0, "chain", "export", export.toString());
+      assertThat(CommandOutput.of("chain", "history", "a", export.toString()).out())
+          .contains("new");
+    }
+  }
+
+  @Test
   void gapsAreFilledByOtherNodesOrBridgedByASnapshot() throws Exception {
     try (ProcessCluster cluster =
         new ProcessCluster(dir, 3, List.of("log.limits=small", "archive.serve=no"))) {
