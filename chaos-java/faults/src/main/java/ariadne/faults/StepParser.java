@@ -1,6 +1,5 @@
 package ariadne.faults;
 
-import ariadne.faults.FailoverStep.StepFault;
 import ariadne.faults.StepEnd.StepTrigger;
 import ariadne.faults.StepScript.FaultScenario;
 import java.util.ArrayList;
@@ -112,9 +111,8 @@ final class StepParser {
     List<String> actions =
         text.equals(WrittenStep.NO_FAULTS) ? List.of() : List.of(text.split(" ?, ?", -1));
     WrittenStep step = new WrittenStep(number, keepsRoles, actions, end(words));
-    List<String> nodes = StepScript.ANY_NODES;
-    for (StepFault each : step.resolve(StepRoles.of(nodes), nodes).faults()) {
-      FaultKind kind = each.fault().kind();
+    for (Fault fault : step.exampleFaults(StepScript.ANY_NODES)) {
+      FaultKind kind = fault.kind();
       require(KINDS.contains(kind), kind.label() + " can't be part of a step; give it a time");
     }
     return step;

@@ -129,6 +129,11 @@ public final class StepPlayer implements StepSource {
     if (!written.keepsRoles()) {
       tracker.assign();
     }
+    WrittenStep playable = written.playableBy(tracker.roles(), nodes);
+    if (!playable.equals(written)) {
+      lower(ScenarioOutcome.MISSED);
+    }
+    written = playable; // A part of a step does not count as that step.
     step = written.resolve(tracker.roles(), nodes);
     isChanging = true;
     return Optional.of(step);
@@ -179,6 +184,9 @@ public final class StepPlayer implements StepSource {
     tracker.beginStep(step.minority());
     StepEnd end = written.end();
     isWaiting = end.trigger() != StepTrigger.TIME;
+    if (!isWaiting) {
+      fired.add(written);
+    }
     dueMillis = nowMillis + (isWaiting ? timeoutOf(end) : end.lingerMillis());
     long failoverMillis = meter.failoverMillis();
     if (meter.isolatedMillis() == nowMillis) {
@@ -274,9 +282,9 @@ public final class StepPlayer implements StepSource {
     return all;
   }
 
-  /** Whether this step has no event, or its event has come at least once. */
+  /** Whether this step was played, and any event that it waits for has come, at least once. */
   public boolean hasFired(WrittenStep one) {
-    return one.end().trigger() == StepTrigger.TIME || fired.contains(one);
+    return fired.contains(one);
   }
 
   Optional<String> scenario() {

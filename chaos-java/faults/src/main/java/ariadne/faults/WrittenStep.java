@@ -3,6 +3,7 @@ package ariadne.faults;
 import ariadne.faults.FailoverStep.StepFault;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,45 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
 
   /** The same step with only those of its faults that pass a test on these nodes. */
   WrittenStep retaining(Predicate<Fault> isKept, List<String> nodes) {
-    List<String> kept =
-        actions.stream()
-            .filter(it -> fault(it, StepRoles.of(nodes), nodes).map(isKept::test).orElse(true))
-            .toList();
-    return new WrittenStep(line, keepsRoles, kept, end);
+    return with(it -> fault(it, exampleRoles(it, nodes), nodes).map(isKept::test).orElse(true));
+  }
+
+  /** The same step without the actions that mean nothing now, as {@code leader>n3} if n3 leads. */
+  WrittenStep playableBy(StepRoles roles, List<String> nodes) {
+    return with(action -> resolves(action, roles, nodes));
+  }
+
+  private WrittenStep with(Predicate<String> isKept) {
+    return new WrittenStep(line, keepsRoles, actions.stream().filter(isKept).toList(), end);
+  }
+
+  /**
+   * Its faults, each with arbitrary nodes in the roles.
+   *
+   * @throws IllegalArgumentException if an action can't be read, whichever node leads
+   */
+  List<Fault> exampleFaults(List<String> nodes) {
+    return actions.stream()
+        .flatMap(it -> with(it::equals).resolve(exampleRoles(it, nodes), nodes).faults().stream())
+        .map(StepFault::fault)
+        .toList();
+  }
+
+  private static StepRoles exampleRoles(String action, List<String> nodes) {
+    List<String> order = new ArrayList<>(nodes);
+    for (int i = 0; i < nodes.size() && !resolves(action, StepRoles.of(order), nodes); i++) {
+      Collections.rotate(order, 1);
+    }
+    return StepRoles.of(order);
+  }
+
+  private static boolean resolves(String action, StepRoles roles, List<String> nodes) {
+    try {
+      var unused = fault(action, roles, nodes);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   /**

@@ -7,12 +7,14 @@ import ariadne.faults.ModelCluster.ModelStore;
 import ariadne.faults.ModelCluster.SeenStep;
 import ariadne.testing.Scale;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of schedule files: their syntax, how they are played, and how they are recorded. */
 final class StepsTest {
@@ -96,8 +98,8 @@ final class StepsTest {
 
   @Test
   void anyLineIsReadOrRefusedAndWhatIsReadIsWrittenBack() {
-    long seed = new Random().nextLong();
-    System.out.println("StepsTest: seed " + seed);
+    long seed = Long.getLong("ariadne.seed", new Random().nextLong());
+    System.out.println("StepsTest: replay with -Dariadne.seed=" + seed);
     Random random = new Random(seed);
     List<String> words =
         List.of(
@@ -125,7 +127,39 @@ final class StepsTest {
       }
       String text = steps.stream().map(WrittenStep::text).collect(Collectors.joining("; "));
       assertThat(parse(text).steps().steps()).as("seed %d: %s", seed, line).isEqualTo(steps);
+      List<String> order = new ArrayList<>(StepScript.ANY_NODES);
+      Collections.shuffle(order, random);
+      StepRoles roles = new StepRoles(order, FIVE.get(random.nextInt(FIVE.size())));
+      WrittenStep step = steps.getLast().playableBy(roles, StepScript.ANY_NODES);
+      assertThat(step.resolve(roles, StepScript.ANY_NODES).faults())
+          .as("seed %d: %s", seed, line)
+          .hasSizeLessThanOrEqualTo(step.actions().size());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3", "n4", "n5"})
+  void anActionWhoseRoleIsItsNamedNodeIsSkipped(String node) {
+    FaultSchedule schedule = parse("step cut leader>" + node + ", pause n1 for 1");
+    WrittenStep step = schedule.steps().steps().getFirst();
+    schedule.steps().requireNodes(FIVE);
+
+    assertThat(step.playableBy(StepRoles.of(FIVE), FIVE).actions())
+        .hasSize(node.equals("n1") ? 1 : 2);
+    FaultSchedule loop =
+        parse("step cut leader>" + node + " for 0.1; step isolate leader until write; loop");
+    StepPlayer player = player(loop);
+    new ModelCluster(5, ModelStore.ELECTS).run(player, () -> 60_000);
+    assertThat(loop.steps().steps()).allMatch(player::hasFired);
+  }
+
+  @Test
+  void aStepBeyondTheEndOfTheTestHasNotFired() {
+    FaultSchedule schedule = parse("step isolate leader for 40; step isolate minority for 5");
+    StepPlayer player = player(schedule);
+    new ModelCluster(5, ModelStore.ELECTS).run(player, () -> 10_000);
+
+    assertThat(schedule.steps().steps()).map(player::hasFired).containsExactly(true, false);
   }
 
   @Test

@@ -91,13 +91,15 @@ final class TestSteps {
                 source instanceof ClassicPace classic ? classic.results() : List.of(), log.text()));
   }
 
-  /** A sentence for each step of the schedule file whose event never came. */
+  /**
+   * A sentence for each step of the schedule file that was not played, or whose event never came.
+   */
   List<String> missedEvents() {
     return watch.ask(
         () ->
             script.steps().stream()
                 .filter(step -> source instanceof StepPlayer player && !player.hasFired(step))
-                .map(step -> "the event of line " + step.line() + " never came: " + step.text())
+                .map(step -> "the step of line " + step.line() + " never happened: " + step.text())
                 .toList());
   }
 }
