@@ -3,6 +3,7 @@ package ariadne.etcd;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
+import ariadne.kv.Bytes;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Learner;
 import ariadne.kv.Member;
@@ -40,6 +41,7 @@ final class ClusterNodes {
   private final AriadneClient all;
   private final AriadneClient leader;
   private final AriadneClient patient;
+  private final AriadneClient local;
   private final Map<Endpoint, AriadneClient> single = new ConcurrentHashMap<>();
   private final MemberUrls urls;
 
@@ -66,6 +68,7 @@ final class ClusterNodes {
             ClientSettings.standard(cluster, endpoints)
                 .withName("etcd-locks")
                 .withTimeouts(PATIENCE_MILLIS, STATUS_TIMEOUT_MILLIS));
+    this.local = node.client(ClientSettings.standard(cluster, List.of(self)).withName("etcd-copy"));
     this.urls = new MemberUrls(config.dataParent());
   }
 
@@ -106,6 +109,11 @@ final class ClusterNodes {
   /** Asks this node alone. */
   AriadneClient own() {
     return client(self);
+  }
+
+  /** Completes once this node has applied every write that was acknowledged before the call. */
+  CompletableFuture<?> caughtUp() {
+    return local.get(Bytes.of(new byte[] {0})).thenApply(Responses::value);
   }
 
   /** The status of this node. */

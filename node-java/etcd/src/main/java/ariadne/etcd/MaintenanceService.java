@@ -234,7 +234,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> response) {
     CallMemory memory = CallMemory.current();
     new SnapshotDownload(headers, (ServerCallStreamObserver<SnapshotResponse>) response)
-        .send(versions(memory))
+        .send(nodes.caughtUp().thenCompose(read -> versions(memory)))
         .whenComplete((done, failure) -> memory.releaseAll());
   }
 }

@@ -11,6 +11,8 @@ import ariadne.etcd.api.EtcdApi.Member;
 import ariadne.etcd.api.EtcdApi.MemberListRequest;
 import ariadne.etcd.api.EtcdApi.RangeRequest;
 import ariadne.etcd.api.EtcdApi.RequestOp;
+import ariadne.etcd.api.EtcdApi.SnapshotRequest;
+import ariadne.etcd.api.EtcdApi.SnapshotResponse;
 import ariadne.etcd.api.EtcdApi.TxnRequest;
 import ariadne.etcd.api.EtcdApi.WatchCreateRequest;
 import ariadne.etcd.api.EtcdApi.WatchRequest;
@@ -18,14 +20,19 @@ import ariadne.etcd.api.KVGrpc;
 import ariadne.etcd.api.LeaseGrpc;
 import ariadne.etcd.api.LockApi.LockRequest;
 import ariadne.etcd.api.LockGrpc;
+import ariadne.etcd.api.MaintenanceGrpc;
 import ariadne.etcd.api.WatchGrpc;
 import com.linecorp.armeria.client.grpc.GrpcClients;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +99,37 @@ class CutOffMemberTest {
       assertThat(keys.txn(reads).getResponses(0).getResponseRange().getKvs(0).getValue())
           .isEqualTo(bytes("bar"));
     }
+  }
+
+  @Test
+  void aSnapshotHasEveryAcknowledgedWriteOrFails() throws Exception {
+    try (EtcdProcesses nodes = new EtcdProcesses(dir, 3)) {
+      KVGrpc.KVBlockingStub other =
+          GrpcClients.builder("gproto+" + nodes.url(2) + "/")
+              .responseTimeout(Duration.ofSeconds(SECONDS))
+              .build(KVGrpc.KVBlockingStub.class);
+      nodes.pause(1, true);
+      other.put(put("foo", "bar"));
+      nodes.pause(1, false);
+      assertThat(EtcdSnapshot.read(saveSnapshot(nodes)).keyValues()).hasSize(1);
+
+      nodes.kill(2);
+      nodes.kill(3);
+      assertThatThrownBy(() -> saveSnapshot(nodes)).hasMessageContaining("UNAVAILABLE");
+    }
+  }
+
+  private Path saveSnapshot(EtcdProcesses nodes) throws IOException {
+    Path file = dir.resolve("backup");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      Iterator<SnapshotResponse> parts =
+          client(nodes, MaintenanceGrpc.MaintenanceBlockingStub.class)
+              .snapshot(SnapshotRequest.getDefaultInstance());
+      while (parts.hasNext()) {
+        parts.next().getBlob().writeTo(out);
+      }
+    }
+    return file;
   }
 
   @SuppressWarnings("unchecked") // It looks at no response.
