@@ -114,10 +114,17 @@ public final class ConsoleCommand implements Subcommand {
       case "fixLink" -> post("/fix-link/" + argument(words, "a node's name"));
       case "delay" -> post("/delay/" + argument(words, "milliseconds"));
       case "debug" -> post("/debug/" + argument(words, "on or off"));
-      case "nominate" -> post("/nominate");
-      case "failProcess" -> post("/fail-process");
+      case "nominate" -> post(withoutArguments(words, "/nominate"));
+      case "failProcess" -> post(withoutArguments(words, "/fail-process"));
       default -> throw new BadInput("unknown command " + words[0] + "; try help");
     }
+  }
+
+  private String withoutArguments(String[] words, String path) {
+    if (words.length != 1) {
+      throw new BadInput(words[0] + " takes no argument, and applies to " + node);
+    }
+    return path;
   }
 
   private static String argument(String[] words, String what) {

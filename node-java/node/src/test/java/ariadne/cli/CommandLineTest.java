@@ -307,6 +307,7 @@ class CommandLineTest {
           console n1 | fly          | unknown command fly; try help
           console n1 | print        | print needs what to print
           console n1 | failLink     | failLink needs a node's name
+          console n1 | nominate n2  | nominate takes no argument
           console n1 | print status | n1 does not answer at 127.0.0.1:
           """)
   void aPipeStopsAtABadLine(String command, String line, String message) throws IOException {
