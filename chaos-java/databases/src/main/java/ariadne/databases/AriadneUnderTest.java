@@ -46,13 +46,7 @@ public final class AriadneUnderTest implements ClusterUnderTest {
     this.eventListener = eventListener;
     this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
     this.connections = new WorkerConnections(lab, network, concurrency, pace.isReactive());
-    this.replacer =
-        new NodeReplacer(
-            lab,
-            network.client(
-                ClientSettings.standard(lab.clusterId(), WorkerConnections.endpoints(lab))
-                    .withName("replacer")),
-            eventListener);
+    this.replacer = new NodeReplacer(lab, eventListener);
   }
 
   @Override

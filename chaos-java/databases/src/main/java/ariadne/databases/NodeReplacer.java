@@ -1,12 +1,20 @@
 package ariadne.databases;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.client.AriadneClient;
+import ariadne.client.ClientNetwork;
+import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
 import ariadne.kv.Member;
+import ariadne.port.PeerAuthentication;
+import ariadne.settings.ClusterSecret;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
+import ariadne.wire.FrameCodec;
+import ariadne.wire.WireLimits;
+import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +33,6 @@ final class NodeReplacer {
   private static final Logger LOG = LogManager.getLogger(NodeReplacer.class);
 
   private final Lab lab;
-  private final AriadneClient client;
   private final Consumer<String> eventListener;
   private final ExecutorService executor =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("replacer").factory());
@@ -34,9 +41,8 @@ final class NodeReplacer {
   /**
    * @param eventListener gets a line for each node that was replaced
    */
-  NodeReplacer(Lab lab, AriadneClient client, Consumer<String> eventListener) {
+  NodeReplacer(Lab lab, Consumer<String> eventListener) {
     this.lab = lab;
-    this.client = client;
     this.eventListener = eventListener;
   }
 
@@ -48,7 +54,7 @@ final class NodeReplacer {
             replaceNow(node);
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-          } catch (RuntimeException e) {
+          } catch (IOException | RuntimeException e) {
             failure = "replacing " + node + ": " + e.getMessage();
           }
         });
@@ -69,14 +75,26 @@ final class NodeReplacer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    client.close();
     if (!failure.isEmpty() && lab.exits().isEmpty()) {
       throw new LabException(failure);
     }
   }
 
-  private void replaceNow(String node) throws InterruptedException {
-    int id = members().current().nextId();
+  private void replaceNow(String node) throws IOException, InterruptedException {
+    FrameCodec codec = new FrameCodec(WireLimits.STANDARD, new Sha256Hasher());
+    ClusterSecret secret = ClusterSecret.read(lab.secretFile());
+    try (ClientNetwork network =
+            new ClientNetwork(codec, null, PeerAuthentication.ofOperator(secret, codec));
+        AriadneClient client =
+            network.client(
+                ClientSettings.standard(lab.clusterId(), WorkerConnections.endpoints(lab))
+                    .withName("replacer"))) {
+      replaceWith(client, node);
+    }
+  }
+
+  private void replaceWith(AriadneClient client, String node) throws InterruptedException {
+    int id = members(client).current().nextId();
     lab.replace(node, id);
     for (long requestId = System.nanoTime(); ; requestId++) {
       Outcome<ClientResponse.Executed> outcome =
@@ -84,7 +102,7 @@ final class NodeReplacer {
               client.changeMember(
                   new ClientRequest.ChangeMember(
                       requestId, ClientRequest.ChangeMember.MemberChangeKind.REPLACE, node, "")));
-      Member now = members().current().named(node);
+      Member now = members(client).current().named(node);
       if (now != null && now.id() == id) {
         eventListener.accept(node + " was replaced; its new id is " + id);
         return;
@@ -94,7 +112,8 @@ final class NodeReplacer {
     }
   }
 
-  private ClientResponse.MemberList members() throws InterruptedException {
+  private static ClientResponse.MemberList members(AriadneClient client)
+      throws InterruptedException {
     while (true) {
       if (AriadneClient.await(client.members())
           instanceof Outcome.Ok<ClientResponse.MemberList> ok) {

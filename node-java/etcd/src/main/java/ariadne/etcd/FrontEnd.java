@@ -69,10 +69,13 @@ final class FrontEnd implements Closeable {
     LongSupplier newLeases = () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     KeyQueue queue = new KeyQueue(nodes.all(), nodes.patient(), node.watches(), newLeases);
     CallMetrics calls = new CallMetrics();
+    // As in etcd, every client of "ariadne etcd" may change members. It has no administrators.
     ServerServiceDefinition cluster =
         ServerInterceptors.intercept(
             new ClusterService(nodes, headers, tls == null ? "http" : "https"),
-            new AdministratorCheck(config.ports()));
+            config.ports().etcd() == null
+                ? List.of()
+                : List.of(new AdministratorCheck(config.ports())));
     this.port =
         new ClientPort(
             flags,

@@ -199,7 +199,6 @@ public final class MemberCommand implements Subcommand {
       if (!(status instanceof Outcome.Ok<ClientResponse.StatusReport> report)) {
         return output.printFailedRead(new LinkedHashMap<>(), status);
       }
-      // Without this setting, the new node would accept changes of members from any client.
       if (report.value().has(StatusField.ADMINISTRATORS)) {
         List<String> administrators = report.value().get(StatusField.ADMINISTRATORS);
         lines.add(PortSettings.ADMINISTRATORS + "=" + String.join(",", administrators));

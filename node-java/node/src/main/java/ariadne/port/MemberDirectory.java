@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The addresses of the nodes. Those of the first members come from the config file, those of later
@@ -29,7 +28,6 @@ public final class MemberDirectory {
   /** By id, in their order. */
   private final Map<Integer, Member> members = new LinkedHashMap<>();
 
-  private List<Learner> learners;
   private int nextId;
 
   /** Whether this node was announced and does not vote yet. */
@@ -50,7 +48,6 @@ public final class MemberDirectory {
 
   public void update(ClusterConfig clusterConfig) {
     nextId = clusterConfig.nextId();
-    learners = clusterConfig.learners();
     Learner learner = clusterConfig.learner(config.self().id());
     isLearner = learner != null;
     awaitsPromotion = isLearner && learner.awaitsPromotion();
@@ -210,16 +207,6 @@ public final class MemberDirectory {
     config.known().forEach(known -> sources.putIfAbsent(known.address(), known));
     sources.remove(config.listen().address());
     return List.copyOf(sources.values());
-  }
-
-  /** The addresses of the other members and learners. */
-  List<String> otherAddresses() {
-    return Stream.concat(
-            others().stream().map(Member::address),
-            learners.stream()
-                .filter(learner -> learner.id() != config.self().id())
-                .map(Learner::address))
-        .toList();
   }
 
   /** The peers that this node connects to; none while it is not a member. */

@@ -72,7 +72,6 @@ public final class ServerPort implements ConnectionHandler {
    */
   public ServerPort(
       NodeConfig config,
-      MemberDirectory directory,
       Environment environment,
       FrameCodec codec,
       PeerAuthentication authentication,
@@ -84,7 +83,7 @@ public final class ServerPort implements ConnectionHandler {
     this.codec = codec;
     this.authentication = authentication;
     this.receiver = receiver;
-    this.access = new PortAccess(config, directory, environment, codec, authentication);
+    this.access = new PortAccess(config);
     this.refusals = new RefusalLog(clock);
     this.inbound =
         new InboundConnections(
@@ -96,7 +95,6 @@ public final class ServerPort implements ConnectionHandler {
 
   public void tick(long nowNanos) {
     inbound.tick(nowNanos);
-    access.tick(nowNanos);
   }
 
   public void respond(Connection client, long requestId, ClientResponse response) {

@@ -179,7 +179,7 @@ public final class Node implements AutoCloseable {
         new DecidedHashes(config, stateMachine, directory, links, space, watchers, chain, now);
     this.validator = new MessageValidator(config.self().id(), new TransactionCodec(limits.wire()));
     this.serverPort =
-        new ServerPort(config, directory, environment, codec, authentication, new MessageRouter());
+        new ServerPort(config, environment, codec, authentication, new MessageRouter());
     long firstRequestId = random.nextLong() >>> 1;
     this.lessor = createLessor(factory, incarnation, firstRequestId);
     this.clientRequests =

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param certificates for TLS with client certificates on every port; null for no TLS
  * @param administrators common names of the clients that may change members without the cluster's
- *     secret; null if every client may
+ *     secret; empty by default, and null if every client may
  * @param etcd address of etcd's API, metrics and health checks; null for none
  * @param etcdRetention how long old versions are kept, as an etcd duration; "0" for no limit
  */
@@ -27,12 +27,15 @@ public record PortSettings(
   /** The key in a node's config file. */
   public static final String ADMINISTRATORS = "administrators";
 
+  /** The value of {@link #ADMINISTRATORS} that lets every client change members. */
+  private static final String EVERY_CLIENT = "*";
+
   /** The list must fit into one entry of the status. */
   private static final int MAX_ADMINISTRATORS_BYTES = WireLimits.STANDARD.textBytes();
 
   static PortSettings of(Properties properties, CertificateFiles certificates) {
-    String names = properties.getProperty(ADMINISTRATORS);
-    List<String> administrators = names == null ? null : names(names);
+    String names = properties.getProperty(ADMINISTRATORS, "").strip();
+    List<String> administrators = names.equals(EVERY_CLIENT) ? null : names(names);
     if (administrators != null && !administrators.isEmpty() && certificates == null) {
       throw new BadInput(
           "administrators= names certificates, so it needs tls.cert, tls.key and tls.ca; leave it"

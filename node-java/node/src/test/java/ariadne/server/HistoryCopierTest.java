@@ -288,7 +288,7 @@ class HistoryCopierTest extends ThreeNodeFixture {
     fill("archive");
     Files.delete(data("n1").resolve("archive/00000002.seg"));
     assertThat(gaps("n1")).isNotEmpty();
-    cluster.ok(clientOf("n1").refetch(1, Long.MAX_VALUE));
+    cluster.ok(cluster.operator(MemoryCluster.settings(List.of("n1"))).refetch(1, Long.MAX_VALUE));
     awaitCopy("n1");
     assertThat(gaps("n1")).isEmpty();
     HeightSet stored = history("n1").stored();

@@ -19,7 +19,7 @@ class LearnersTest extends ThreeNodeFixture {
   private CompletableFuture<Outcome<ClientResponse.Executed>> change(
       MemberChangeKind kind, String name, String address) {
     return cluster
-        .client(MemoryCluster.settings(List.of("n1", "n2", "n3")))
+        .operator(MemoryCluster.settings(List.of("n1", "n2", "n3")))
         .changeMember(new ChangeMember(nonce++, kind, name, address));
   }
 

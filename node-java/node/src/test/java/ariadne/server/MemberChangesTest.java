@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Adding, removing and replacing members, and the reasons of refusals. */
 class MemberChangesTest extends ThreeNodeFixture {
@@ -42,6 +44,17 @@ class MemberChangesTest extends ThreeNodeFixture {
         "a majority has confirmed its directory",
         () -> cluster.nodes.get("n4").copyDetector.recognized());
     assertThat(status("n4", "votes")).isEqualTo("yes");
+  }
+
+  @ParameterizedTest
+  @EnumSource(ClientRequest.ChangeMember.MemberChangeKind.class)
+  void aClientWithoutTheSecretChangesNoMember(ClientRequest.ChangeMember.MemberChangeKind kind)
+      throws Exception {
+    AriadneClient stranger = cluster.client(MemoryCluster.settings(List.of("n1", "n2", "n3")));
+    var change = new ClientRequest.ChangeMember(1, kind, "n3", address("n4"));
+    assertThat(cluster.refusal(stranger.changeMember(change))).contains("cluster.secret");
+    assertThat(cluster.refusal(stranger.refetch(1, 2))).contains("cluster.secret");
+    assertThat(cluster.ok(stranger.members()).current().epoch()).isZero();
   }
 
   /** It may know only members that are removed soon, and could then never catch up. */
@@ -182,7 +195,7 @@ class MemberChangesTest extends ThreeNodeFixture {
     cluster.join("n4", 4);
     cluster.join("n5", 5);
     AriadneClient leader =
-        cluster.client(MemoryCluster.settings(List.of(cluster.leader())).withoutRetries());
+        cluster.operator(MemoryCluster.settings(List.of(cluster.leader())).withoutRetries());
     var four =
         leader.changeMember(
             new ClientRequest.ChangeMember(

@@ -6,12 +6,14 @@ import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
 import ariadne.chain.Sha256Hasher;
 import ariadne.client.AriadneClient;
+import ariadne.client.ClientCredentials;
 import ariadne.client.ClientLoop;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
 import ariadne.kv.NewerRulesException;
 import ariadne.kv.Result;
 import ariadne.paxos.Ballot;
+import ariadne.port.PeerAuthentication;
 import ariadne.process.ServerProcess;
 import ariadne.repair.LogRepairLoop;
 import ariadne.settings.ClusterSecret;
@@ -286,10 +288,20 @@ public final class MemoryCluster implements AutoCloseable {
 
   /** A client that tries these nodes, in this order. */
   public AriadneClient client(ClientSettings settings) {
+    return client(settings, null);
+  }
+
+  /** The same for a client that has the cluster's secret. */
+  AriadneClient operator(ClientSettings settings) {
+    return client(settings, PeerAuthentication.ofOperator(SECRET, clientCodec));
+  }
+
+  AriadneClient client(ClientSettings settings, ClientCredentials credentials) {
     Transport transport = network.transport();
     List<Runnable> tasks = new ArrayList<>();
     ClientLoop loop =
-        new ClientLoop(clientCodec, transport, () -> network.nanos, random::nextLong, tasks::add);
+        new ClientLoop(
+            clientCodec, transport, () -> network.nanos, random::nextLong, tasks::add, credentials);
     AriadneClient client = loop.client(settings);
     clientLoops.add(
         () -> {
@@ -357,7 +369,7 @@ public final class MemoryCluster implements AutoCloseable {
 
   private CompletableFuture<Outcome<ClientResponse.Executed>> requestChange(
       ClientRequest.ChangeMember.MemberChangeKind kind, String name, String address) {
-    return client(settings(List.copyOf(nodes.keySet())))
+    return operator(settings(List.copyOf(nodes.keySet())))
         .changeMember(new ClientRequest.ChangeMember(random.nextLong(), kind, name, address));
   }
 

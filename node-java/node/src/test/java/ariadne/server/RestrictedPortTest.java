@@ -10,7 +10,6 @@ import ariadne.kv.KeyRange;
 import ariadne.kv.TxnOperation.RangeRead;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
-import ariadne.wire.ClientRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -87,36 +86,10 @@ class RestrictedPortTest {
     assertThat(cluster.nodes.get("n4").status()).containsEntry("keys", "1");
   }
 
-  /** Like an old node, this client names the full cluster id and offers no proof. */
+  /** Otherwise whoever listens at the address of a stopped member could open all other ports. */
   @Test
-  void oldNodesAreServedOnlyWhileAMemberHasAnOpenPort() throws Exception {
-    AriadneClient oldNode = cluster.client(MemoryCluster.settings(List.of("n1")));
+  void aMemberWithAnOpenPortOpensNoOtherPort() throws Exception {
     restart("n3", false);
-    cluster.ok(oldNode.blocks(1, 1000));
-    cluster.stop("n3");
-    cluster.rounds(600); // It falls silent, as after a power loss.
-    assertRefused(oldNode.blocks(1, 1000));
-    startNode(cluster.config("n3", 0).withRestricted(true));
-    assertRefused(oldNode.blocks(1, 1000));
-  }
-
-  @Test
-  void anOpenPortCountsOnceItsNodeIsAnnounced() throws Exception {
-    AriadneClient oldNode = cluster.client(MemoryCluster.settings(List.of("n1")));
-    cluster.format("n4", 4);
-    startNode(cluster.config("n4", 4));
-    assertRefused(oldNode.blocks(1, 1000));
-    cluster.ok(
-        cluster
-            .nodes
-            .get("n1")
-            .client(MemoryCluster.settings(List.of("n1", "n2", "n3")))
-            .changeMember(
-                new ClientRequest.ChangeMember(
-                    1,
-                    ClientRequest.ChangeMember.MemberChangeKind.ANNOUNCE_LEARNER,
-                    "",
-                    MemoryCluster.address("n4"))));
-    cluster.ok(oldNode.blocks(1, 1000));
+    assertRefused(cluster.client(MemoryCluster.settings(List.of("n1"))).blocks(1, 1000));
   }
 }

@@ -152,7 +152,7 @@ class RulesUpgradeTest {
     startWithOld("n3");
     cluster.changed(
         cluster
-            .client(MemoryCluster.settings(List.of("n1", "n2", "n3")))
+            .operator(MemoryCluster.settings(List.of("n1", "n2", "n3")))
             .changeMember(
                 new ChangeMember(
                     5, MemberChangeKind.ANNOUNCE_LEARNER, "", MemoryCluster.address("n4"))));

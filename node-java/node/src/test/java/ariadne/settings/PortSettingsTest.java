@@ -46,8 +46,10 @@ class PortSettingsTest {
 
   @Test
   void anEmptyNameIsNoAdministrator() throws IOException {
-    assertThat(config("").ports().mayChangeMembers("")).isTrue();
-    assertThat(config("").ports().isAdministrator("")).isFalse();
+    assertThat(config("").ports().mayChangeMembers("")).isFalse();
+    assertThat(config(TLS).ports().mayChangeMembers("alice")).isFalse();
+    assertThat(config("administrators=*").ports().mayChangeMembers("")).isTrue();
+    assertThat(config("administrators=*").ports().isAdministrator("")).isFalse();
     assertThat(config("administrators=").ports().mayChangeMembers("")).isFalse();
     assertThat(config(TLS + "administrators=a b ,, c").ports().administrators())
         .containsExactly("a b", "c");

@@ -40,6 +40,14 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** The id of the cluster; clients must send it. */
   String clusterId();
 
+  /**
+   * The file with the secret that a client needs to change members. It exists once a node has been
+   * formatted. Only a lab that can {@link #replace} nodes has one.
+   */
+  default Path secretFile() {
+    throw new LabException("the lab \"" + name() + "\" cannot change members");
+  }
+
   default NodeRoles roles() {
     return NodeRoles.ofEqual(nodes());
   }

@@ -55,7 +55,12 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
   }
 
   private static Path secret(NodeContext node) {
-    return node.settings().directory().resolve("cluster.secret");
+    return secretFile(node.settings());
+  }
+
+  /** The secret that all nodes of a lab share. */
+  public static Path secretFile(LabSettings settings) {
+    return settings.directory().resolve("cluster.secret");
   }
 
   private static Path config(NodeContext node) {

@@ -9,6 +9,7 @@ import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.NodeCommand;
 import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.PeerTraffic;
@@ -120,6 +121,11 @@ final class LocalLab
   @Override
   public String clusterId() {
     return settings.clusterId();
+  }
+
+  @Override
+  public Path secretFile() {
+    return NodeCommand.secretFile(settings);
   }
 
   @Override
