@@ -35,8 +35,10 @@
         release_directory: /opt/ariadne
         release_action: unpack
 
+# A test of "--lab ssh" runs a cluster of another name, which only its own file can reach.
 - name: Name the health check
   ansible.builtin.set_fact:
     ariadne_health_check: >-
-      {{ ariadne_scaled }} /opt/ariadne/{{ ariadne_release }}/bin/ariadne-node status --check
-      --output json --cluster-file /etc/ariadne/cluster.properties
+      {{ ariadne_scaled }} sh -c 'exec /opt/ariadne/{{ ariadne_release }}/bin/ariadne-node status
+      --check --output json --cluster-file /etc/ariadne/$(test -e
+      /run/systemd/system/ariadne.service.d/90-ariadne-lab.conf && echo lab || echo cluster).properties'

@@ -44,7 +44,9 @@ public final class AriadneUnderTest implements ClusterUnderTest {
     this.lab = lab;
     this.reopens = reopens;
     this.eventListener = eventListener;
-    this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
+    this.network =
+        new ClientNetwork(
+            new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()), WorkerConnections.tls(lab));
     this.connections = new WorkerConnections(lab, network, concurrency, pace.isReactive());
     this.replacer = new NodeReplacer(lab, eventListener);
   }
@@ -97,15 +99,21 @@ public final class AriadneUnderTest implements ClusterUnderTest {
 
   @Override
   public List<String> askLeaders() {
+    if (sampler != null) { // It is connected already; a TLS handshake can outlast a query.
+      return askLeaders(sampler);
+    }
     try (NodeSampler once = new NodeSampler(lab, System::nanoTime)) {
-      return lab.nodes().stream()
-          .filter(
-              node ->
-                  lab.isRunning(node) && once.query(node).filter(NodeState::leading).isPresent())
-          .toList();
+      return askLeaders(once);
     } catch (IOException e) {
       throw new LabException("the nodes can't be asked for their status: " + e.getMessage(), e);
     }
+  }
+
+  private List<String> askLeaders(NodeSampler asker) {
+    return lab.nodes().stream()
+        .filter(
+            node -> lab.isRunning(node) && asker.query(node).filter(NodeState::leading).isPresent())
+        .toList();
   }
 
   @Override

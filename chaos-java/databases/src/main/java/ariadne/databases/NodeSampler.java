@@ -39,7 +39,9 @@ final class NodeSampler implements AutoCloseable {
 
   NodeSampler(Lab lab, LongSupplier clockNanos) throws IOException {
     this.clockNanos = clockNanos;
-    this.network = new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()));
+    this.network =
+        new ClientNetwork(
+            new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()), WorkerConnections.tls(lab));
     for (String node : lab.nodes()) {
       clients.put(
           node,

@@ -1,11 +1,17 @@
 package ariadne.databases;
 
+import ariadne.chaos.lab.ClientCertificate;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.workload.Database;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
+import ariadne.command.BadInput;
+import ariadne.transport.CertificateFiles;
 import ariadne.transport.Endpoint;
+import ariadne.transport.TlsSettings;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -117,6 +123,22 @@ final class WorkerConnections {
         /* retries= */ false,
         retrying.maxOutstandingOperations(),
         retrying.maxOutstandingWrites());
+  }
+
+  /**
+   * Reads the lab's client certificate. Returns null if its nodes use no TLS.
+   *
+   * @throws BadInput if the files can't be used
+   */
+  static TlsSettings tls(Lab lab) {
+    ClientCertificate files = lab.clientCertificate().orElse(null);
+    try {
+      return files == null
+          ? null
+          : new CertificateFiles(files.certificate(), files.key(), files.authority()).settings();
+    } catch (IOException | GeneralSecurityException e) {
+      throw new BadInput("can't use the client certificate: " + e.getMessage());
+    }
   }
 
   /** The client addresses of all nodes, in the order of the nodes. */

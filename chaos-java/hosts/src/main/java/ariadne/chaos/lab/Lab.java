@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -46,6 +47,11 @@ public interface Lab extends FaultInjector, AutoCloseable {
    */
   default Path secretFile() {
     throw new LabException("the lab \"" + name() + "\" cannot change members");
+  }
+
+  /** Empty unless the nodes were deployed with TLS. Does not block. */
+  default Optional<ClientCertificate> clientCertificate() {
+    return Optional.empty();
   }
 
   default NodeRoles roles() {

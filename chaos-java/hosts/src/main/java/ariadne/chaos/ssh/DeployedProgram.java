@@ -1,5 +1,6 @@
 package ariadne.chaos.ssh;
 
+import ariadne.chaos.lab.ClientCertificate;
 import ariadne.chaos.lab.LabException;
 import ariadne.command.ShellQuotes;
 import java.io.ByteArrayInputStream;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.logging.log4j.LogManager;
@@ -53,10 +55,12 @@ final class DeployedProgram implements RemoteProgram {
   /**
    * The settings that all nodes of a test share.
    *
+   * @param name differs from the deployed one, so that the test rejects the deployment's clients
    * @param secret differs from the deployed one, so that nodes of the two clusters never connect
    * @param snapshotBlocks blocks between two snapshots; 0 for the deployed value
    */
-  record TestClusterSettings(String name, String secret, int snapshotBlocks) {}
+  record TestClusterSettings(
+      String name, String secret, int snapshotBlocks, Optional<ClientCertificate> client) {}
 
   DeployedProgram(SshMachine machine, Deployment deployment, TestClusterSettings settings) {
     this.machine = machine;
@@ -68,23 +72,24 @@ final class DeployedProgram implements RemoteProgram {
   /**
    * Finds the node on each machine.
    *
-   * @param keepsName whether the test's cluster gets the deployed name, which the health checks of
-   *     upgrade.yml send. Under another name, it rejects the clients of the deployment
+   * @param clusterFile the file on this machine that names the client certificate
    * @param acceptsDeployed whether the node may differ from the checkout
    * @throws LabException unless they form one cluster
-   * @throws ariadne.command.BadInput if the node differs although it must not
+   * @throws ariadne.command.BadInput if the node differs although it must not, or the certificate
+   *     is missing
    */
   static List<RemoteProgram> on(
-      List<SshMachine> machines, int snapshotBlocks, boolean keepsName, boolean acceptsDeployed) {
+      List<SshMachine> machines, Path clusterFile, int snapshotBlocks, boolean acceptsDeployed) {
     List<String> nodes = machines.stream().map(SshMachine::name).toList();
     List<RemoteProgram> programs = new ArrayList<>();
     List<Deployment> deployments = machines.stream().map(Deployment::readFrom).toList();
     String clusterId = deployments.getFirst().clusterId();
     TestClusterSettings settings =
         new TestClusterSettings(
-            keepsName ? clusterId : "lab-" + randomHex(4),
+            "lab-" + randomHex(4),
             "id=" + randomHex(16) + "\nkey=" + randomHex(32) + "\n",
-            snapshotBlocks);
+            snapshotBlocks,
+            deployments.getFirst().clientCertificate(clusterFile));
     for (SshMachine machine : machines) {
       Deployment deployment = deployments.get(machines.indexOf(machine));
       if (machine.attempt("[ ! -e " + HOME + " ]").exitCode() != 0) {
@@ -147,6 +152,11 @@ final class DeployedProgram implements RemoteProgram {
   @Override
   public String clusterId() {
     return settings.name();
+  }
+
+  @Override
+  public Optional<ClientCertificate> clientCertificate() {
+    return settings.client();
   }
 
   @Override

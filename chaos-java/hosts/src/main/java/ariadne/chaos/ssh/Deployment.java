@@ -1,11 +1,17 @@
 package ariadne.chaos.ssh;
 
+import ariadne.chaos.lab.ClientCertificate;
 import ariadne.chaos.lab.LabException;
+import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
+import ariadne.command.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
@@ -29,6 +35,37 @@ record Deployment(
 
   String clusterId() {
     return config.getOrDefault("cluster", "");
+  }
+
+  /**
+   * Finds the certificate that the cluster file on this machine names. Empty without TLS.
+   *
+   * @throws BadInput if the node needs one, and there is none
+   */
+  Optional<ClientCertificate> clientCertificate(Path clusterFile) {
+    if (!config.containsKey("tls.cert")) {
+      return Optional.empty();
+    }
+    Properties client =
+        Files.exists(clusterFile)
+            ? TextFile.properties(clusterFile, "cluster file", (name, value) -> false)
+            : new Properties();
+    return Optional.of(
+        new ClientCertificate(
+            pemFile(clusterFile, client, "tls.cert"),
+            pemFile(clusterFile, client, "tls.key"),
+            pemFile(clusterFile, client, "tls.ca")));
+  }
+
+  private static Path pemFile(Path clusterFile, Properties client, String key) {
+    Path file = clusterFile.toAbsolutePath().resolveSibling(client.getProperty(key, "").strip());
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      throw new BadInput(
+          ("the nodes use TLS, but %s is missing or names no readable %s; ansible-playbook"
+                  + " site.yml sets up the client certificate")
+              .formatted(clusterFile, key));
+    }
+    return file;
   }
 
   /** The fingerprint of the release's sources. Empty if its archive has none. */
@@ -78,12 +115,6 @@ record Deployment(
       properties.load(new StringReader(config));
     } catch (IOException | IllegalArgumentException e) {
       throw new LabException(machine.host() + ": " + CONFIG + ": " + e.getMessage(), e);
-    }
-    if (properties.containsKey("tls.cert")) {
-      throw new LabException(
-          machine.host()
-              + " is deployed with TLS, but the lab's clients have no certificate; deploy without"
-              + " ariadne_tls, or run the Jepsen suite");
     }
     Map<String, String> members = new LinkedHashMap<>();
     for (String key : properties.stringPropertyNames().stream().sorted().toList()) {

@@ -33,6 +33,11 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
     return hosts.stream().map(InventoryHost::name).toList();
   }
 
+  /** The file for clients that site.yml writes. */
+  Path clusterFile() {
+    return file.resolveSibling("cluster.properties");
+  }
+
   /**
    * Reads an inventory file.
    *

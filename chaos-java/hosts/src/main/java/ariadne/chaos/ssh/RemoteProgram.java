@@ -1,7 +1,9 @@
 package ariadne.chaos.ssh;
 
+import ariadne.chaos.lab.ClientCertificate;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** What runs as the node on one machine: deployed by Ansible, or copied there by the lab. */
 interface RemoteProgram {
@@ -16,6 +18,11 @@ interface RemoteProgram {
 
   /** The id that clients must send. */
   String clusterId();
+
+  /** Empty unless the node was deployed with TLS. */
+  default Optional<ClientCertificate> clientCertificate() {
+    return Optional.empty();
+  }
 
   /** The hosts of all nodes by name, as this machine reaches them. */
   Map<String, String> hosts();

@@ -1,6 +1,7 @@
 package ariadne.chaos.ssh;
 
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.lab.ClientCertificate;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.Lab;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -61,7 +63,8 @@ public final class SshLab implements Lab, FaultWitness {
                 expectRestarts,
                 SshMachine::new,
                 machines ->
-                    DeployedProgram.on(machines, snapshotBlocks, expectRestarts, acceptsDeployed)));
+                    DeployedProgram.on(
+                        machines, inventory.clusterFile(), snapshotBlocks, acceptsDeployed)));
   }
 
   /**
@@ -177,6 +180,11 @@ public final class SshLab implements Lab, FaultWitness {
   @Override
   public String clusterId() {
     return remote(nodes().getFirst()).program().clusterId();
+  }
+
+  @Override
+  public Optional<ClientCertificate> clientCertificate() {
+    return remote(nodes().getFirst()).program().clientCertificate();
   }
 
   @Override

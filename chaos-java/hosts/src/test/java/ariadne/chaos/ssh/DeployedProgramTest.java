@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.chaos.lab.ClientCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -109,9 +110,10 @@ final class DeployedProgramTest {
     deployed = files();
   }
 
-  private RemoteProgram start(boolean expectRestarts) {
+  private RemoteProgram start() {
     RemoteProgram program =
-        DeployedProgram.on(List.of(machine), 200, expectRestarts, false).getFirst();
+        DeployedProgram.on(List.of(machine), root.resolve("cluster.properties"), 200, false)
+            .getFirst();
     program.prepare(Map.of("ARIADNE_LAB_CLOCK", "clock"));
     program.start();
     return program;
@@ -123,9 +125,10 @@ final class DeployedProgramTest {
 
   @Test
   void aTestRunsTheDeployedMutantOnItsOwnFiles() throws IOException {
-    RemoteProgram program = start(false);
+    RemoteProgram program = start();
     assertThat(root.resolve("running")).hasContent(COMMAND + "./etc/ariadne/lab.properties");
     assertThat(program.clusterId()).isNotEqualTo("shop");
+    assertThat(program.clientCertificate()).isEmpty();
     assertThat(Files.readAllLines(root.resolve("etc/ariadne/lab.properties")))
         .containsExactly(
             "cluster=" + program.clusterId(),
@@ -141,13 +144,27 @@ final class DeployedProgramTest {
   }
 
   @Test
-  void anUpgradeFindsTheClusterByItsDeployedName() {
-    assertThat(start(true).clusterId()).isEqualTo("shop");
+  void aDeploymentWithTlsNeedsTheCertificateOfTheClusterFile() throws IOException {
+    Path config = root.resolve("etc/ariadne/node.properties");
+    Files.writeString(config, deployed.get(config) + "tls.cert=node.pem\n");
+    Map<Path, String> before = files();
+    assertThatThrownBy(this::start).hasMessageContaining("names no readable tls.cert");
+    assertThat(files()).isEqualTo(before);
+    write("cluster.properties", "tls.cert=tls/cert\ntls.key=tls/key\ntls.ca=tls/ca\n");
+    write("tls/cert", "");
+    write("tls/ca", "");
+    assertThatThrownBy(this::start).hasMessageContaining("names no readable tls.key");
+    write("tls/key", "");
+    assertThat(start().clientCertificate())
+        .contains(
+            new ClientCertificate(
+                root.resolve("tls/cert"), root.resolve("tls/key"), root.resolve("tls/ca")));
+    assertThat(root.resolve("etc/ariadne/lab.properties")).content().contains("tls.cert=node.pem");
   }
 
   @Test
   void theLeftoversOfTheLabAndOfJepsenAreRemoved() throws IOException {
-    start(false);
+    start();
     removeLeftovers();
     assertThat(files()).isEqualTo(deployed);
     for (String file :
@@ -179,13 +196,13 @@ final class DeployedProgramTest {
     Files.delete(root.resolve("running"));
     Map<Path, String> before = files();
     removeLeftovers();
-    assertThatThrownBy(() -> start(false)).hasMessageContaining("which no test created");
+    assertThatThrownBy(() -> start()).hasMessageContaining("which no test created");
     assertThat(files()).isEqualTo(before);
   }
 
   @Test
   void aUnitThatWouldKeepTheDeployedDataIsRefused() throws IOException {
     write(DROP_INS + "override.conf", "ExecStart=/opt/node server --config " + Deployment.CONFIG);
-    assertThatThrownBy(() -> start(false)).hasMessageContaining("overrides ExecStart");
+    assertThatThrownBy(() -> start()).hasMessageContaining("overrides ExecStart");
   }
 }

@@ -114,7 +114,7 @@ class SshLabOverlapTest {
               directory,
               false,
               host -> machines.get(host.name()),
-              all -> DeployedProgram.on(all, 0, false, false))) {
+              all -> DeployedProgram.on(all, Path.of("cluster.properties"), 0, false))) {
         lab.startAll(5_000);
         action.accept(lab, machines);
       }

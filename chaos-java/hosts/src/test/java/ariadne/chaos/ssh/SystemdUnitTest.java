@@ -6,6 +6,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.verdict.FindingText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Feeds a unit with the output of systemctl and journalctl. */
@@ -17,7 +18,7 @@ final class SystemdUnitTest {
         machine,
         new Deployment(
             "/opt/node", "ariadne", "/opt/node server", Map.of(), Map.of("n1", "10.0.0.1")),
-        new DeployedProgram.TestClusterSettings("c", "", 0));
+        new DeployedProgram.TestClusterSettings("c", "", 0, Optional.empty()));
   }
 
   private SystemdUnit unit(boolean expectRestarts) {
