@@ -196,6 +196,7 @@
                                             :opt-spec (spec nil nil)
                                             :opt-fn*  options/parsed})
                          (cli/serve-cmd))
+                  (update-in ["serve" :opt-spec] cli/merge-opt-specs [options/serve-host])
                   (update "test" with-preflight)
                   (update "test-all" with-preflight)
                   (update-in ["analyze" :opt-spec] conj options/verbose)

@@ -27,11 +27,12 @@
                        KeyValue OperationId OperationResult$RangeReadResult Position Result$Aborted
                        Result$ActualValue Result$Committed Result$Mismatch Txn
                        TxnOperation$KeyPut TxnOperation$RangeRead)
-           (ariadne.settings ClusterFile)
+           (ariadne.port PeerAuthentication)
+           (ariadne.settings ClusterFile ClusterSecret)
            (ariadne.transport Endpoint)
            (ariadne.wire ClientResponse$ReadResult FrameCodec WireLimits)
            (java.nio.charset StandardCharsets)
-           (java.util Optional)))
+           (java.util HexFormat Optional)))
 
 (defprotocol Database
   (read-key [db key] "Reads a key.")
@@ -60,15 +61,23 @@
   (try (when-not (.tls (client-file path)) (str path " has no tls.cert"))
        (catch BadInput e (ex-message e))))
 
+(defn- credentials
+  "The credentials of a client that has `secret`, the text of a file cluster.secret."
+  [secret codec]
+  (let [[_ id ^String key] (re-find #"id=(\w+)\nkey=(\w+)" secret)]
+    (PeerAuthentication/ofOperator (ClusterSecret. id (.parseHex (HexFormat/of) key)) codec)))
+
 (defonce ^:private networks
-  (memoize (fn [tls-file]
-             (ClientNetwork. (FrameCodec. WireLimits/STANDARD (Sha256Hasher.))
-                             (when tls-file (.tls (client-file tls-file)))))))
+  (memoize (fn [tls-file secret]
+             (let [codec (FrameCodec. WireLimits/STANDARD (Sha256Hasher.))]
+               (ClientNetwork. codec
+                               (when tls-file (.tls (client-file tls-file)))
+                               (when secret (credentials secret codec)))))))
 
 (defn- network
-  "One thread serves all clients with the same certificate."
+  "One thread serves all clients with the same certificate and secret."
   ^ClientNetwork [cluster]
-  (locking networks (networks (:tls-file cluster))))
+  (locking networks (networks (:tls-file cluster) (:secret cluster))))
 
 (defn- bytes-of [^String text]
   (when text (Bytes/of (.getBytes text StandardCharsets/UTF_8))))

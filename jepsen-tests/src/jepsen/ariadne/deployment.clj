@@ -39,7 +39,7 @@
     ;; The name makes each of the two clusters reject the clients of the other.
     (str (line "cluster" (if (= "jepsen" (deployed-properties "cluster")) "jepsen-test" "jepsen"))
          (apply str (for [key ["node" "listen" "admin" "tls.ca" "tls.cert" "tls.key"
-                               "administrators"]
+                               "administrators" "insecure"]
                           :when (deployed-properties key)]
                       (line key (deployed-properties key))))
          (line "data" (data-directory test id))

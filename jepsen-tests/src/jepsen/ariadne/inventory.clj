@@ -66,6 +66,15 @@
           (and number (< 0 number 65536)) number
           :else (bad file nil (str "ansible_port=" text " is no port")))))
 
+(defn- known-hosts
+  "The UserKnownHostsFile in options of ssh, or nil. The path may be quoted."
+  [dir ssh-options]
+  (when-let [[_ path] (re-find #"UserKnownHostsFile[=\s]\s*(\"[^\"]*\"|[^\s']+)" ssh-options)]
+    (-> (.toPath (io/file dir))
+        (.resolve (str/replace (unquoted path) #"^~(?=/)" (fn [_] (System/getProperty "user.home"))))
+        .normalize
+        str)))
+
 (defn- machine [file dir inventory group host]
   (let [vars (merge (get-in inventory [:vars "all"])
                     (get-in inventory [:vars group])
@@ -77,11 +86,13 @@
      :address (or (value "ansible_host") host)
      :port    (port file (value "ansible_port"))
      :user    (value "ansible_user")
-     :key     (some-> (value "ansible_ssh_private_key_file") io/file .toPath .normalize str)}))
+     :key     (some-> (value "ansible_ssh_private_key_file") io/file .toPath .normalize str)
+     :known-hosts (some #(some->> (value %) (known-hosts dir))
+                        ["ansible_ssh_common_args" "ansible_ssh_extra_args"])}))
 
 (defn parse
-  "The machines of a group, in order: maps of :name, :address, :port, :user and :key. `file` is
-  the name in error messages, `dir` the value of {{ inventory_dir }}."
+  "The machines of a group, in order: maps of :name, :address, :port, :user, :key and
+  :known-hosts. `file` is the name in error messages, `dir` the value of {{ inventory_dir }}."
   ([file dir text] (parse file dir text "nodes"))
   ([file dir text group]
    (let [inventory (reduce (partial add-line file)

@@ -67,7 +67,8 @@
     (change! cluster kind node address #(= id %))))
 
 (defn- change-members! [db cluster test f node]
-  (let [[host port] (get-in cluster [:members node])]
+  (let [[host port] (get-in cluster [:members node])
+        cluster     (assoc cluster :secret (:secret db))]
     (case f
       :replace-member (join! db cluster test node :replace "")
       :remove-member  (change! cluster :remove node "" nil?)

@@ -26,6 +26,8 @@
   "Applied after the parsing, since it matters whether the user gave these options."
   {:time-limit 60, :nemesis-interval 5, :quorum-loss 15})
 
+(def ^:private jepsen-password "The default of Jepsen, which is no secret." "root")
+
 (def verbose
   [nil "--verbose" "Print all of jepsen.log: the test map, each operation and all results."])
 
@@ -75,7 +77,15 @@
     :validate [(partial re-find #"^\d+n?$") "Must be an integer, optionally followed by n."]]
    ;; Jepsen's options, but the inventory has the defaults.
    [nil "--username USER" "Username for logins. Default: the inventory's."]
-   [nil "--ssh-private-key FILE" "Path to an SSH identity file. Default: the inventory's."]])
+   [nil "--ssh-private-key FILE" "Path to an SSH identity file. Default: the inventory's."]
+   [nil "--strict-host-key-checking" "Has no effect: host keys are always checked."]
+   [nil "--password PASS" "Not supported, because Jepsen stores it in the results. Use a key."
+    :default jepsen-password, :default-desc ""]])
+
+(def serve-host
+  "The results have all logs and chains, so other machines get them only on request."
+  ["-b" "--host HOST" "Address to listen on; 0.0.0.0 shows all results to every machine."
+   :default "127.0.0.1"])
 
 (defn nemesis-option
   "`default` is a collection of faults, or nil."
@@ -121,8 +131,10 @@
                 (and (seq machines) (not chosen?)) (assoc :nodes (mapv :name machines)))))))
 
 (defn- with-checks [{:keys [options] :as parsed}]
-  (let [{:keys [no-ssh cluster-file nodes-file nemesis short-log]} options]
+  (let [{:keys [no-ssh cluster-file nodes-file nemesis password short-log]} options]
     (cond-> parsed
+      (not= jepsen-password password)
+      (fail "--password would be stored in the results; log in with --ssh-private-key instead")
       (and nodes-file (not (.isFile (io/file nodes-file))))
       (-> (fail (str "--nodes-file " nodes-file ": there is no such file"))
           (update :options dissoc :nodes-file))

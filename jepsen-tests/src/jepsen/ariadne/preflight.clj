@@ -101,6 +101,15 @@
       (conj (str "the nodes run different builds: " (str/join "; " (map deployment/describe tested))
                  "; deploy again: cd ../ansible && ansible-playbook site.yml")))))
 
+(defn- inspect-over-ssh
+  "Like `inspect`, but only has :untrusted, the reason, if the machine's host key is not accepted."
+  [node faults]
+  (try (c/on node (inspect node faults))
+       (catch clojure.lang.ExceptionInfo e
+         (if (= ::remote/host-key (:type (ex-data e)))
+           {:untrusted (str node ": " (ex-message e))}
+           (throw e)))))
+
 (defn check!
   "Returns [errors, tested version, kinds of faults] for the options of a test. A kind that the
   machines can't have is an error only if the user has named it."
@@ -112,9 +121,11 @@
           (let [faults (wanted-faults options)
                 inspected (c/with-remote (remote/remote machines)
                             (c/with-ssh ssh
-                              (util/real-pmap (fn [node] (c/on node (inspect node faults))) nodes)))
-                tested (checkout/compared (:tested (first inspected)) inventory)]
-            [(or (seq (errors-on-machines options inspected))
-                 (when-not deployed (checkout/refusal tested)))
-             tested
-             (possible-faults faults inspected)]))))
+                              (util/real-pmap #(inspect-over-ssh % faults) nodes)))]
+            (if-let [untrusted (seq (keep :untrusted inspected))]
+              [untrusted]
+              (let [tested (checkout/compared (:tested (first inspected)) inventory)]
+                [(or (seq (errors-on-machines options inspected))
+                     (when-not deployed (checkout/refusal tested)))
+                 tested
+                 (possible-faults faults inspected)]))))))

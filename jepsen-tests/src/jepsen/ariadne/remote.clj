@@ -1,7 +1,7 @@
 (ns jepsen.ariadne.remote
-  "Jepsen's SSH with the addresses and ports of the inventory. So the control machine need not
-  resolve the names of the nodes. Files travel over the open connection: Jepsen would run scp, which
-  offers the keys of the user's agent first, and writes to ~/.ssh/known_hosts."
+  "Jepsen's SSH with the addresses, ports and known hosts of the inventory. So the control machine
+  need not resolve the names of the nodes. Files travel over the open connection: Jepsen would run
+  scp, which offers the keys of the user's agent first, and writes to ~/.ssh/known_hosts."
   (:require [clojure.java.io :as io]
             [jepsen.ariadne.shell :as shell]
             [jepsen.ariadne.timeouts :as timeouts]
@@ -13,9 +13,10 @@
   (:import (java.io IOException)
            (java.nio.file Files)
            (java.util Base64)
-           (java.util.concurrent ExecutionException FutureTask TimeUnit)
+           (java.util.concurrent ExecutionException FutureTask Semaphore TimeUnit)
            (java.util.concurrent.locks ReentrantReadWriteLock)
-           (net.schmizz.sshj SSHClient)))
+           (net.schmizz.sshj SSHClient)
+           (net.schmizz.sshj.common DisconnectReason SSHException)))
 
 ;; The threads of an interrupted test go on running. The gate keeps them off the machines.
 (def ^:private open? (atom true))
@@ -64,13 +65,38 @@
     (io/copy (.decode (Base64/getMimeDecoder) ^String out)
              (if (.isDirectory (io/file to)) (io/file to (.getName (io/file path))) (io/file to)))))
 
+(defn- host-key-error [host why]
+  (ex-info (str "the host key of " host " " why) {:type ::host-key}))
+
+(defn- open-client
+  "Connects and logs in, if the machine has the host key that its known-hosts file lists."
+  ^SSHClient [{:keys [^String host port known-hosts] :as spec}]
+  (let [file (io/file (or known-hosts (str (System/getProperty "user.home") "/.ssh/known_hosts")))
+        _ (when-not (.canRead file)
+            (throw (host-key-error host (str "can't be checked: there is no known-hosts file " file))))
+        client (doto (SSHClient.) (.loadKnownHosts file))]
+    (try (.connect client host (int port))
+         (.setTcpNoDelay (.getSocket client) true) ; Nagle's algorithm delays each command by 40 ms.
+         (sshj/auth! client spec)
+         client
+         (catch Exception e
+           (util/meh (.close client))
+           (throw
+             (cond (instance? InterruptedException (util/ex-root-cause e)) (util/ex-root-cause e)
+                   (and (instance? SSHException e)
+                        (= DisconnectReason/HOST_KEY_NOT_VERIFIABLE
+                           (.getDisconnectReason ^SSHException e)))
+                   (host-key-error host (str "is not in " file ": the machine is new or was"
+                                             " reinstalled, or another one answers"))
+                   :else (ex-info (str "Error opening SSH session to " host ": " (ex-message e))
+                                  {:type :jepsen.control/session-error, :host host} e)))))))
+
 (def ^:private plain-ssh
-  "Turns off Nagle's algorithm, which delays each command by 40 ms."
+  "Jepsen's own connect can check host keys only against ~/.ssh/known_hosts."
   (reify core/Remote
     (connect [_ spec]
-      (let [connection (core/connect (sshj/->SSHJRemote sshj/concurrency-limit nil nil nil) spec)]
-        (some-> ^SSHClient (:client connection) .getSocket (.setTcpNoDelay true))
-        connection))))
+      (sshj/->SSHJRemote sshj/concurrency-limit spec (when-not (:dummy spec) (open-client spec))
+                         (Semaphore. sshj/concurrency-limit true)))))
 
 (def ^:private ssh (retry/remote plain-ssh))
 
@@ -119,8 +145,8 @@
 (defrecord ByInventory [remote machines call]
   core/Remote
   (connect [this {:keys [host] :as spec}]
-    (let [{:keys [address port]} (machines host)
-          spec (cond-> spec
+    (let [{:keys [address port known-hosts]} (machines host)
+          spec (cond-> (assoc spec :known-hosts known-hosts)
                  address (assoc :host address)
                  port    (assoc :port port))]
       (assoc this :remote (core/connect remote spec), :spec spec, :root-shell (atom nil))))

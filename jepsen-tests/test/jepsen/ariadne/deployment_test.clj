@@ -19,6 +19,11 @@
              database/properties
              (select-keys ["log" "log.limits"])))))
 
+(deftest a-test-is-insecure-only-if-the-deployment-is
+  (is (str/includes? (deployment/test-config (str deployed "insecure=yes\n") options nil)
+                     "insecure=yes\n"))
+  (is (not (str/includes? (deployment/test-config deployed options nil) "insecure"))))
+
 (deftest a-test-uses-tls-if-the-deployment-does
   (let [tls "tls.ca=/ca.pem\ntls.cert=/node.pem\ntls.key=/node-key.pem\nadministrators=admin\n"
         config (deployment/test-config (str deployed tls) options nil)]

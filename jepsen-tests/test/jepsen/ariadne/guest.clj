@@ -89,11 +89,11 @@
           :let [opts {:db db, :faults #{f}, :observe (constantly {:up #{"n1"}})}]]
     (is (= expected (observed? (:nemesis (nemesis/process-package opts)) test f ["n1"])) f)))
 
-(defn -main [port private-key]
+(defn -main [port private-key known-hosts]
   (binding [test/*report-counters* (ref test/*initial-report-counters*)]
-    (c/with-remote (remote/remote {"n1" {:address "127.0.0.1", :port (parse-long port)}})
-      (c/with-ssh {:username "vagrant", :private-key-path private-key
-                   :strict-host-key-checking false}
+    (c/with-remote (remote/remote {"n1" {:address "127.0.0.1", :port (parse-long port)
+                                         :known-hosts known-hosts}})
+      (c/with-ssh {:username "vagrant", :private-key-path private-key}
         (c/on "n1"
               (doseq [check [clocks packets partitions processes]]
                 (check {:nodes ["n1"], :sessions {"n1" c/*session*}

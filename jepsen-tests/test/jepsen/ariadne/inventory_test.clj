@@ -22,10 +22,18 @@ ansible_ssh_common_args='-o UserKnownHostsFile={{ inventory_dir }}/../known_host
 
 (deftest reads-an-inventory
   (is (= [{:name "n1", :address "192.168.56.11", :port 22, :user "vagrant"
-           :key "/lab/vagrant/keys/ariadne"}
+           :key "/lab/vagrant/keys/ariadne", :known-hosts "/lab/known_hosts"}
           {:name "n2", :address "192.168.56.12", :port 2222, :user "vagrant"
-           :key "/lab/vagrant/keys/ariadne"}]
+           :key "/lab/vagrant/keys/ariadne", :known-hosts "/lab/known_hosts"}]
          (parse example))))
+
+(deftest finds-the-known-hosts-file
+  (doseq [[line file]
+          {"ansible_ssh_common_args=-o 'UserKnownHostsFile=\"/my keys/hosts\"' -o X=y" "/my keys/hosts"
+           "ansible_ssh_extra_args=-o 'UserKnownHostsFile hosts'" "/lab/ansible/hosts"
+           "ansible_ssh_extra_args=-oUserKnownHostsFile=~/h" (str (System/getProperty "user.home") "/h")
+           "ansible_ssh_common_args=-o StrictHostKeyChecking=no" nil}]
+    (is (= file (:known-hosts (first (parse (str "[nodes]\na\n[nodes:vars]\n" line))))))))
 
 (deftest the-variable-of-a-host-wins
   (is (= ["root" "admin" "admin"]

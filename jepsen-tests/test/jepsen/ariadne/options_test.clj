@@ -46,6 +46,11 @@
           (is (= ["m2" "m1"] (:nodes (:options (parse "--inventory" path "--nodes-file" nodes
                                                       "--concurrency" "5"))))))))))
 
+(deftest a-password-is-refused
+  (let [[error :as errors] (:errors (parse "--password" "Walnut4471"))]
+    (is (= 1 (count errors)))
+    (is (str/includes? error "--ssh-private-key"))))
+
 (deftest without-an-inventory-jepsen-s-defaults-are-used
   (let [{:keys [options errors]} (parse)]
     (when-not (.isFile (io/file options/default-inventory))
