@@ -1,6 +1,6 @@
 ---
-# Fetches logs, configs and chains of all nodes to collected/DATE/NODE/. The nodes keep running, so
-# a chain may end with a torn tail.
+# Fetches logs, configs and chains of all nodes to collected/DATE/NODE/, without secrets and keys.
+# The nodes keep running, so a chain may end with a torn tail.
 - name: Collect logs and chains
   hosts: nodes
   become: true
@@ -11,6 +11,15 @@
     - name: Name the collection
       ansible.builtin.set_fact:
         collect_date: "{{ lookup('pipe', 'date +%Y%m%dT%H%M%S') }}"
+      run_once: true
+
+    - name: Make a private directory for the collection, whose chains have all values
+      ansible.builtin.file:
+        path: "{{ playbook_dir }}/collected/{{ collect_date }}"
+        state: directory
+        mode: "0700"
+      delegate_to: localhost
+      become: false
       run_once: true
 
     - name: Make a directory on the machine
@@ -29,9 +38,14 @@
               cd {{ collect_temporary.path | quote }} || exit 1
               journalctl --unit ariadne --no-pager >journal.txt
               systemctl show ariadne >unit.txt
-              # data/reserve is only reserved space. Exit code 1: a file changed while tar read it.
-              tar -czf node.tar.gz -C / --ignore-failed-read --exclude=data/reserve --exclude=node-key.pem \
-                var/log/ariadne etc/ariadne var/lib/ariadne || [ $? = 1 ]
+              archive=$PWD/node.tar.gz
+              cd / || exit 1
+              # data/reserve is only reserved space. The other patterns also match copies and drafts.
+              # Exit code 1: a file changed while tar read it.
+              tar -czf "$archive" --ignore-failed-read --exclude=data/reserve \
+                --exclude='*.secret*' --exclude='*.key*' --exclude='*key.pem*' \
+                etc/ariadne/*.properties etc/ariadne/loaded.sha1 var/log/ariadne var/lib/ariadne \
+                || [ $? = 1 ]
           changed_when: false
 
         - name: Fetch the archive
