@@ -18,6 +18,7 @@ spec:
   template:
     spec:
       restartPolicy: Never
+      automountServiceAccountToken: false # The tested database gets no access to Kubernetes' API.
       terminationGracePeriodSeconds: 120 # To stop the clusters and write the report.
       containers:
         - name: hunt
