@@ -6,12 +6,24 @@
   become: true
   any_errors_fatal: true
   gather_subset: [min]
+  vars:
+    ariadne_one_at_a_time: true
   tasks:
+    - name: Inspect the machine
+      ansible.builtin.import_role:
+        name: ariadne
+        tasks_from: inspect
+
+    - name: Check the settings
+      ansible.builtin.import_role:
+        name: ariadne
+        tasks_from: settings
+
     - name: Check the node's certificate
       ansible.builtin.command:
         cmd: openssl x509 -checkend 0 -in /etc/ariadne/node.pem
       register: upgrade_certificate
-      when: ariadne_tls | default(false) | bool
+      when: ariadne_machine.tls
       check_mode: false
       changed_when: false
       failed_when: false

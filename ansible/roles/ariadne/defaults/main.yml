@@ -25,8 +25,9 @@ ariadne_etcd_port: ""
 # Empty is like 0, with a warning.
 ariadne_etcd_retention: ""
 
-# TLS with client certificates on every port.
-ariadne_tls: false
+# true: TLS with client certificates on every port. false: whoever reaches a node can read and write.
+# Empty is like true, except that the playbooks stop on an existing cluster without TLS.
+ariadne_tls: ""
 # The certificates on the control machine. Missing ones are created.
 ariadne_tls_directory: "{{ inventory_dir }}/tls"
 # With TLS: the common names that may change members, comma-separated. The control machine uses the

@@ -12,7 +12,7 @@
     {% endif %}
     systemctl restart ariadne &&
     sha1sum /etc/systemd/system/ariadne.service /etc/ariadne/node.properties
-    {% if ariadne_tls | bool %}
+    {% if ariadne_uses_tls | bool %}
     /etc/ariadne/ca.pem /etc/ariadne/node.pem /etc/ariadne/node-key.pem
     {% endif %}
     >/etc/ariadne/loaded.sha1

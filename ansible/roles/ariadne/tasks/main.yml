@@ -28,6 +28,10 @@
   changed_when: true
   when: not ariadne_machine.prepared
 
+- name: Install the certificates
+  ansible.builtin.include_tasks: tls.yml
+  when: ariadne_uses_tls | bool
+
 - name: Install the node
   ansible.builtin.import_tasks: release.yml
   vars:
@@ -49,9 +53,9 @@
     state: absent
   when: ariadne_mutant | length == 0 and ariadne_machine.mutants
 
-- name: Install the certificates
-  ansible.builtin.include_tasks: tls.yml
-  when: ariadne_tls | bool
+- name: Admit clients without a certificate
+  ansible.builtin.include_tasks: insecure.yml
+  when: not ariadne_uses_tls | bool
 
 - name: Write the config files and the systemd unit
   ansible.builtin.template:

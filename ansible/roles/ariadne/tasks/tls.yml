@@ -16,6 +16,28 @@
   become: false
   throttle: 1  # The first call creates the CA.
 
+# The directory may be left from earlier machines of the same names. LibreSSL lacks the options that
+# check a host, and then prints nothing.
+- name: Read the node's certificate
+  ansible.builtin.command:
+    argv: >-
+      {{ ['openssl', 'x509', '-noout', '-checkend', '0',
+      '-checkip' if tls_host is match('[0-9.]+$|.*:') else '-checkhost', tls_host | trim('[]'),
+      '-in', tls_directory ~ '/node-' ~ inventory_hostname ~ '.pem'] }}
+  register: tls_certificate
+  changed_when: false
+  failed_when: false
+  delegate_to: localhost
+  become: false
+
+- name: Require a certificate that clients accept
+  ansible.builtin.assert:
+    that: tls_certificate.stdout | default('') is not search('NOT match|will expire')
+    fail_msg: >-
+      {{ tls_directory }}/node-{{ inventory_hostname }}.pem has expired or is not for
+      {{ tls_host }}; delete it to get a new one, or choose another ariadne_tls_directory
+    quiet: true
+
 - name: Install the node's certificate
   ansible.builtin.copy:
     src: "{{ tls_directory }}/{{ item.value }}"

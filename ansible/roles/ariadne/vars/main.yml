@@ -55,10 +55,16 @@ ariadne_commit: >-
   ~ ' describe --always --abbrev=12 --exclude="*" --dirty 2>/dev/null || true')
   if release_archive in [ariadne_built_archive, ariadne_built_mutants] else '' }}
 
+# The filter "bool" would read a typo as false.
+ariadne_tls_choice: "{{ '' if ariadne_tls is none else ariadne_tls | string | lower }}"
+ariadne_uses_tls: "{{ ariadne_tls_choice | string not in ['false', 'no', 'off', '0'] }}"
+# Release 0.8.0 rejects the setting "insecure", and later ones need it. See tasks/insecure.yml.
+ariadne_insecure: "{{ 'insecure=yes' in insecure_help.stdout | default('') }}"
+
 # An inventory may give a list or a comma-separated text.
 ariadne_administrator_names: >-
   {{ ([ariadne_administrators] | flatten | join(',')).split(',') | map('trim') | select | list }}
-ariadne_client_name: "{{ ariadne_administrator_names | first | default('client') }}"
+ariadne_client_name: "{{ ariadne_administrator_names | reject('eq', '*') | first | default('client') }}"
 
 # With log=keep, no pruning can explain a gap.
 ariadne_backup_options: >-
@@ -69,6 +75,7 @@ ariadne_backup_options: >-
   {{ '--retention-bytes=' ~ ariadne_backup_retention_bytes
   if ariadne_backup_retention_bytes | string | length > 0 else '' }}
 
+ariadne_program: /opt/ariadne{{ '-mutants' if ariadne_mutant else '' }}/current/bin/ariadne-node
 ariadne_scaled: env ARIADNE_TIMEOUT_SCALE={{ ariadne_timeout_scale }}
 ariadne_console: >-
   {{ ariadne_scaled }} /opt/ariadne/current/bin/ariadne-node console

@@ -56,7 +56,7 @@ public final class MutantCommand implements Subcommand {
       throws IOException, InterruptedException {
     Mutant mutant =
         Mutant.named(name).orElseThrow(() -> new BadInput("no mutant is called " + name));
-    NodeConfig nodeConfig = NodeConfig.load(config);
+    NodeConfig nodeConfig = NodeConfig.loadForServer(config);
     NodeClock clock = new NodeClock(labClock);
     return reopenSocket == null
         ? ServerProcess.run(nodeConfig, clock, mutant.nodeFactory)

@@ -101,6 +101,9 @@ public final class StatusField<T> {
   /** Absent if every client may change members. */
   public static final StatusField<List<String>> ADMINISTRATORS = list("administrators", ",");
 
+  /** Whether it may listen beyond loopback without TLS. Absent if it may not. */
+  public static final StatusField<Boolean> INSECURE = flag("insecure");
+
   /** When its first certificate expires, in milliseconds since 1970. Absent without TLS. */
   public static final StatusField<Long> TLS_EXPIRY_MILLIS = number("tls-expiry-millis");
 

@@ -203,6 +203,9 @@ public final class MemberCommand implements Subcommand {
         List<String> administrators = report.value().get(StatusField.ADMINISTRATORS);
         lines.add(PortSettings.ADMINISTRATORS + "=" + String.join(",", administrators));
       }
+      if (report.value().get(StatusField.INSECURE)) {
+        lines.add("insecure=yes");
+      }
       Files.createDirectories(dir);
       shared.save(file, lines.toArray(String[]::new));
       ServerProcess.format(file);

@@ -26,7 +26,7 @@ final class ServerCommands {
   private ServerCommands() {}
 
   private static NodeConfig load(Path config, boolean newestCopy) {
-    NodeConfig nodeConfig = NodeConfig.load(config);
+    NodeConfig nodeConfig = NodeConfig.loadForServer(config);
     if (newestCopy) {
       ServerProcess.takeAsNewest(nodeConfig);
     }
@@ -92,7 +92,13 @@ final class ServerCommands {
     }
   }
 
-  @Command(name = "server", description = "Run one node in the foreground.")
+  @Command(
+      name = "server",
+      description = "Run one node in the foreground.",
+      // Ansible's role looks for the name of the setting here, since older releases reject it.
+      footer =
+          "To listen beyond loopback, the node's file needs tls.ca, tls.cert and tls.key, or"
+              + " insecure=yes to admit every client.")
   public static final class ServerCommand implements Subcommand {
     @Option(
         names = "--config",
@@ -160,7 +166,7 @@ final class ServerCommands {
       return reopenSocket == null
           ? runNode(config, labClock, newestCopy)
           : new ReopenLoop(new NodeClock(labClock), new NodeFactory())
-              .run(NodeConfig.load(config), reopenSocket);
+              .run(NodeConfig.loadForServer(config), reopenSocket);
     }
   }
 

@@ -890,6 +890,9 @@ public final class Node implements AutoCloseable {
     if (config.ports().administrators() != null) {
       StatusField.ADMINISTRATORS.put(status, config.ports().administrators());
     }
+    if (config.ports().insecure()) {
+      StatusField.INSECURE.put(status, true);
+    }
     certificates.addTo(status);
     return status;
   }

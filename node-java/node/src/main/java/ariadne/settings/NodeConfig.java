@@ -140,6 +140,7 @@ public record NodeConfig(
           "tls.cert",
           "tls.key",
           "tls.ca",
+          "insecure",
           "administrators",
           "secret");
 
@@ -149,6 +150,17 @@ public record NodeConfig(
    */
   public static NodeConfig load(Path file) {
     return load(file, null);
+  }
+
+  /** The same for {@code server}, which must also satisfy the {@link ProtectionRules}. */
+  public static NodeConfig loadForServer(Path file) {
+    NodeConfig config = load(file);
+    try {
+      ProtectionRules.check(config);
+    } catch (BadInput e) {
+      throw new BadInput(file + ": " + e.getMessage());
+    }
+    return config;
   }
 
   /**

@@ -18,12 +18,14 @@ import java.util.stream.Stream;
  *     secret; empty by default, and null if every client may
  * @param etcd address of etcd's API, metrics and health checks; null for none
  * @param etcdRetention how long old versions are kept, as an etcd duration; "0" for no limit
+ * @param insecure whether the node may listen beyond loopback without TLS
  */
 public record PortSettings(
     CertificateFiles certificates,
     List<String> administrators,
     Endpoint etcd,
-    String etcdRetention) {
+    String etcdRetention,
+    boolean insecure) {
   /** The key in a node's config file. */
   public static final String ADMINISTRATORS = "administrators";
 
@@ -51,7 +53,18 @@ public record PortSettings(
         certificates,
         administrators,
         etcd == null ? null : ClusterFile.endpoint("etcd.listen", "", etcd.trim()),
-        properties.getProperty("etcd.retention", "0").trim());
+        properties.getProperty("etcd.retention", "0").trim(),
+        isInsecure(properties, certificates));
+  }
+
+  private static boolean isInsecure(Properties properties, CertificateFiles certificates) {
+    String insecure = properties.getProperty("insecure", "no").trim();
+    if (!insecure.matches("yes|no")) {
+      throw new BadInput("insecure=" + insecure + " must be yes or no");
+    } else if (insecure.equals("yes") && certificates != null) {
+      throw new BadInput("insecure=yes contradicts the tls. settings; remove one or the other");
+    }
+    return insecure.equals("yes");
   }
 
   private static List<String> names(String list) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,16 @@ class MemberCommandTest {
     ClusterSecret.readOrCreate(secret);
     assertThat(join("n4").code()).isZero();
     assertThat(NodeConfig.load(dir.resolve("new/n4.properties")).self().id()).isEqualTo(2);
+  }
+
+  @Test
+  void aNewNodeIsInsecureOnlyIfTheClusterIs() {
+    ClusterSecret.readOrCreate(secret);
+    join("n4");
+    assertThat(NodeConfig.load(dir.resolve("new/n4.properties")).ports().insecure()).isFalse();
+    node.statusOverrides = Map.of("insecure", "yes");
+    join("n5");
+    assertThat(NodeConfig.load(dir.resolve("new/n5.properties")).ports().insecure()).isTrue();
   }
 
   @Test

@@ -264,6 +264,15 @@ class ServerCommandTest {
   }
 
   @Test
+  void plainListenerBeyondLoopback() {
+    format();
+    runServerWith("listen", "192.0.2.1:7001")
+        .assertBadInput("n1.properties: listen=192.0.2.1:7001", "tls.cert=", "insecure=yes");
+    // This machine lacks the address, so the opt-out gets as far as binding it.
+    runServerWith("insecure", "yes").assertBadInput("can't listen at listen=192.0.2.1:7001");
+  }
+
+  @Test
   void unresolvableAddress() {
     format();
     runServerWith("listen", "no.such.host.invalid:7001")

@@ -1,6 +1,7 @@
 package ariadne.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.command.BadInput;
@@ -36,12 +37,52 @@ class PortSettingsTest {
     "etcd.listen=2379, not HOST:PORT",
     "etcd.listen=http://localhost:2379, not a URL",
     "etcd.listen=localhost:7001, a port of its own",
+    "insecure=true, must be yes or no",
+    TLS + "insecure=yes, contradicts the tls. settings",
     "etcd.retention=1h, needs etcd.listen"
   })
   void mistakesAreNamed(String settings, String message) {
     assertThatThrownBy(() -> config(settings).ports().tls())
         .isInstanceOf(BadInput.class)
         .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "member.n1=192.0.2.1:7001, listen=192.0.2.1:7001",
+    "listen=0.0.0.0:7001, listen=0.0.0.0:7001",
+    "insecure=no;listen=[::]:7001, listen=[::]:7001",
+    "administrators=;listen=192.0.2.1:7001, listen=192.0.2.1:7001",
+    "admin=0.0.0.0:7101, admin=0.0.0.0:7101",
+    "admin.n1=192.0.2.1:7101, admin=192.0.2.1:7101",
+    "etcd.listen=0.0.0.0:2379, etcd.listen=0.0.0.0:2379"
+  })
+  void aListenerBeyondLoopbackNeedsTlsOrTheOptOut(String settings, String listener)
+      throws IOException {
+    assertThatThrownBy(() -> ProtectionRules.check(config(settings)))
+        .isInstanceOf(BadInput.class)
+        .hasMessageStartingWith(listener)
+        .hasMessageContainingAll("tls.ca=", "tls.cert=", "tls.key=", "insecure=yes");
+    ProtectionRules.check(config(settings + ";insecure=yes"));
+    ProtectionRules.check(config(TLS + settings));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "listen=127.8.0.1:7001",
+    "listen=[::1]:7001;etcd.listen=localhost:2379",
+    "listen=127.0.0.1:7001;member.n1=192.0.2.1:7001;member.n2=192.0.2.2:7001",
+    "archive.serve=no;log=drop"
+  })
+  void loopbackNeedsNoChoice(String settings) {
+    assertThatCode(() -> ProtectionRules.check(config(settings))).doesNotThrowAnyException();
+  }
+
+  @Test
+  void aHiddenArchiveIsRefusedIfTheLogServesEverything() {
+    assertThatThrownBy(() -> ProtectionRules.check(config("archive.serve=no;log=keep")))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining("set log=archive");
   }
 
   @Test

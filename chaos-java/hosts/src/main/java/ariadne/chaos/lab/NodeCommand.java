@@ -120,6 +120,7 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
     if (node.settings().snapshotBlocks() > 0) {
       lines.put("snapshot.blocks", Integer.toString(node.settings().snapshotBlocks()));
     }
+    lines.put("insecure", "yes"); // The addresses are on loopback or in the lab's own network.
     lines.put("listen", node.listen());
     lines.put("admin", node.admin());
     node.members().forEach((member, address) -> lines.put("member." + member, address));
