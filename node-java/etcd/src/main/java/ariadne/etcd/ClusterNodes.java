@@ -7,6 +7,7 @@ import ariadne.kv.Bytes;
 import ariadne.kv.ClusterConfig;
 import ariadne.kv.Learner;
 import ariadne.kv.Member;
+import ariadne.server.HistoryReplication;
 import ariadne.server.Node;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.Endpoint;
@@ -129,6 +130,29 @@ final class ClusterNodes {
                 outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
                     ? NodeStatus.of(ok.value())
                     : NodeStatus.UNKNOWN);
+  }
+
+  private CompletableFuture<ClientResponse.StatusReport> freshReport(Endpoint node) {
+    return HistoryReplication.freshStatus(client(node))
+        .thenApply(
+            outcome ->
+                outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
+                    ? ok.value()
+                    : ClientResponse.StatusReport.EMPTY);
+  }
+
+  /** The blocks that the voting members report. */
+  CompletableFuture<HistoryReplication> history(List<ClusterMember> members) {
+    Map<String, ClientResponse.StatusReport> states = new ConcurrentHashMap<>();
+    return CompletableFuture.allOf(
+            members.stream()
+                .filter(member -> member.learner() == null)
+                .map(
+                    member ->
+                        freshReport(member.endpoint())
+                            .thenAccept(report -> states.put(member.name(), report)))
+                .toArray(CompletableFuture[]::new))
+        .thenApply(done -> new HistoryReplication(states));
   }
 
   /** The status of each member that answers. */

@@ -16,10 +16,13 @@ import ariadne.etcd.api.EtcdApi.MemberRemoveRequest;
 import ariadne.etcd.api.EtcdApi.MemberRemoveResponse;
 import ariadne.etcd.api.EtcdApi.MemberUpdateRequest;
 import ariadne.etcd.api.EtcdApi.MemberUpdateResponse;
+import ariadne.kv.HeightSet;
+import ariadne.server.HistoryReplication;
 import ariadne.wire.ClientRequest.ChangeMember;
 import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.MembershipRefusal;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -148,7 +151,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .thenCompose(
                     member ->
                         member.learner() == null
-                            ? change(MemberChangeKind.REMOVE, member.name(), "")
+                            ? remove(member.name())
                             : change(
                                 MemberChangeKind.REMOVE_LEARNER, "", member.learner().address()))
                 .thenCompose(done -> members())
@@ -158,6 +161,29 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                             .setHeader(headers.of(0))
                             .addAllMembers(members)
                             .build()));
+  }
+
+  private CompletableFuture<ClientResponse.Executed> remove(String name) {
+    return nodes
+        .members()
+        .thenCompose(nodes::history)
+        .thenAccept(history -> requireOtherCopy(history, name))
+        .thenCompose(checked -> change(MemberChangeKind.REMOVE, name, ""));
+  }
+
+  /** etcd's request can't insist, and a dead member must be removable. So a stopped one passes. */
+  static void requireOtherCopy(HistoryReplication history, String name) {
+    HeightSet blocks = history.lostWithout(name);
+    if (!blocks.isEmpty() && !history.states().get(name).isEmpty()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(
+              MemberNames.shown(name)
+                  + " has the only copy of blocks "
+                  + blocks
+                  + "; wait until the other members have copied them, or give them up: stop that"
+                  + " member, keep its --data-dir, and remove it again")
+          .asRuntimeException();
+    }
   }
 
   private CompletableFuture<ClusterMember> member(long id) {

@@ -12,12 +12,14 @@ import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.kv.Bytes;
 import ariadne.port.PeerAuthentication;
+import ariadne.server.HistoryReplication;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.TimeoutScale;
 import ariadne.transport.Endpoint;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
+import ariadne.wire.StatusField;
 import ariadne.wire.WireLimits;
 import java.io.Closeable;
 import java.io.IOException;
@@ -82,19 +84,26 @@ final class ClusterSession implements Closeable {
   }
 
   /** The first TLS handshake of a JVM is slow, so it gets more time. */
-  private AriadneClient clientOf(String node) {
+  private AriadneClient clientOf(Endpoint node) {
     return clientOf(node, cluster.certificates() == null ? 1500 : 4000, 700);
   }
 
   /** A client of one node of the cluster file. The caller closes it. */
   AriadneClient clientOf(String node, long timeoutMillis, long attemptMillis) {
+    return clientOf(endpoint(node), timeoutMillis, attemptMillis);
+  }
+
+  private Endpoint endpoint(String node) {
     if (!cluster.members().containsKey(node)) {
       throw new BadInput(
           "no node " + node + "; there are: " + String.join(", ", cluster.members().keySet()));
     }
+    return Endpoint.parse(node, cluster.members().get(node));
+  }
+
+  private AriadneClient clientOf(Endpoint node, long timeoutMillis, long attemptMillis) {
     return open(
-        ClientSettings.standard(
-                cluster.cluster(), List.of(Endpoint.parse(node, cluster.members().get(node))))
+        ClientSettings.standard(cluster.cluster(), List.of(node))
             .withTimeouts(timeoutMillis, attemptMillis));
   }
 
@@ -130,7 +139,7 @@ final class ClusterSession implements Closeable {
   int nominate(String node, ResultPrinter output) {
 
     Map<String, Object> fields = new LinkedHashMap<>(Map.of("node", node));
-    try (AriadneClient nodeClient = clientOf(node)) {
+    try (AriadneClient nodeClient = clientOf(endpoint(node))) {
       Outcome<ClientResponse.Nominated> outcome = AriadneClient.await(nodeClient.nominate());
       if (!(outcome instanceof Outcome.Ok<ClientResponse.Nominated> ok)) {
         return output.printFailedRead(fields, outcome);
@@ -153,15 +162,42 @@ final class ClusterSession implements Closeable {
     return nodeStates((node, client) -> client.status());
   }
 
-  /** The same with another request for each node. */
+  /**
+   * The status of each current member, whatever the cluster file lists. It is empty if the member
+   * does not respond, or a node with another id responds in its place.
+   */
+  Map<String, ClientResponse.StatusReport> memberStates(ClientResponse.MemberList members) {
+    List<Endpoint> known = new ArrayList<>();
+    cluster.members().forEach((name, address) -> known.add(Endpoint.parse(name, address)));
+    Map<String, String> addresses = new LinkedHashMap<>();
+    MemberEndpoints.of(members, known)
+        .forEach((member, endpoint) -> addresses.put(member.name(), endpoint.address()));
+    Map<String, ClientResponse.StatusReport> states =
+        nodeStates(addresses, (node, client) -> HistoryReplication.freshStatus(client));
+    states.replaceAll(
+        (name, state) ->
+            state.get(StatusField.ID) == members.current().named(name).id()
+                ? state
+                : ClientResponse.StatusReport.EMPTY);
+    return states;
+  }
+
+  /** The status of the cluster file's nodes, with another request for each. */
   Map<String, ClientResponse.StatusReport> nodeStates(
+      BiFunction<String, AriadneClient, CompletableFuture<Outcome<ClientResponse.StatusReport>>>
+          request) {
+    return nodeStates(cluster.members(), request);
+  }
+
+  private Map<String, ClientResponse.StatusReport> nodeStates(
+      Map<String, String> addresses,
       BiFunction<String, AriadneClient, CompletableFuture<Outcome<ClientResponse.StatusReport>>>
           request) {
     Map<String, AriadneClient> clients = new LinkedHashMap<>();
     Map<String, CompletableFuture<Outcome<ClientResponse.StatusReport>>> pending =
         new LinkedHashMap<>();
-    for (String node : cluster.members().keySet()) {
-      clients.put(node, clientOf(node));
+    for (String node : addresses.keySet()) {
+      clients.put(node, clientOf(Endpoint.parse(node, addresses.get(node))));
       pending.put(node, request.apply(node, clients.get(node)));
     }
     Map<String, ClientResponse.StatusReport> nodeStates = new LinkedHashMap<>();

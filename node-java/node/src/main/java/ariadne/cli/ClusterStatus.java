@@ -1,6 +1,7 @@
 package ariadne.cli;
 
 import ariadne.command.Main;
+import ariadne.server.HistoryReplication;
 import ariadne.server.NodeHealth;
 import ariadne.wire.ClientResponse.StatusReport;
 import ariadne.wire.MemberRole;

@@ -1,5 +1,6 @@
 package ariadne.cli;
 
+import ariadne.server.HistoryReplication;
 import ariadne.wire.ClientResponse.StatusReport;
 import ariadne.wire.StorageStatus;
 import java.util.HashMap;

@@ -8,6 +8,7 @@ import ariadne.command.Main;
 import ariadne.command.Subcommand;
 import ariadne.kv.HeightSet;
 import ariadne.process.ServerProcess;
+import ariadne.server.HistoryReplication;
 import ariadne.settings.ClusterFile;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.PortSettings;
@@ -231,7 +232,7 @@ public final class MemberCommand implements Subcommand {
     private static final int CATCH_UP_TIMEOUT_SECONDS = 60;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the member.")
-    private String name;
+    String name;
 
     abstract MemberChangeKind kind();
 
@@ -248,8 +249,9 @@ public final class MemberCommand implements Subcommand {
       if (!address().isEmpty()) {
         ClusterFile.endpoint("member." + name, name, address());
       }
-      if (kind() == MemberChangeKind.REMOVE) {
-        warnOfOnlyCopy(session, output);
+      int checked = checkHistory(session, output);
+      if (checked != Main.DONE) {
+        return checked;
       }
       ClientRequest.ChangeMember change =
           new ClientRequest.ChangeMember(new Random().nextLong(), kind(), name, address());
@@ -282,20 +284,9 @@ public final class MemberCommand implements Subcommand {
       }
     }
 
-    private void warnOfOnlyCopy(ClusterSession session, ResultPrinter output) {
-      HistoryReplication history = new HistoryReplication(session.nodeStates());
-      List<String> unverified = history.unverifiedNodes();
-      if (!unverified.isEmpty() && !unverified.contains(name)) {
-        output.printWarning(
-            "the blocks on %s are not verified; keep the disk of %s"
-                .formatted(String.join(", ", unverified), name));
-      }
-      HeightSet blocks = history.lostWithout(name);
-      if (!blocks.isEmpty()) {
-        output.printWarning(
-            "ONLY COPY: no other node has verified blocks %s; keep the disk of %s"
-                .formatted(blocks, name));
-      }
+    /** Returns the exit code, which is 0 if the change may go on. */
+    int checkHistory(ClusterSession session, ResultPrinter output) {
+      return Main.DONE;
     }
 
     /** Clients find the members in the cluster file. */
@@ -334,8 +325,55 @@ public final class MemberCommand implements Subcommand {
     }
   }
 
+  /** A change by which a member leaves, and takes its blocks along. */
+  abstract static class LeaveCommand extends ChangeCommand {
+    @Option(
+        names = "--force",
+        description = "Go on even if the member has blocks that no other member has.")
+    private boolean force;
+
+    @Override
+    int checkHistory(ClusterSession session, ResultPrinter output) {
+      Outcome<ClientResponse.MemberList> members = AriadneClient.await(session.client().members());
+      if (!(members instanceof Outcome.Ok<ClientResponse.MemberList> ok)) {
+        return output.printError(
+            new LinkedHashMap<>(), "not done: " + members.why(), Main.NOT_DONE);
+      }
+      Map<String, ClientResponse.StatusReport> states = session.memberStates(ok.value());
+      boolean responds = !states.getOrDefault(name, ClientResponse.StatusReport.EMPTY).isEmpty();
+      if (kind() == MemberChangeKind.REPLACE && !responds) {
+        return Main.DONE; // It has lost its disk.
+      }
+      HistoryReplication history = new HistoryReplication(states);
+      List<String> unverified = history.unverifiedNodes();
+      if (!unverified.isEmpty() && !unverified.contains(name)) {
+        output.printWarning(
+            "the blocks on %s are not verified; keep the disk of %s"
+                .formatted(String.join(", ", unverified), name));
+      }
+      HeightSet blocks = history.lostWithout(name);
+      if (blocks.isEmpty()) {
+        return Main.DONE;
+      }
+      String onlyCopy =
+          "%s %s the ONLY COPY of blocks %s".formatted(name, responds ? "has" : "may have", blocks);
+      if (force) {
+        output.printWarning(onlyCopy + "; keep its disk");
+        return Main.DONE;
+      }
+      return output.printError(
+          new LinkedHashMap<>(),
+          "not done: "
+              + onlyCopy
+              + Launcher.named(
+                  "; with all members running, copy them by ./ariadne member refetch OTHER and"
+                      + " ./ariadne status --wait-history 3600, or give them up with --force"),
+          Main.NOT_DONE);
+    }
+  }
+
   @Command(name = "remove", description = "Remove a member. Its id is never reused.")
-  static final class RemoveCommand extends ChangeCommand {
+  static final class RemoveCommand extends LeaveCommand {
     @Override
     MemberChangeKind kind() {
       return MemberChangeKind.REMOVE;
@@ -351,7 +389,7 @@ public final class MemberCommand implements Subcommand {
       name = "replace",
       description =
           "Replace a member that lost its disk with an empty node that has a new id, in one step.")
-  static final class ReplaceCommand extends ChangeCommand {
+  static final class ReplaceCommand extends LeaveCommand {
     @Parameters(
         index = "1",
         paramLabel = "HOST:PORT",

@@ -253,7 +253,9 @@ final class ArchiveService {
     refresh(); // A file may have been deleted just now.
     enqueue(
         files -> {
-          new ArchiveRepair(files).prepareRefetch(fileBytes());
+          if (!heights.isEmpty()) {
+            new ArchiveRepair(files).prepareRefetch(fileBytes());
+          }
           files.unmarkRemoved(heights);
           files.saveIndex();
           return null;

@@ -29,6 +29,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
   final String address;
 
   volatile boolean full;
+  volatile List<Member> otherMembers = List.of();
+  volatile boolean changedMembers;
   volatile Map<String, String> statusOverrides = Map.of();
 
   /** A node counts down at its first status request, and responds when this is zero. */
@@ -169,10 +172,13 @@ final class FakeNode implements ConnectionHandler, AutoCloseable {
         yield new ClientResponse.StatusReport(status());
       }
       case ClientRequest.Members members -> {
-        ClusterConfig first = ClusterConfig.first(List.of(new Member(1, "n1", address)));
+        List<Member> all = new ArrayList<>(List.of(new Member(1, "n1", address)));
+        all.addAll(otherMembers);
+        ClusterConfig first = ClusterConfig.first(all);
         yield new ClientResponse.MemberList(replaced ? first.withNewId("n1", "") : first, first);
       }
       case ClientRequest.ChangeMember change -> {
+        changedMembers = true;
         replaced = change.kind() == MemberChangeKind.REPLACE;
         yield new ClientResponse.Executed(
             new ExecutedRequest(new Result.Done(), new Position(++height, 0), false));

@@ -2,6 +2,7 @@ package ariadne.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.kv.Member;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster whose nodes were formatted by hand: clients use the file of a node. */
 class MemberCommandTest {
@@ -99,6 +102,36 @@ class MemberCommandTest {
     String before = Files.readString(file);
     assertThat(member("remove", "n4").code()).isZero();
     assertThat(file).hasContent(before);
+  }
+
+  private static Map<String, String> history(int id, String blocks) {
+    return Map.of("id", "" + id, "applied", "100", "log-start", "81", "history", blocks);
+  }
+
+  /** The cluster file lacks n2. With another id, a new node runs at its address. */
+  @ParameterizedTest
+  @CsvSource({
+    "remove n2, 2, 41-100, 1, n2 has the ONLY COPY of blocks 1-40",
+    "replace n2, 2, 41-100, 1, n2 has the ONLY COPY of blocks 1-40",
+    "remove n2, 3, 41-100, 1, n2 may have the ONLY COPY of blocks 1-40",
+    "remove n2 --force, 2, 41-100, 0, keep its disk",
+    "replace n2, 3, 41-100, 0, done",
+    "remove n2, 2, 1-100, 0, done",
+    "remove n2, 3, 1-100, 0, done",
+    "remove n1, 2, 41-100, 0, done",
+    "remove n1, 3, 41-100, 1, blocks 41-100"
+  })
+  void theOnlyCopyOfBlocksStays(String command, int id, String onFirst, int code, String message)
+      throws Exception {
+    try (FakeNode second = new FakeNode()) {
+      node.otherMembers = List.of(new Member(2, "n2", second.address));
+      node.statusOverrides = history(1, onFirst);
+      second.statusOverrides = history(id, "1-100");
+      CommandOutput output = member(command.split(" "));
+      assertThat(output.out() + output.err()).contains(message);
+      assertThat(output.code()).isEqualTo(code);
+      assertThat(node.changedMembers).isEqualTo(code == 0);
+    }
   }
 
   @Test

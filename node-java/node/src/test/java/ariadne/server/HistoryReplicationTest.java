@@ -1,4 +1,4 @@
-package ariadne.cli;
+package ariadne.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,5 +89,19 @@ class HistoryReplicationTest {
     assertThat(history.isComplete()).as("with a damaged log").isFalse();
     assertThat(of(Map.of(), node("41-100", "41-100", "1-40")).lostWithout("n1"))
         .hasToString("1-40");
+  }
+
+  @Test
+  void aNodeThatIsDownOrIndexingMayHaveWhatTheOthersPruned() {
+    Map<String, String> pruned = node("41-100", "41-100", "none");
+    Map<String, String> indexing = new HashMap<>(pruned);
+    indexing.put("indexing", "yes");
+    for (Map<String, String> unknown : List.of(Map.<String, String>of(), indexing)) {
+      assertThat(of(unknown, pruned).lostWithout("n1")).hasToString("1-40");
+      assertThat(of(unknown, COMPLETE).lostWithout("n1")).isEqualTo(HeightSet.EMPTY);
+    }
+    assertThat(of(pruned, pruned).lostWithout("n1")).isEqualTo(HeightSet.EMPTY);
+    Map<String, String> dropping = Map.of("applied", "100", "log-start", "70");
+    assertThat(of(Map.of(), dropping).lostWithout("n1")).isEqualTo(HeightSet.EMPTY);
   }
 }

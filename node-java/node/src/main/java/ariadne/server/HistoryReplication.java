@@ -1,5 +1,7 @@
-package ariadne.cli;
+package ariadne.server;
 
+import ariadne.client.AriadneClient;
+import ariadne.client.Outcome;
 import ariadne.kv.HeightSet;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.NodeHistory;
@@ -10,11 +12,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Compares the histories that the nodes report. A node that did not respond has none. */
-record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
-  NodeHistory of(String node) {
+public record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
+  /**
+   * Asks a node for a status that accounts for archive files deleted a moment ago. A refetch makes
+   * it look at its archive first, and this one is for a block that does not exist.
+   */
+  public static CompletableFuture<Outcome<ClientResponse.StatusReport>> freshStatus(
+      AriadneClient node) {
+    return node.refetch(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Ok
+                    ? CompletableFuture.completedFuture(outcome)
+                    : node.status());
+  }
+
+  public NodeHistory of(String node) {
     return NodeHistory.of(states.get(node));
   }
 
@@ -26,12 +43,12 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
   }
 
   /** The blocks that a node lacks and a peer serves. */
-  HeightSet pending(String node) {
+  public HeightSet pending(String node) {
     return of(node).missing().intersection(ofOthers(node, NodeHistory::served));
   }
 
   /** The blocks that only this node has, except new ones that no other node has applied yet. */
-  HeightSet onlyCopy(String node) {
+  public HeightSet onlyCopy(String node) {
     if (!states.get(node).has(StatusField.HISTORY) || isIndexing()) {
       return HeightSet.EMPTY;
     }
@@ -39,15 +56,20 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
   }
 
   /** The blocks that may leave the cluster with a node, even if it does not respond. */
-  HeightSet lostWithout(String node) {
-    if (!states.containsKey(node)) {
+  public HeightSet lostWithout(String node) {
+    if (!states.containsKey(node)
+        || states.values().stream().noneMatch(state -> state.has(StatusField.HISTORY))) {
       return HeightSet.EMPTY;
-    } else if (states.get(node).isEmpty()) {
-      return unverifiedElsewhere(node, ofOthers(node, NodeHistory::missing));
     }
-    boolean keepsHistory =
-        states.values().stream().anyMatch(state -> state.has(StatusField.HISTORY));
-    return keepsHistory ? unverifiedElsewhere(node, of(node).stored()) : HeightSet.EMPTY;
+    boolean othersRespond =
+        states.keySet().stream()
+            .anyMatch(other -> !other.equals(node) && !states.get(other).isEmpty());
+    if (!othersRespond && states.size() > 1) {
+      return of(node).stored();
+    }
+    boolean isUnknown = states.get(node).isEmpty() || of(node).indexing();
+    return unverifiedElsewhere(
+        node, isUnknown ? HeightSet.of(1, Long.MAX_VALUE - 1) : of(node).stored());
   }
 
   /** A node that can't verify its blocks is taken at its word. */
@@ -58,7 +80,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
   }
 
   /** The nodes that responded, but can't verify their blocks. */
-  List<String> unverifiedNodes() {
+  public List<String> unverifiedNodes() {
     return states.keySet().stream()
         .filter(
             node ->
@@ -67,7 +89,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
         .toList();
   }
 
-  boolean hasDamagedLog() {
+  public boolean hasDamagedLog() {
     return states.values().stream()
         .flatMap(state -> StorageStatus.of(state).stream())
         .anyMatch(storage -> storage.damagedLogFiles() > 0);
@@ -97,7 +119,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
   }
 
   /** Whether all nodes responded, and none has blocks to copy or may yet skip any by a snapshot. */
-  boolean isComplete() {
+  public boolean isComplete() {
     long logStart =
         states.values().stream().mapToLong(s -> s.get(StatusField.LOG_START)).max().orElse(0);
     return !isIndexing()
@@ -109,7 +131,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
   }
 
   /** One line for each group of nodes with the same blocks. */
-  List<String> summary() {
+  public List<String> summary() {
     Map<HeightSet, StringJoiner> groups = new LinkedHashMap<>();
     for (String node : states.keySet()) {
       if (states.get(node).has(StatusField.LOG_START)) {
@@ -121,7 +143,7 @@ record HistoryReplication(Map<String, ClientResponse.StatusReport> states) {
         .toList();
   }
 
-  List<String> remarks(String node) {
+  public List<String> remarks(String node) {
     List<String> remarks = new ArrayList<>();
     if (of(node).indexing()) {
       remarks.add("is indexing its archive");
