@@ -1,6 +1,7 @@
 package ariadne.backup;
 
 import ariadne.chain.LocalFileSystem;
+import ariadne.chain.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -42,8 +43,7 @@ public final class BackupDirectory implements Closeable {
    * @param minFreeBytes null for a quarter of the file system, up to 1 GiB
    */
   public BackupDirectory(Path directory, Long minFreeBytes) throws IOException {
-    path =
-        (Files.isDirectory(directory) ? directory : Files.createDirectory(directory)).toRealPath();
+    path = PrivateFiles.createDirectory(directory).toRealPath();
     latest = path.resolve("latest.chain");
     unaccepted = path.resolve("unaccepted.chain");
     this.minFreeBytes =

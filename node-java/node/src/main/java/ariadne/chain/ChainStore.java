@@ -47,6 +47,8 @@ public final class ChainStore implements AutoCloseable {
   /** Null while a block is lost. */
   private LogWriter writer;
 
+  private Runnable forceListener = () -> {};
+
   private ChainStore(
       DiskReserve reserve, DirectoryContents contents, Closeable lock, long segmentBytes) {
     this.reserve = reserve;
@@ -458,6 +460,12 @@ public final class ChainStore implements AutoCloseable {
    */
   public void force() throws ChainException {
     writer.force();
+    forceListener.run();
+  }
+
+  /** Runs the listener after each later {@link #force}, on its thread. It must not block. */
+  public void onForce(Runnable listener) {
+    forceListener = listener;
   }
 
   /**

@@ -49,6 +49,11 @@ public interface FileSystem {
   /** Creates a directory and its parents, unless they exist. */
   void createDirectories(Path directory) throws IOException;
 
+  /** The same, but only its owner can enter a new directory. Its parents get the default mode. */
+  default void createPrivateDirectory(Path directory) throws IOException {
+    createDirectories(directory);
+  }
+
   /**
    * Renames a file atomically. It replaces a file that has the new name.
    *

@@ -119,6 +119,18 @@ public class LocalFileSystem implements FileSystem {
   }
 
   @Override
+  public void createPrivateDirectory(Path directory) throws IOException {
+    if (directory.getParent() != null) {
+      createDirectories(directory.getParent());
+    }
+    try {
+      PrivateFiles.createDirectory(directory);
+    } catch (IOException e) {
+      throw translate(e);
+    }
+  }
+
+  @Override
   public void rename(Path from, Path to) throws IOException {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);

@@ -71,6 +71,15 @@ final class ReservedFileSystem implements FileSystem {
   }
 
   @Override
+  public void createPrivateDirectory(Path directory) throws IOException {
+    untilDone(
+        () -> {
+          fileSystem.createPrivateDirectory(directory);
+          return null;
+        });
+  }
+
+  @Override
   public void rename(Path from, Path to) throws IOException {
     untilDone(
         () -> {

@@ -1,5 +1,6 @@
 package ariadne.cli;
 
+import ariadne.chain.PrivateFiles;
 import ariadne.command.BadInput;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -76,6 +77,15 @@ final class Shell {
     }
   }
 
+  /** The history has the values that were typed. Returns null if no private file can hold it. */
+  private Path privateHistory() {
+    try {
+      return PrivateFiles.createFile(history);
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
   private void readTerminal(CommandHandler handler, Consumer<String> errors)
       throws IOException, InterruptedException {
     DefaultParser parser = new DefaultParser();
@@ -94,7 +104,7 @@ final class Shell {
               .terminal(terminal)
               .parser(parser)
               .completer(new StringsCompleter(completions))
-              .variable(LineReader.HISTORY_FILE, history)
+              .variable(LineReader.HISTORY_FILE, privateHistory())
               .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
               .build();
       while (true) {

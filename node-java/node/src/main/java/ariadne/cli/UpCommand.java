@@ -2,6 +2,7 @@ package ariadne.cli;
 
 import ariadne.chain.ChainException;
 import ariadne.chain.ChainStore;
+import ariadne.chain.PrivateFiles;
 import ariadne.command.BadInput;
 import ariadne.command.ChildJvm;
 import ariadne.command.Launcher;
@@ -111,7 +112,8 @@ public final class UpCommand implements Subcommand {
     MessageDelay messageDelay = MessageDelay.parse(delay);
     Map<String, String> members = prepare();
     if (debug || heartbeats) {
-      messages = Files.newInputStream(Files.write(dir.resolve(MESSAGE_LOG), new byte[0]));
+      Path log = PrivateFiles.createFile(dir.resolve(MESSAGE_LOG));
+      messages = Files.newInputStream(Files.write(log, new byte[0]));
     }
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
     for (String node : members.keySet()) {
@@ -346,10 +348,12 @@ public final class UpCommand implements Subcommand {
       command.add("--message-log=" + dir.resolve(MESSAGE_LOG));
       command.add("--log-heartbeats=" + heartbeats);
     }
+    // After "debug on", the log has keys and values.
+    Path log = PrivateFiles.createFile(dir.resolve(node + ".log"));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder
         .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(dir.resolve(node + ".log").toFile()));
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     processes.put(node, builder.start());
   }
 

@@ -1,5 +1,6 @@
 package ariadne.process;
 
+import ariadne.chain.PrivateFiles;
 import ariadne.paxos.Message;
 import ariadne.server.MessageTap;
 import ariadne.server.Node;
@@ -29,7 +30,7 @@ public final class MessageLog implements MessageTap, Closeable {
   public MessageLog(Node node, Path file, boolean hasHeartbeats) throws IOException {
     this.node = node;
     this.hasHeartbeats = hasHeartbeats;
-    this.out = new PrintStream(new FileOutputStream(file.toFile(), true));
+    this.out = new PrintStream(new FileOutputStream(PrivateFiles.createFile(file).toFile(), true));
   }
 
   @Override

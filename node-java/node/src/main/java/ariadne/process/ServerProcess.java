@@ -78,6 +78,7 @@ public final class ServerProcess {
     } else {
       made = backup.restore(node);
     }
+    DataPermissions.tightenAll(node.data()); // The operator may have created it.
     made +=
         "made %s for %s of cluster %s%n"
             .formatted(node.data().toAbsolutePath(), node.self().name(), node.clusterName());
@@ -137,6 +138,7 @@ public final class ServerProcess {
     if (config.fixedAdmin()) {
       checkPortIsFree("admin", config.admin());
     }
+    DataPermissions.tightenAll(config.data());
     boolean rejoins = config.rejoins() && config.members().size() > 1;
     NodeLimits limits = FileDescriptors.limitConnections(wanted, FileDescriptors.limit());
     DiskSpaceWait wait = new DiskSpaceWait(ServerProcess::waitForSpace);
@@ -231,6 +233,7 @@ public final class ServerProcess {
       // The console comes last, so that it takes no port which somebody asked for. A snapshot or
       // compaction must end before the directory is unlocked: the next node may be at its path.
       try (Node node = new Node(config, environment, chain, new Sha256Hasher(), factory);
+          StampRenewal stamps = new StampRenewal(config.data(), chain);
           Closeable background = environment::stopBackground;
           Closeable runningFrontEnd = frontEnd.start(node);
           ConsoleServer admin = new ConsoleServer(node)) {

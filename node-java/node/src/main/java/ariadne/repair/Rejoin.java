@@ -20,7 +20,9 @@ import ariadne.wire.FrameCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -93,18 +95,22 @@ public final class Rejoin {
   /** Moves the directory away and keeps everything in it except the reserve. */
   public static void setAside(Path data) throws IOException {
     if (Files.exists(data)) {
-      Path aside = unusedName(data);
+      Path aside = setAsideName(data, setAsideDirectories(data).size() + 1);
       Files.move(data, aside);
       Files.deleteIfExists(aside.resolve(DiskReserve.NAME));
       LOG.warn("the old directory is kept as {}", aside);
     }
   }
 
-  private static Path unusedName(Path data) {
-    int times = 1;
-    while (Files.exists(data.resolveSibling(data.getFileName() + ".lost-" + times))) {
-      times++;
-    }
+  /** The directories that were set aside, up to the first unused name. */
+  public static List<Path> setAsideDirectories(Path data) {
+    return Stream.iterate(1, times -> times + 1)
+        .map(times -> setAsideName(data, times))
+        .takeWhile(Files::exists)
+        .toList();
+  }
+
+  private static Path setAsideName(Path data, int times) {
     return data.resolveSibling(data.getFileName() + ".lost-" + times);
   }
 

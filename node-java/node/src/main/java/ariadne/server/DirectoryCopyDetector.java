@@ -93,6 +93,10 @@ final class DirectoryCopyDetector {
     stateMachine.step(new Input.DirectoryConfirmed(false));
     if (origin == DirectoryOrigin.COPY && !directory.others().isEmpty()) {
       LOG.warn("this data directory was copied or restored: {}", copyReason());
+    } else if (origin == DirectoryOrigin.COPY) {
+      LOG.warn(
+          "this data directory was copied or restored, and there is no other member to confirm it:"
+              + " any writes after the copy was made are lost");
     }
   }
 
