@@ -61,6 +61,7 @@ final class ClientPort implements Closeable {
   private static final ByteBufAllocator ALLOCATOR = new AdaptiveByteBufAllocator(false);
 
   private final GatewayChannel channel;
+  private final BrowserAccess browsers;
   private final List<GrpcServer> grpcServers = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
 
@@ -75,6 +76,7 @@ final class ClientPort implements Closeable {
     List<ServerServiceDefinition> intercepted =
         services.stream().map(each -> ServerInterceptors.intercept(each, interceptors)).toList();
     this.channel = new GatewayChannel(intercepted);
+    this.browsers = new BrowserAccess(flags);
 
     PemFiles.ForClients tls = flags.usesHttps() ? files.forClients() : null;
     ServerBuilder builder = longLived(Server.builder(), flags);
@@ -85,7 +87,7 @@ final class ClientPort implements Closeable {
       int jsonBytes = (int) Math.min(Integer.MAX_VALUE, 2L * requestBytes); // It has Base64.
       Gateway gateway = new Gateway(channel, jsonBytes, flags.maxConcurrentStreams());
       services.forEach(service -> gateway.addTo(builder, service.bindService()));
-      BrowserAccess.addTo(builder, flags.origins());
+      browsers.addCorsHeaders(builder);
     }
     monitoring.addTo(builder);
     List<HostUrl> clientUrls = new ArrayList<>();
@@ -211,13 +213,13 @@ final class ClientPort implements Closeable {
             NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), PROBE_SECONDS);
   }
 
-  private static void listen(ServerBuilder server, List<HostUrl> urls, PemFiles.ForClients tls) {
+  private void listen(ServerBuilder server, List<HostUrl> urls, PemFiles.ForClients tls) {
+    browsers.guard(server);
     for (HostUrl url : urls) {
-      InetSocketAddress address = new InetSocketAddress(url.host(), url.port());
       if (url.isHttps()) {
-        server.https(address);
+        server.https(url.socket());
       } else {
-        server.http(address);
+        server.http(url.socket());
       }
     }
     if (urls.stream().anyMatch(HostUrl::isHttps)) {

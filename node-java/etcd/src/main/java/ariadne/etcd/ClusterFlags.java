@@ -1,7 +1,10 @@
 package ariadne.etcd;
 
 import ariadne.chain.ChainStore;
+import ariadne.chain.LocalFileSystem;
 import ariadne.command.BadInput;
+import ariadne.command.Main;
+import ariadne.process.DataPermissions;
 import ariadne.process.RestoreCheck;
 import ariadne.process.ServerProcess;
 import ariadne.repair.InitialState;
@@ -10,6 +13,7 @@ import ariadne.settings.NodeConfig;
 import ariadne.settings.Remedies;
 import ariadne.transport.Endpoint;
 import ariadne.transport.TlsSettings;
+import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -39,6 +44,9 @@ final class ClusterFlags {
 
   private static final String DEFAULT_TOKEN = "etcd-cluster";
   private static final String DEFAULT_PEER_URL = "http://localhost:2380";
+
+  private static final String OWN_FILES =
+      "ariadne|[\\w-]+\\.properties(\\.new)?|console\\.secret|lost\\+found";
 
   /** No other machine reaches this one there. */
   private static final String LOCAL_HOST = "localhost|127\\..*|0\\.0\\.0\\.0|\\[[0:]+1?]";
@@ -105,8 +113,8 @@ final class ClusterFlags {
       paramLabel = "TOKEN",
       defaultValue = DEFAULT_TOKEN,
       description =
-          "Token that identifies the cluster. Without peer TLS, anyone who knows the token and can"
-              + " reach a peer port can impersonate a member (default: ${DEFAULT-VALUE}).")
+          "Token that identifies the cluster. Without peer certificates it is the members' secret,"
+              + " so client certificates need a random one (default: ${DEFAULT-VALUE}).")
   private String token;
 
   @Option(
@@ -163,6 +171,26 @@ final class ClusterFlags {
     return scheme().equals("https");
   }
 
+  HostUrl listenPeerUrl() {
+    return onlyUrl("--listen-peer-urls", listenPeerUrls);
+  }
+
+  /** Whether the flags announce any member with an https URL. */
+  boolean advertisesHttps() {
+    return Stream.of(initialCluster, advertisedPeerUrls)
+        .anyMatch(urls -> urls != null && urls.toLowerCase(Locale.ROOT).contains("https://"));
+  }
+
+  /** The token in effect. After the first start, it is the stored one. */
+  String token() {
+    MemberFile file = MemberFile.read(directory());
+    return file == null ? token : file.token();
+  }
+
+  private Path directory() {
+    return dataDir == null ? Path.of(name + ".etcd") : dataDir;
+  }
+
   /** A node, and the ids by which clients know it. */
   record EtcdMember(NodeConfig config, ApiIds ids) {}
 
@@ -174,11 +202,14 @@ final class ClusterFlags {
    * @param restricted whether clients need certificates
    */
   EtcdMember member(UnaryOperator<String> clientUrls, TlsSettings tls, boolean restricted) {
-    Path directory = dataDir == null ? Path.of(name + ".etcd") : dataDir;
+    Path directory = directory();
     MemberFile file = MemberFile.read(directory);
     if (file == null) {
       file = begin(directory, tls);
       file.write(directory);
+    }
+    if (holdsOnlyOwnFiles(directory)) {
+      DataPermissions.tighten(directory);
     }
     NodeConfig config = config(directory, file, clientUrls.apply(reachableHost(file)));
     if (!Files.exists(config.data())) {
@@ -192,15 +223,16 @@ final class ClusterFlags {
           quotaBytes,
           config.quotaBytes());
     }
-    if (restricted && (tls == null || !tls.requiresCertificate())) {
-      LOG.warn(
-          "clients need certificates, but peers {}: anyone who can intercept peer traffic or knows"
-              + " the --initial-cluster-token{} can read and write all keys; set --peer-cert-file,"
-              + " --peer-key-file and --peer-trusted-ca-file",
-          tls == null ? "have no TLS" : "do not",
-          file.token().equals(DEFAULT_TOKEN) ? " (which is the public default)" : "");
-    }
     return new EtcdMember(config.withRestricted(restricted), file.ids(config.members()));
+  }
+
+  /** A directory with other files, such as a home, keeps its mode. The data has its own. */
+  private static boolean holdsOnlyOwnFiles(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.allMatch(file -> file.getFileName().toString().matches(OWN_FILES));
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private NodeConfig config(Path directory, MemberFile file, String advertisedClientUrls) {
@@ -245,6 +277,11 @@ final class ClusterFlags {
     MemberFile file = joins ? joining(members, tls) : founding(members, state);
     file.settings().setProperty("node", ownName());
     NodeConfig config = config(directory, file, "");
+    try {
+      new LocalFileSystem().createPrivateDirectory(directory);
+    } catch (IOException e) {
+      throw new BadInput("can't create " + directory + ": " + Main.message(e));
+    }
     if (ChainStore.isUnformatted(config.data())) { // Else the first start was interrupted later.
       if (state == null) {
         ServerProcess.format(config);
@@ -300,7 +337,7 @@ final class ClusterFlags {
   }
 
   private String scheme() {
-    return onlyUrl("--listen-peer-urls", listenPeerUrls).scheme();
+    return listenPeerUrl().scheme();
   }
 
   /** Names and addresses of the first members. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.Level;
@@ -61,6 +62,22 @@ public final class EtcdCommand implements Subcommand {
 
   /** They stand only in a command. Images of etcd have their version in such a variable. */
   private static final Set<String> FLAGS_ALONE = Set.of("--version", "--help", "-h");
+
+  /** Matches the names of security settings, also misspelled ones and those of older releases. */
+  private static final Pattern SECURITY_SETTING =
+      Pattern.compile("cert|tls|auth|allowed|trust|crl|secur|whitelist|[-_](ca|cn)([-_]|$)");
+
+  /** Beside a config file they have no effect, which must not go unnoticed. */
+  private static final List<String> PROTECTING_FLAGS =
+      List.of(
+          """
+          --cert-file --trusted-ca-file --client-cert-auth --auto-tls --client-cert-allowed-cn
+          --client-cert-allowed-hostname --client-crl-file --peer-cert-file --peer-trusted-ca-file
+          --peer-client-cert-auth --peer-auto-tls --peer-cert-allowed-cn --peer-crl-file
+          --peer-cert-allowed-hostname --host-whitelist --cipher-suites
+          """
+              .strip()
+              .split("\\s+"));
 
   @Spec private CommandSpec spec;
   @Mixin private ClusterFlags cluster;
@@ -117,6 +134,7 @@ public final class EtcdCommand implements Subcommand {
     service.check();
     PemFiles clientFiles = tls.forClients(service.usesHttps());
     TlsSettings betweenNodes = tls.betweenNodes(cluster.usesHttps());
+    ProtectionCheck.check(cluster, service, tls);
     service.checkPortsAreFree();
     ClusterFlags.EtcdMember member =
         cluster.member(
@@ -145,6 +163,7 @@ public final class EtcdCommand implements Subcommand {
     unknown.removeIf(flag -> isSetting(line.getCommandSpec().findOption(nameOf(flag))));
     flags.removeAll(unknown);
     flags.replaceAll(flag -> normalized(flag, line.getCommandSpec().findOption(nameOf(flag))));
+    requireNoIgnoredProtection(flags, unknown);
     if (!unknown.isEmpty()) {
       LOG.warn(
           "{} has settings that etcd does not know, and they have no effect: {}",
@@ -163,6 +182,30 @@ public final class EtcdCommand implements Subcommand {
       throw new BadInput(CONFIG_FILE + "=" + configFile + ": " + e.getMessage());
     }
     return command;
+  }
+
+  private void requireNoIgnoredProtection(List<String> known, List<String> unknown) {
+    for (String flag : unknown) {
+      if (SECURITY_SETTING.matcher(nameOf(flag)).find()) {
+        throw new BadInput(
+            "%s has the unknown security setting %s; correct or remove it"
+                .formatted(configFile, nameOf(flag).substring(2)));
+      }
+    }
+    List<String> inFile =
+        known.stream().filter(EtcdCommand::isOn).map(EtcdCommand::nameOf).toList();
+    for (String name : PROTECTING_FLAGS) {
+      Object value = spec.findOption(name).getValue();
+      if (value != null && isOn(name + "=" + value) && !inFile.contains(name)) {
+        throw new BadInput(
+            "%s, or its variable, would be ignored beside %s; move the setting into %s"
+                .formatted(name, CONFIG_FILE, configFile));
+      }
+    }
+  }
+
+  private static boolean isOn(String flag) {
+    return !flag.matches("[^=]*=(|\\*|" + GoArguments.FALSE + ")");
   }
 
   private static String nameOf(String flag) {

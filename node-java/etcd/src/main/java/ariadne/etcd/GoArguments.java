@@ -25,6 +25,7 @@ final class GoArguments implements IParameterPreprocessor {
       Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
     command.commandLine().setOverwrittenOptionsAllowed(true);
     command.commandLine().registerConverter(boolean.class, GoArguments::truth);
+    command.commandLine().registerConverter(Boolean.class, GoArguments::truth);
     command.commandLine().registerConverter(long.class, GoArguments::number);
     command.commandLine().registerConverter(int.class, value -> toInt(value, number(value)));
     arguments.replaceAll(

@@ -1,6 +1,8 @@
 package ariadne.etcd;
 
 import ariadne.command.BadInput;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +51,17 @@ record HostUrl(String scheme, String host, int port) {
   /** Whether it stands for every address of its machine, so that no other machine can use it. */
   boolean isUnspecified() {
     return host.matches("0\\.0\\.0\\.0|\\[[0:]+]");
+  }
+
+  /** Resolves the host. */
+  InetSocketAddress socket() {
+    return new InetSocketAddress(host, port);
+  }
+
+  /** Whether only this machine reaches it. Resolves the host. */
+  boolean isLoopback() {
+    InetAddress address = socket().getAddress();
+    return address != null && address.isLoopbackAddress();
   }
 
   HostUrl withHost(String other) {

@@ -76,11 +76,10 @@ final class OtherFlags implements IModelTransformer {
           Map.entry("peer-cert-allowed-hostname", ALL_CERTIFICATES),
           Map.entry("peer-client-cert-file", ONE_CERTIFICATE),
           Map.entry("peer-client-key-file", ONE_CERTIFICATE),
-          Map.entry("auth-token", "there are no users"),
-          Map.entry("host-whitelist", "any name of this machine is accepted"));
+          Map.entry("auth-token", "there are no users"));
 
   /** With these values a refused flag asks for nothing. */
-  private static final Set<String> DEFAULTS = Set.of("", "off", "simple", "*");
+  private static final Set<String> DEFAULTS = Set.of("", "off", "simple");
 
   @Override
   public CommandSpec transform(CommandSpec command) {

@@ -22,7 +22,10 @@ public final class ServerEtcdApi implements EtcdApiProvider {
         CommandLine.populateCommand(
             new ServiceFlags(),
             "--listen-client-urls=" + url,
-            "--auto-compaction-retention=" + ports.etcdRetention());
+            "--auto-compaction-retention=" + ports.etcdRetention(),
+            "--cors=" + ports.etcdOrigins(),
+            "--host-whitelist=" + ports.etcdHosts());
+    flags.check();
     CertificateFiles files = ports.certificates();
     PemFiles clientFiles =
         files == null

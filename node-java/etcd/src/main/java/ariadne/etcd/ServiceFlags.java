@@ -6,6 +6,7 @@ import ariadne.transport.Endpoint;
 import ariadne.wire.WireLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,10 +110,20 @@ final class ServiceFlags {
   @Option(
       names = "--cors",
       paramLabel = "ORIGIN,...",
-      defaultValue = "*",
+      defaultValue = "",
       description =
-          "Origins allowed to send cross-origin requests to the HTTP port (default: all).")
+          "Origins of the web pages that may send requests and open WebSockets, each as"
+              + " SCHEME://HOST[:PORT], or * for all (default: none).")
   private String origins;
+
+  @Option(
+      names = "--host-whitelist",
+      paramLabel = "HOST,...",
+      defaultValue = "",
+      description =
+          "Names that HTTP requests without TLS may have in their Host header, besides the node's"
+              + " own, or * for all (default: none on loopback, and all elsewhere).")
+  private String hostWhitelist;
 
   /** Whoever closes the gateway expects that requests in JSON are refused. */
   @Option(
@@ -143,7 +154,7 @@ final class ServiceFlags {
    */
   String advertisedClientUrls(String ownHost) {
     if (advertisedClientUrls != null) {
-      return join(HostUrl.parseAll("--advertise-client-urls", advertisedClientUrls));
+      return join(givenAdvertisedUrls());
     }
     List<HostUrl> urls = HostUrl.parseAll("--listen-client-urls", listenClientUrls);
     String reachable =
@@ -152,6 +163,13 @@ final class ServiceFlags {
       LOG.warn("--advertise-client-urls is missing: clients are told to connect to {}", reachable);
     }
     return reachable;
+  }
+
+  /** Empty without {@code --advertise-client-urls}. */
+  List<HostUrl> givenAdvertisedUrls() {
+    return advertisedClientUrls == null
+        ? List.of()
+        : HostUrl.parseAll("--advertise-client-urls", advertisedClientUrls);
   }
 
   private static String join(List<HostUrl> urls) {
@@ -233,6 +251,7 @@ final class ServiceFlags {
     }
     autoCompaction(revision -> {});
     progressInterval();
+    origins();
     WireLimits limits = WireLimits.STANDARD;
     if (maxRequestBytes > limits.valueBytes()) {
       LOG.warn(
@@ -246,7 +265,25 @@ final class ServiceFlags {
 
   /** Whose web pages may use the port; "*" for those of everybody. */
   List<String> origins() {
-    return List.of(origins.split("\\s*,\\s*", -1));
+    return entries(origins).stream().map(ServiceFlags::origin).toList();
+  }
+
+  /** Returns an origin as browsers send it: in lower case, without a path or a default port. */
+  private static String origin(String text) {
+    if (!text.matches("\\*|null|[a-zA-Z][\\w+.-]*://[^/*\\s]+/?")) {
+      throw new BadInput("--cors: '" + text + "' is no origin; write SCHEME://HOST[:PORT], or *");
+    }
+    return text.toLowerCase(Locale.ROOT)
+        .replaceFirst("/$", "")
+        .replaceFirst("^(http://.*):80$|^(https://.*):443$", "$1$2");
+  }
+
+  List<String> hostWhitelist() {
+    return entries(hostWhitelist);
+  }
+
+  private static List<String> entries(String list) {
+    return Stream.of(list.split(",")).map(String::strip).filter(text -> !text.isEmpty()).toList();
   }
 
   boolean allowsHttpClients() {

@@ -5,14 +5,10 @@ import ariadne.transport.TlsSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 import picocli.CommandLine.Option;
 
 /** etcd's flags for TLS. {@link OtherFlags} refuses those that this server can't honour. */
 final class TlsFlags {
-  private static final Logger LOG = LogManager.getLogger(TlsFlags.class);
-
   @Option(
       names = "--cert-file",
       paramLabel = "FILE",
@@ -33,8 +29,10 @@ final class TlsFlags {
       arity = "0..1",
       paramLabel = "BOOL",
       fallbackValue = "true",
-      description = "Accept only clients with a certificate signed by the CA in --trusted-ca-file.")
-  private boolean clientCertificates;
+      description =
+          "Accept only clients with a certificate signed by the CA in --trusted-ca-file. Without"
+              + " that CA, an https URL beyond loopback needs =false, which admits everybody.")
+  private Boolean clientCertificates;
 
   /** etcd has it in its config file alone. */
   @Option(names = ConfigFile.ALLOWED_NAME, hidden = true)
@@ -72,8 +70,9 @@ final class TlsFlags {
       paramLabel = "BOOL",
       fallbackValue = "true",
       description =
-          "Accept only members with a certificate signed by the CA in --peer-trusted-ca-file.")
-  private boolean peerCertificates;
+          "Accept only members with a certificate signed by the CA in --peer-trusted-ca-file."
+              + " Without that CA, =false confirms that an https URL beyond loopback is open.")
+  private Boolean peerCertificates;
 
   @Option(
       names = "--peer-auto-tls",
@@ -115,7 +114,7 @@ final class TlsFlags {
         settings("", certificate, key, trustedAuthority, clientCertificates, automatic);
     checkScheme("client", files, https);
     if (allowedNames != null && trustedAuthority == null) {
-      LOG.warn("allowed-cn needs trusted-ca-file: without it everybody gets in, as in etcd");
+      throw new BadInput("allowed-cn needs trusted-ca-file, or it would admit every client");
     }
     return new PemFiles(
         certificate,
@@ -132,6 +131,10 @@ final class TlsFlags {
    * @param https whether their URLs ask for it
    */
   TlsSettings betweenNodes(boolean https) {
+    return forPeers(https).betweenNodes();
+  }
+
+  PemFiles forPeers(boolean https) {
     PemFiles files =
         settings(
             "peer-",
@@ -141,7 +144,21 @@ final class TlsFlags {
             peerCertificates,
             peerAutomatic);
     checkScheme("peer", files, https);
-    return files.betweenNodes();
+    if (peerTrustedAuthority != null && peerCertificate == null) {
+      throw new BadInput(
+          "--peer-trusted-ca-file needs --peer-cert-file: with --peer-auto-tls, members would"
+              + " accept any certificate");
+    }
+    return files;
+  }
+
+  /** Whether the user has said that clients need no certificate. */
+  boolean admitsAllClients() {
+    return Boolean.FALSE.equals(clientCertificates);
+  }
+
+  boolean admitsAllPeers() {
+    return Boolean.FALSE.equals(peerCertificates);
   }
 
   /** etcd ignores certificates for http URLs. That would leave open what was to be protected. */
@@ -155,10 +172,10 @@ final class TlsFlags {
   }
 
   private static PemFiles settings(
-      String prefix, Path certificate, Path key, Path authority, boolean required, boolean auto) {
+      String prefix, Path certificate, Path key, Path authority, Boolean required, boolean auto) {
     if ((certificate == null) != (key == null)) {
       throw new BadInput("--" + prefix + "cert-file and --" + prefix + "key-file need each other");
-    } else if (required && authority == null) {
+    } else if (Boolean.TRUE.equals(required) && authority == null) {
       throw new BadInput(
           "--%sclient-cert-auth needs --%strusted-ca-file".formatted(prefix, prefix));
     }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chain.ChainStore;
+import ariadne.chain.PrivateFiles;
 import ariadne.command.BadInput;
 import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,22 @@ class ClusterFlagsTest {
     String members = "a=" + HTTP + "10.0.0.7:2380, b=" + HTTP + "10.0.0.8:2380,";
     assertThat(start("http://127.0.0.1:1", "--name=a", "--initial-cluster=" + members).members())
         .hasSize(2);
+  }
+
+  @Test
+  void theDirectoryIsPrivateUnlessItHasOtherFiles() throws Exception {
+    Path data = start("http://127.0.0.1:1").data();
+    Path top = data.getParent();
+    var open = PosixFilePermissions.fromString("rwxr-xr-x");
+    assertThat(Files.getPosixFilePermissions(data)).isEqualTo(PrivateFiles.DIRECTORY_MODE);
+    assertThat(Files.getPosixFilePermissions(top)).isEqualTo(PrivateFiles.DIRECTORY_MODE);
+    Files.setPosixFilePermissions(top, open);
+    start("http://127.0.0.1:1");
+    assertThat(Files.getPosixFilePermissions(top)).isEqualTo(PrivateFiles.DIRECTORY_MODE);
+    Files.setPosixFilePermissions(top, open);
+    Files.createFile(top.resolve("index.html"));
+    start("http://127.0.0.1:1");
+    assertThat(Files.getPosixFilePermissions(top)).isEqualTo(open);
   }
 
   @Test

@@ -44,10 +44,12 @@ class FlagsTest {
     "--cipher-suites=TLS_NONE, does not have TLS_NONE",
     "--tls-min-version=TLS1.1, is none of TLS1.2",
     "--peer-cert-allowed-cn=x, not supported",
-    "--host-whitelist=example.org, not supported",
+    "--cors=dashboard.example, is no origin",
     "--unsafe-no-fsync, not supported",
     "--config-file=no.such.file, no.such.file",
     "--client-cert-auth, needs --trusted-ca-file",
+    "--client-cert-allowed-cn=alice, needs trusted-ca-file",
+    "--initial-cluster=default=https://localhost:1, would use no TLS",
     "--cert-file=x, need each other",
     "--listen-client-urls=localhost:1, is not http",
     "--listen-client-urls=https://localhost:1, needs a certificate",
@@ -67,6 +69,23 @@ class FlagsTest {
   })
   void aFlagThatAsksForMoreThanThereIsGetsOneLine(String flag, String reason) {
     assertThat(refusal(flag)).contains(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'client-transport-security: {ca-file: ca.pem}', --name=a, unknown security setting ca-file",
+    "'client-transport-security: {allowed_cn: a}', --name=a, unknown security setting allowed_cn",
+    "'peer-transport-security: {trusted-ca: a}', --name=a, unknown security setting",
+    "'name: a', --trusted-ca-file=ca.pem, would be ignored",
+    "'client-transport-security: {client-cert-auth: no}', --client-cert-auth, would be ignored",
+    "'name: a', --client-crl-file=x, would be ignored",
+    "'client-transport-security: {client-cert-auth: yes}', --client-cert-auth, needs --trusted-ca",
+    "'{log-level: loud, future-setting: 1}', --client-cert-auth=false, --log-level=loud"
+  })
+  void noSecuritySettingIsIgnoredBecauseOfAConfigFile(String text, String flag, String reason)
+      throws IOException {
+    Path file = Files.writeString(dir.resolve("etcd.yml"), text);
+    assertThat(refusal("--config-file=" + file, flag)).contains(reason);
   }
 
   /** As in etcd, other flags don't count then. */

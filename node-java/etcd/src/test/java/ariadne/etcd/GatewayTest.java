@@ -30,7 +30,7 @@ class GatewayTest {
   private static final String WATCH = "{\"create_request\":{\"key\":\"Zm9v\"}}";
 
   private static final String WATCHING =
-      "POST /v3/watch HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
+      "POST /v3/watch HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
 
   @TempDir static Path dir;
   private static ServedNode node;

@@ -197,7 +197,6 @@ class KnownFlagsTest {
                     "--proxy=off",
                     "--enable-v2=false",
                     "--auth-token=simple",
-                    "--host-whitelist=*",
                     "--unsafe-no-fsync=false")))
         .isEmpty();
   }

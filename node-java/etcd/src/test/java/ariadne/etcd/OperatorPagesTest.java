@@ -185,25 +185,4 @@ class OperatorPagesTest {
       assertThat(text).contains("# TYPE " + ofPeers + " ");
     }
   }
-
-  @Test
-  void webPagesMayAsk() throws Exception {
-    HttpResponse<String> answer =
-        node.send("OPTIONS", "/v3/kv/range", "Origin", "http://127.0.0.1:1");
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.headers().firstValue("Access-Control-Allow-Origin")).contains("*");
-    HttpResponse<String> preflight =
-        node.send(
-            "OPTIONS",
-            "/v3/kv/range",
-            "Origin",
-            "http://127.0.0.1:1",
-            "Access-Control-Request-Method",
-            "POST",
-            "Access-Control-Request-Headers",
-            "content-type");
-    assertThat(preflight.statusCode()).isEqualTo(200);
-    assertThat(preflight.headers().firstValue("Access-Control-Allow-Headers").orElse(""))
-        .contains("content-type");
-  }
 }

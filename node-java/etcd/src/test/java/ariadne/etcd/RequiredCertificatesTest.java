@@ -62,6 +62,7 @@ class RequiredCertificatesTest {
         1,
         "--listen-client-urls=" + httpUrl + ",https://127.0.0.1:" + FreePorts.next(),
         option,
+        "--initial-cluster-token=of-this-test",
         "--cert-file=" + NamedClientsTest.file("alice.pem"),
         "--key-file=" + NamedClientsTest.file("alice-key.pem"),
         "--trusted-ca-file=" + NamedClientsTest.file("authority.pem"));
@@ -143,11 +144,6 @@ class RequiredCertificatesTest {
               List.of("cluster=etcd", "member.n1=127.0.0.1:" + open.peerPorts.getFirst()));
       assertThat(run("put", "--cluster-file=" + file, "key", "value")).isEqualTo(Main.NOT_DONE);
     }
-  }
-
-  @Test
-  void theNodeWarnsOfPeersWithoutTls() {
-    assertThat(node.log(1)).content().containsPattern("WARN .*peers have no TLS.*public default");
   }
 
   @Test

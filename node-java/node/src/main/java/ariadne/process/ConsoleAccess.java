@@ -1,6 +1,8 @@
 package ariadne.process;
 
 import ariadne.command.BadInput;
+import ariadne.process.WebPageGuard.GuardedRequest;
+import ariadne.process.WebPageGuard.RefusedHeader;
 import ariadne.settings.ClusterSecret;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.CommonName;
@@ -17,15 +19,14 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Function;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Decides who may use the console. A browser lets any web page send requests to ports of this
- * machine. Such requests are recognized by headers that a page can't choose: {@code Host}, {@code
- * Origin}, and a custom header that needs the server's permission (CORS). A request from another
+ * Decides who may use the console. Web pages are kept away by the {@link WebPageGuard}, and by a
+ * custom header that they can't send without the server's permission (CORS). A request from another
  * machine must prove that its sender has the cluster's secret, or an administrator's certificate.
  *
  * <p>On a restricted node, local requests need a proof too. Its cluster's secret follows from flags
@@ -54,12 +55,15 @@ public final class ConsoleAccess {
 
   private final NodeConfig config;
   private final ClusterSecret secret;
+  private final WebPageGuard guard;
   private final SecureRandom random = new SecureRandom();
   private String challenge = newChallenge();
 
   ConsoleAccess(NodeConfig config) {
     this.config = config;
     this.secret = config.restricted() ? newSecret() : config.secret();
+    this.guard =
+        new WebPageGuard(List.of(), List.of(config.admin().host(), config.listen().host()));
   }
 
   private Path secretDirectory() {
@@ -88,15 +92,18 @@ public final class ConsoleAccess {
   Refusal refusal(HttpExchange exchange) {
     Headers headers = exchange.getRequestHeaders();
     InetAddress local = exchange.getLocalAddress().getAddress();
-    if (!isOwnHostName(headers.getOrDefault("Host", List.of()), local)) {
-      return new Refusal(403, "wrong Host header: use the address of the console, or localhost");
-    }
-    if (headers.containsKey("Origin")
-        || !Set.of("none", "same-origin")
-            .contains(
-                String.valueOf(
-                    headers.getOrDefault("Sec-Fetch-Site", List.of("none")).getFirst()))) {
-      return new Refusal(403, "web pages may not use the console");
+    Function<String, List<String>> values = name -> headers.getOrDefault(name, List.of());
+    String host = String.join(",", values.apply("Host"));
+    Optional<RefusedHeader> refused =
+        guard.refusal(
+            new GuardedRequest(exchange instanceof HttpsExchange, local, host, values), true);
+    if (refused.isPresent()) {
+      return new Refusal(
+          403,
+          switch (refused.get()) {
+            case HOST -> "wrong Host header: use the address of the console, or localhost";
+            case ORIGIN -> "web pages may not use the console";
+          });
     }
     if (!exchange.getRequestMethod().equals("GET") && !headers.containsKey(CONSOLE_HEADER)) {
       return new Refusal(
@@ -123,18 +130,6 @@ public final class ConsoleAccess {
   private boolean isAdministrator(HttpExchange exchange) {
     return exchange instanceof HttpsExchange https
         && config.ports().isAdministrator(CommonName.ofPeer(https.getSSLSession()));
-  }
-
-  /** Any other name may come from a name server that somebody else controls (DNS rebinding). */
-  private boolean isOwnHostName(List<String> hosts, InetAddress local) {
-    if (hosts.size() != 1) {
-      return false;
-    }
-    String host = hosts.getFirst().toLowerCase(Locale.ROOT).replaceFirst(":\\d{1,5}$", "");
-    return host.matches("localhost|127(\\.\\d{1,3}){3}|\\[::1]")
-        || host.equals(local.getHostAddress())
-        || host.equals(config.admin().host().toLowerCase(Locale.ROOT))
-        || host.equals(config.listen().host().toLowerCase(Locale.ROOT));
   }
 
   private synchronized String challenge() {

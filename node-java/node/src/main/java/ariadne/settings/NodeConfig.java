@@ -137,6 +137,8 @@ public record NodeConfig(
           "client.urls",
           "etcd.listen",
           "etcd.retention",
+          "etcd.cors",
+          "etcd.host-whitelist",
           "tls.cert",
           "tls.key",
           "tls.ca",

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  *     secret; empty by default, and null if every client may
  * @param etcd address of etcd's API, metrics and health checks; null for none
  * @param etcdRetention how long old versions are kept, as an etcd duration; "0" for no limit
+ * @param etcdOrigins the web pages that may use etcd's API, as in {@code --cors}
+ * @param etcdHosts further names of etcd's address, as in {@code --host-whitelist}
  * @param insecure whether the node may listen beyond loopback without TLS
  */
 public record PortSettings(
@@ -25,6 +27,8 @@ public record PortSettings(
     List<String> administrators,
     Endpoint etcd,
     String etcdRetention,
+    String etcdOrigins,
+    String etcdHosts,
     boolean insecure) {
   /** The key in a node's config file. */
   public static final String ADMINISTRATORS = "administrators";
@@ -44,9 +48,12 @@ public record PortSettings(
               + " empty to accept only the cluster's secret");
     }
     String etcd = properties.getProperty("etcd.listen");
-    if (etcd == null && properties.containsKey("etcd.retention")) {
-      throw new BadInput("etcd.retention needs etcd.listen");
-    } else if (etcd != null && etcd.contains("/")) {
+    for (String key : List.of("etcd.retention", "etcd.cors", "etcd.host-whitelist")) {
+      if (etcd == null && properties.containsKey(key)) {
+        throw new BadInput(key + " needs etcd.listen");
+      }
+    }
+    if (etcd != null && etcd.contains("/")) {
       throw new BadInput("etcd.listen=" + etcd + " must be HOST:PORT, not a URL");
     }
     return new PortSettings(
@@ -54,6 +61,8 @@ public record PortSettings(
         administrators,
         etcd == null ? null : ClusterFile.endpoint("etcd.listen", "", etcd.trim()),
         properties.getProperty("etcd.retention", "0").trim(),
+        properties.getProperty("etcd.cors", ""),
+        properties.getProperty("etcd.host-whitelist", ""),
         isInsecure(properties, certificates));
   }
 

@@ -120,6 +120,7 @@ class ConsoleAccessTest {
     "Host, localhost.example, 403",
     "Host, , 403",
     "Origin, null, 403",
+    "Origin, https://localhost:3, 403",
     "Sec-Fetch-Site, cross-site, 403",
     "Sec-Fetch-Site, same-origin, 200",
     "Ariadne-Console, , 403"

@@ -142,7 +142,7 @@ class ConsoleServerTest {
     String header = ConsoleAccess.CONSOLE_HEADER + ": 1";
     assertRefused("POST /debug/on HTTP/1.1", own, form, "Content-Length: 0");
     assertRefused("POST /debug/on HTTP/1.1", own, form, "Origin: null", header);
-    assertRefused("POST /debug/on HTTP/1.1", own, "Origin: http://127.0.0.1:" + port, header);
+    assertRefused("POST /debug/on HTTP/1.1", own, "Origin: http://127.0.0.1:1", header);
     assertRefused(
         "OPTIONS /debug/on HTTP/1.1",
         own,
