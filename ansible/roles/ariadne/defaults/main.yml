@@ -30,6 +30,8 @@ ariadne_etcd_retention: ""
 ariadne_tls: ""
 # The certificates on the control machine. Missing ones are created.
 ariadne_tls_directory: "{{ inventory_dir }}/tls"
+# Allows another ca.pem than the nodes have. Give it with -e, for one run.
+ariadne_replace_ca: false
 # With TLS: the common names that may change members, comma-separated. The control machine uses the
 # certificate of the first.
 ariadne_administrators: admin

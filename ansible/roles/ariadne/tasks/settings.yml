@@ -36,14 +36,22 @@
     quiet: true
   when: ariadne_machine.formatted and ariadne_machine.tls != (ariadne_uses_tls | bool)
 
+# Another clone may have a CA of its own, which would admit its clients and lock out the real ones.
 - name: Refuse to replace the CA of a cluster by accident
   ansible.builtin.assert:
-    that: (ariadne_tls_directory ~ '/ca.pem') is file
+    that: >-
+      authority is file
+      and lookup('ansible.builtin.file', authority, rstrip=false) | hash('sha1') == ariadne_machine.ca
     fail_msg: >-
-      the nodes use TLS, but {{ ariadne_tls_directory }}/ca.pem is missing; copy that directory from
-      the machine that deployed them, or create a new CA there with make-certificate
+      {{ authority }} is missing, or is not the CA that the nodes use; copy that directory from the
+      machine that deployed them. To replace the CA, and with it the certificates of all clients,
+      run site.yml with -e ariadne_replace_ca=true
     quiet: true
-  when: ariadne_machine.formatted and ariadne_machine.tls and ariadne_uses_tls | bool
+  vars:
+    authority: "{{ ariadne_tls_directory | realpath }}/ca.pem"
+  when:
+    - ariadne_machine.formatted and ariadne_machine.tls and ariadne_machine.ca | length > 0
+    - ariadne_uses_tls | bool and not ariadne_replace_ca | bool
 
 - name: Warn of an etcd port without a retention
   ansible.builtin.debug:
