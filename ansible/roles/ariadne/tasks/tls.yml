@@ -21,7 +21,7 @@
 - name: Read the node's certificate
   ansible.builtin.command:
     argv: >-
-      {{ ['openssl', 'x509', '-noout', '-checkend', '0',
+      {{ ['openssl', 'x509', '-noout',
       '-checkip' if tls_host is match('[0-9.]+$|.*:') else '-checkhost', tls_host | trim('[]'),
       '-in', tls_directory ~ '/node-' ~ inventory_hostname ~ '.pem'] }}
   register: tls_certificate
@@ -32,10 +32,10 @@
 
 - name: Require a certificate that clients accept
   ansible.builtin.assert:
-    that: tls_certificate.stdout | default('') is not search('NOT match|will expire')
+    that: "'NOT match' not in tls_certificate.stdout | default('')"
     fail_msg: >-
-      {{ tls_directory }}/node-{{ inventory_hostname }}.pem has expired or is not for
-      {{ tls_host }}; delete it to get a new one, or choose another ariadne_tls_directory
+      {{ tls_directory }}/node-{{ inventory_hostname }}.pem is not for {{ tls_host }};
+      delete it to get a new one, or choose another ariadne_tls_directory
     quiet: true
 
 - name: Install the node's certificate
