@@ -6,6 +6,7 @@ import ariadne.process.ReopenLoop;
 import ariadne.process.ServerProcess;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
+import ariadne.settings.ProtectionRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ public final class MutantCommand implements Subcommand {
       throws IOException, InterruptedException {
     Mutant mutant =
         Mutant.named(name).orElseThrow(() -> new BadInput("no mutant is called " + name));
-    NodeConfig nodeConfig = NodeConfig.loadForServer(config);
+    NodeConfig nodeConfig = ProtectionRules.loadServerConfig(config);
     NodeClock clock = new NodeClock(labClock);
     return reopenSocket == null
         ? ServerProcess.run(nodeConfig, clock, mutant.nodeFactory)

@@ -14,6 +14,7 @@ import ariadne.server.NodeFactory;
 import ariadne.settings.MessageDelay;
 import ariadne.settings.NodeClock;
 import ariadne.settings.NodeConfig;
+import ariadne.settings.ProtectionRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -26,7 +27,7 @@ final class ServerCommands {
   private ServerCommands() {}
 
   private static NodeConfig load(Path config, boolean newestCopy) {
-    NodeConfig nodeConfig = NodeConfig.loadForServer(config);
+    NodeConfig nodeConfig = ProtectionRules.loadServerConfig(config);
     if (newestCopy) {
       ServerProcess.takeAsNewest(nodeConfig);
     }
@@ -166,7 +167,7 @@ final class ServerCommands {
       return reopenSocket == null
           ? runNode(config, labClock, newestCopy)
           : new ReopenLoop(new NodeClock(labClock), new NodeFactory())
-              .run(NodeConfig.loadForServer(config), reopenSocket);
+              .run(ProtectionRules.loadServerConfig(config), reopenSocket);
     }
   }
 

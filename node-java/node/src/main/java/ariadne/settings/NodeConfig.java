@@ -154,17 +154,6 @@ public record NodeConfig(
     return load(file, null);
   }
 
-  /** The same for {@code server}, which must also satisfy the {@link ProtectionRules}. */
-  public static NodeConfig loadForServer(Path file) {
-    NodeConfig config = load(file);
-    try {
-      ProtectionRules.check(config);
-    } catch (BadInput e) {
-      throw new BadInput(file + ": " + e.getMessage());
-    }
-    return config;
-  }
-
   /**
    * The same for {@code format}, which creates the secret with the first directory.
    *

@@ -4,16 +4,28 @@ import ariadne.command.BadInput;
 import ariadne.settings.NodeConfig.CompactionMode;
 import ariadne.transport.Endpoint;
 import java.net.InetAddress;
+import java.nio.file.Path;
 
 /** Refuses the config of a server that would expose data without the operator's choice. */
-final class ProtectionRules {
+public final class ProtectionRules {
   private ProtectionRules() {}
 
   /**
-   * Looks up the host of each listener, which may block.
+   * Reads the config of a server that is about to start. Looks up the host of each listener, which
+   * may block.
    *
    * @throws BadInput if the server must not start
    */
+  public static NodeConfig loadServerConfig(Path file) {
+    NodeConfig config = NodeConfig.load(file);
+    try {
+      check(config);
+    } catch (BadInput e) {
+      throw new BadInput(file + ": " + e.getMessage());
+    }
+    return config;
+  }
+
   static void check(NodeConfig config) {
     PortSettings ports = config.ports();
     if (ports.certificates() == null && !ports.insecure()) {
