@@ -11,6 +11,8 @@ import ariadne.command.FileTrees;
 import ariadne.command.FreePorts;
 import ariadne.command.Launcher;
 import ariadne.command.ProcessTrees;
+import ariadne.command.SecretFiles;
+import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -50,6 +52,8 @@ final class DependencyRulesTest {
           FreePorts.class.getName(),
           Launcher.class.getName(),
           ProcessTrees.class.getName(),
+          SecretFiles.class.getName(),
+          Secrets.class.getName(),
           ShellQuotes.class.getName(),
           TextFile.class.getName());
 

@@ -110,23 +110,31 @@ public final class Main {
           return e instanceof BadInput ? BAD_INPUT : FAILED;
         });
     try {
-      Arguments.requireReadable(args);
-      Arguments.dashWarnings(commandLine.getCommandSpec(), List.of(args))
+      String[] words = withoutSecrets(commandLine, args);
+      Arguments.requireReadable(words);
+      Arguments.dashWarnings(commandLine.getCommandSpec(), List.of(words))
           .forEach(warning -> printError(commandLine, "warning: " + warning));
-      return commandLine.execute(args);
+      return commandLine.execute(words);
     } catch (BadInput e) {
       printError(commandLine, e.getMessage());
       return BAD_INPUT;
     } catch (Error e) {
       // The JVM would exit with 1, which means "not done" or "invalid".
       String advice = e instanceof OutOfMemoryError ? "; raise ARIADNE_HEAP" : "";
-      System.err.println("ariadne: failed: " + e + advice);
+      System.err.println(Secrets.mask("ariadne: failed: " + e) + advice);
       return FAILED;
     }
   }
 
+  private static String[] withoutSecrets(CommandLine commandLine, String... args) {
+    CommandLine named = args.length == 0 ? null : commandLine.getSubcommands().get(args[0]);
+    return named != null && named.getCommand() instanceof Subcommand it && it.hidesSecrets()
+        ? Secrets.hideArguments(List.of(args)).toArray(String[]::new)
+        : args;
+  }
+
   private static void printError(CommandLine command, String message) {
-    command.getErr().println("ariadne: " + Launcher.named(message));
+    command.getErr().println("ariadne: " + Launcher.named(Secrets.mask(message)));
   }
 
   /** What happened, without names of classes where it can be said in words. */
@@ -137,7 +145,7 @@ public final class Main {
       case FileAlreadyExistsException taken -> taken.getFile() + " already exists";
       case FileSystemException file when file.getReason() != null ->
           file.getFile() + ": " + file.getReason();
-      default -> e.getMessage() == null ? e.toString() : e.getMessage();
+      default -> Secrets.mask(e.getMessage() == null ? e.toString() : e.getMessage());
     };
   }
 }

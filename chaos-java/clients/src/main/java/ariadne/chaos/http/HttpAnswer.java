@@ -1,12 +1,13 @@
 package ariadne.chaos.http;
 
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.json.JsonValues;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -65,7 +66,16 @@ record HttpAnswer(
 
   /** On one line, for people. */
   String shown() {
-    String start = Secrets.mask(body.substring(0, Math.min(body.length(), 20 * SHOWN_CHARS)));
+    return shown(Secrets::mask);
+  }
+
+  /** The same with its secrets, for a decision that depends on its words. */
+  String unmasked() {
+    return shown(UnaryOperator.identity());
+  }
+
+  private String shown(UnaryOperator<String> mask) {
+    String start = mask.apply(body.substring(0, Math.min(body.length(), 20 * SHOWN_CHARS)));
     String line = SPACES.matcher(shownStatus() + " " + start).replaceAll(" ").strip();
     return line.length() <= SHOWN_CHARS ? line : line.substring(0, SHOWN_CHARS) + "...";
   }

@@ -303,7 +303,7 @@ final class HttpDatabase implements Database {
     boolean isRead = request.equals(SeenAnswer.READ) || request.equals(SeenAnswer.LOCAL_READ);
     boolean isRefusal =
         api.isRefusal(answer)
-            || ErrorReplies.ofHttp(false, answer.status(), rawAnswer).status()
+            || ErrorReplies.ofHttp(false, answer.status(), answer.unmasked()).status()
                 == ReplyStatus.FAILED;
     AnswerEvidence evidence = api.isError(answer) ? AnswerEvidence.STATED : AnswerEvidence.NONE;
     if (!isRead && !isRefusal && ErrorReplies.isRefusing(answer.status())) {
@@ -312,9 +312,9 @@ final class HttpDatabase implements Database {
       answers.add(
           request, answer, isRefusal ? AnswerMeaning.REFUSAL : AnswerMeaning.ERROR, evidence);
     }
-    return isRefusal
+    return isRefusal || isRead
         ? ErrorReplies.refusal(rawAnswer)
-        : ErrorReplies.ofHttp(isRead, answer.status(), rawAnswer);
+        : new Reply(ReplyStatus.INDETERMINATE, null, rawAnswer);
   }
 
   private HttpAnswer noted(HttpAnswer answer) {

@@ -4,29 +4,23 @@ import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientKind.ClientContext;
 import ariadne.chaos.clients.ClientSite;
-import ariadne.chaos.clients.Secrets;
 import ariadne.command.BadInput;
+import ariadne.command.Secrets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** The options of {@code --client http} and {@code --client command}. */
 public final class HttpOptions implements ClientKind {
   /** The value of {@code --client} with which each request is a command. */
   public static final String COMMAND = "command";
-
-  /** A test can't be repeated without these headers. */
-  private static final Set<String> NO_SECRET = Set.of("content-type", "accept", "host");
 
   @Option(
       names = "--read",
@@ -79,7 +73,6 @@ public final class HttpOptions implements ClientKind {
   @Option(
       names = "--header",
       paramLabel = "'NAME: VALUE'",
-      converter = HiddenHeader.class,
       description =
           "A header of every request. Its value is neither printed nor stored. Repeatable.")
   private List<String> headers = List.of();
@@ -139,18 +132,6 @@ public final class HttpOptions implements ClientKind {
       description = "The certificate's private key (default: in the file of --tls-cert).")
   private Path tlsKey;
 
-  /** Replaces the value of a header by a reference to it. */
-  static final class HiddenHeader implements ITypeConverter<String> {
-    @Override
-    public String convert(String header) {
-      String[] parts = header.split(":", 2);
-      String name = parts[0].strip();
-      return parts.length < 2 || NO_SECRET.contains(name.toLowerCase(Locale.ROOT))
-          ? header
-          : name + ": " + Secrets.hide(name, parts[1].strip());
-    }
-  }
-
   @Override
   public String label() {
     return "http";
@@ -170,8 +151,10 @@ public final class HttpOptions implements ClientKind {
     boolean runsCommands = client.equals(COMMAND);
     Function<String, RequestKind> parser =
         runsCommands
-            ? text -> CommandTemplate.parse(text, context.files().apply(Path.of(".")))
-            : RequestTemplate::parse;
+            ? text ->
+                CommandTemplate.parse(
+                    Secrets.reveal("read", text), context.files().apply(Path.of(".")))
+            : text -> RequestTemplate.parse(Secrets.reveal(text));
     String readText = context.setting(read, "read", runsCommands ? null : "GET /{key}");
     String writeText = context.setting(write, "write", runsCommands ? null : "PUT /{key} {value}");
     BadInput.require(
@@ -187,7 +170,8 @@ public final class HttpOptions implements ClientKind {
     BadInput.require(
         pointer == null || pointer.isEmpty() || pointer.startsWith("/"),
         "--value-at " + pointer + ": a JSON pointer begins with a slash, as in /data/value");
-    List<String> given = headers.isEmpty() ? hidden(context.setting(null, "header", "")) : headers;
+    List<String> given =
+        headers.isEmpty() ? context.setting(null, "header", "").lines().toList() : headers;
     RequestKind writeRequest = parser.apply(writeText);
     String deleteText = context.setting(delete, "delete", usualDelete(writeRequest));
     HttpApi api =
@@ -279,11 +263,6 @@ public final class HttpOptions implements ClientKind {
     return files;
   }
 
-  /** The headers of a property, one on each line, with references in place of their values. */
-  public static List<String> hidden(String headers) {
-    return headers.lines().map(new HiddenHeader()::convert).toList();
-  }
-
   private static Map.Entry<String, String> header(String text) {
     String[] parts = text.split(":", 2);
     BadInput.require(parts.length == 2, "--header takes 'NAME: VALUE', with the colon");
@@ -301,7 +280,7 @@ public final class HttpOptions implements ClientKind {
 
   private static Pattern pattern(String option, String regex) {
     try {
-      return regex == null ? null : Pattern.compile(regex);
+      return regex == null ? null : Pattern.compile(Secrets.reveal(regex));
     } catch (PatternSyntaxException e) {
       throw new BadInput(option + " " + regex + ": " + e.getDescription());
     }

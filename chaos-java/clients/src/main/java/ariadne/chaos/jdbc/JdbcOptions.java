@@ -4,7 +4,6 @@ import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientKind.ClientContext;
 import ariadne.chaos.clients.ClientSite;
-import ariadne.chaos.clients.Secrets;
 import ariadne.command.BadInput;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +64,7 @@ public final class JdbcOptions implements ClientKind {
             : "--client: the URL names a node of the lab, which needs --start, --target or"
                 + " --image");
     // A target's driver and level belong to its own URL.
-    boolean isOfTarget = url.equals(Secrets.hidePasswords(context.setting(null, "client", "")));
+    boolean isOfTarget = url.equals(context.setting(null, "client", ""));
     String level = isOfTarget ? context.setting(isolation, "isolation", null) : isolation;
     List<Path> driver =
         jars.isEmpty() && isOfTarget

@@ -4,6 +4,7 @@ import ariadne.checker.history.ChainPosition;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpId;
 import ariadne.checker.history.ReplyOutcome;
+import ariadne.command.Secrets;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +46,11 @@ public interface Database extends AutoCloseable {
       OpId id,
       String reason,
       ReplyOutcome outcome) {
+    public Reply {
+      value = Secrets.maskValue(value);
+      reason = Secrets.mask(reason);
+    }
+
     /** The reply to an answer that the client has understood, or to a broken connection. */
     public Reply(ReplyStatus status, String value, ChainPosition position, OpId id, String reason) {
       this(
@@ -112,7 +118,12 @@ public interface Database extends AutoCloseable {
    *
    * @param answer what came instead, if none did
    */
-  record Exchange(String request, String answer) {}
+  record Exchange(String request, String answer) {
+    public Exchange {
+      request = Secrets.mask(request);
+      answer = Secrets.mask(answer);
+    }
+  }
 
   Reply get(String key) throws InterruptedException;
 

@@ -2,6 +2,7 @@ package ariadne.chaos.workload;
 
 import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import ariadne.command.Secrets;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
@@ -91,6 +92,7 @@ public final class RedisAnswers {
   }
 
   static String shown(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_CHARS));
+    String masked = Secrets.mask(text);
+    return masked.substring(0, Math.min(masked.length(), MAX_CHARS));
   }
 }

@@ -1,5 +1,6 @@
 package ariadne.chaos.workload;
 
+import ariadne.command.Secrets;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +34,11 @@ public record SeenAnswer(
   private static final Pattern ERROR_WORD =
       Pattern.compile(
           "(?i)\\b(err|error|timeout|timed out|unavailable|busy|leader|quorum|try again)\\b");
+
+  public SeenAnswer {
+    shape = Secrets.mask(shape);
+    example = Secrets.mask(example);
+  }
 
   /** The meaning that a client gave an answer. */
   public enum AnswerMeaning {
@@ -93,7 +99,7 @@ public record SeenAnswer(
 
   /** The first word of a text, as {@link #firstWord} has it. */
   public static String firstWordOf(String text) {
-    Matcher word = WORD.matcher(text);
+    Matcher word = WORD.matcher(Secrets.mask(text));
     return word.find() ? word.group().toLowerCase(Locale.ROOT) : "";
   }
 

@@ -3,13 +3,13 @@ package ariadne.chaos.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.clients.ClientFactory;
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.checker.history.ReplyOutcome;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -142,7 +142,7 @@ final class AnswerTableTest {
   @Test
   void theTableKeepsNoSecret() throws InterruptedException {
     Database client = calibrated();
-    Secrets.hide("password", "correct.horse!");
+    Secrets.hide("env", "PASSWORD=correct.horse!");
     store.always = "401 correct.horse! has expired";
     client.get("r1");
     assertThat(factory.answers().toString()).contains("expired").doesNotContain("horse");

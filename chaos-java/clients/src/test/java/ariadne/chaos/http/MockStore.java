@@ -6,6 +6,7 @@ import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientSite;
 import ariadne.chaos.workload.Database;
+import ariadne.command.Secrets;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -160,7 +161,8 @@ public final class MockStore implements AutoCloseable {
   }
 
   public static ClientFactory factory(String... options) {
-    return CommandLine.populateCommand(new HttpOptions(), options)
+    return CommandLine.populateCommand(
+            new HttpOptions(), Secrets.hideArguments(List.of(options)).toArray(String[]::new))
         .factory(
             "http",
             new ClientKind.ClientContext(

@@ -3,7 +3,7 @@ package ariadne.chaos.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.clients.Secrets;
+import ariadne.command.Secrets;
 import java.net.URLEncoder;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -22,7 +22,7 @@ final class JdbcUrlTest {
     "sqlite:////data/a.db, jdbc:sqlite:/data/a.db, ,"
   })
   void usualFormsBecomeWhatTheDriverTakes(String given, String text, String user, String password) {
-    JdbcUrl url = JdbcUrl.of(Secrets.hidePasswords(given));
+    JdbcUrl url = JdbcUrl.of(Secrets.hide("client", given));
     assertThat(url.text()).isEqualTo(text);
     assertThat(url.credentials().getProperty("user")).isEqualTo(user);
     assertThat(url.credentials().getProperty("password")).isEqualTo(password);
@@ -36,8 +36,8 @@ final class JdbcUrlTest {
           random.ints(12, '!', 200).mapToObj(Character::toString).collect(Collectors.joining());
       JdbcUrl url =
           JdbcUrl.of(
-              Secrets.hidePasswords(
-                  "postgres://ann:" + URLEncoder.encode(password, UTF_8) + "@db/app"));
+              Secrets.hide(
+                  "client", "postgres://ann:" + URLEncoder.encode(password, UTF_8) + "@db/app"));
       assertThat(url.credentials()).containsEntry("password", password);
     }
   }

@@ -4,6 +4,7 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
+import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -57,11 +58,20 @@ public record CrashScope(
   /** Refuses the results in a folder unless they are of the same program and contract. */
   void requireSameTest(CrashScope other, Path folder) {
     BadInput.require(
-        identity.equals(other.identity) && declared.equals(other.declared),
-        folder + " has the results of another test: " + FindingText.plain(other.command));
+        comparable(identity).equals(comparable(other.identity)) && declared.equals(other.declared),
+        folder
+            + " has the results of another test: "
+            + FindingText.plain(Secrets.hideCommandLine(other.command)));
     BadInput.require(
         partCount == other.partCount,
         folder + " needs --part " + other.parts.getFirst() + "/" + other.partCount);
+  }
+
+  /** A secret may have changed, and earlier releases stored it. */
+  private static String comparable(String identity) {
+    List<String> options = List.of(identity.split("\n(?=--[a-z])"));
+    List<String> words = options.stream().flatMap(it -> Stream.of(it.split("\n", 2))).toList();
+    return Secrets.withoutReferences(String.join("\n", Secrets.hideArguments(words)));
   }
 
   /** With the parts of the results in a folder. */
@@ -72,8 +82,8 @@ public record CrashScope(
         folder + " repeats a part; name only the latest run of each --part");
     return new CrashScope(
         name,
-        command,
-        identity,
+        Secrets.hideCommandLine(command),
+        comparable(identity),
         ofDatabase,
         nodes,
         declared,

@@ -85,6 +85,8 @@ public final class CrashTestFolder {
         results.with("format", CrashSummary.FORMAT) + "\n");
     if (!isResumed) { // Else the same --resume store/latest must work again.
       stored.publish();
+    } else {
+      StoreDirectory.maskSecrets(stored.path());
     }
   }
 }

@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.Serializable;
@@ -10,7 +11,10 @@ import java.util.Optional;
 
 /** The standard output of {@code --run} up to some moment: the first bytes of a growing file. */
 public record PrintedOutput(String file, long bytes) implements Serializable {
-  private static final int MAX_QUOTED_BYTES = 200;
+  private static final int MAX_QUOTED_CHARS = 200;
+
+  /** More is read than quoted, so that a secret is not cut before it is masked. */
+  private static final int TAIL_BYTES = 1 << 14;
 
   /** Replaces a file with an output, or with an empty file. */
   static PrintedOutput copy(Optional<PrintedOutput> output, Path target) throws IOException {
@@ -33,13 +37,15 @@ public record PrintedOutput(String file, long bytes) implements Serializable {
   String lastLine() throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(file, "r")) {
       long end = Math.min(bytes, in.length());
-      byte[] tail = new byte[(int) Math.min(end, MAX_QUOTED_BYTES)];
+      byte[] tail = new byte[(int) Math.min(end, TAIL_BYTES)];
       in.seek(end - tail.length);
       in.readFully(tail);
-      return new String(tail, StandardCharsets.UTF_8)
-          .strip()
-          .lines()
-          .reduce("", (earlier, last) -> last);
+      String line =
+          Secrets.mask(new String(tail, StandardCharsets.UTF_8))
+              .strip()
+              .lines()
+              .reduce("", (earlier, last) -> last);
+      return line.substring(Math.max(0, line.length() - MAX_QUOTED_CHARS));
     }
   }
 }

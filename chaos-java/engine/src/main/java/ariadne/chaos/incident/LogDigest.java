@@ -7,6 +7,7 @@ import ariadne.chaos.logs.LogTimes.LogMark;
 import ariadne.chaos.logs.LogTrace;
 import ariadne.chaos.report.TimelineEvent;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -113,7 +114,8 @@ final class LogDigest implements AutoCloseable {
         trace.offset(),
         shape,
         nanos,
-        shortened(trace.message(), MAX_CHARS) + (source.isEmpty() ? "" : " (" + source + ")"));
+        shortened(Secrets.mask(trace.message()), MAX_CHARS)
+            + (source.isEmpty() ? "" : " (" + source + ")"));
     if (!traces.containsKey(shape)
         && (traces.size() >= MAX_TRACES
             || messageCounts.merge(List.of(source, nanos >= incidentNanos), 1, Integer::sum)
@@ -185,7 +187,7 @@ final class LogDigest implements AutoCloseable {
 
   /** A text of limited length, without control characters. */
   static String plain(String text) {
-    return FindingText.plain(shortened(text, MAX_CHARS));
+    return FindingText.plain(shortened(Secrets.mask(text), MAX_CHARS));
   }
 
   private static String shortened(String text, int chars) {

@@ -5,6 +5,7 @@ import ariadne.chaos.logs.LogSection;
 import ariadne.chaos.logs.LogTimes;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.verdict.Contract;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,10 @@ public final class LoggedCrashes {
               .flatMap(pattern -> LogSection.whole(log).firstMatch(pattern));
       if (line.isPresent()) {
         crashes.add(
-            new LoggedCrash(node, line.orElseThrow(), recordedTime(node, log, line.orElseThrow())));
+            new LoggedCrash(
+                node,
+                Secrets.mask(line.orElseThrow()),
+                recordedTime(node, log, line.orElseThrow())));
       }
     }
     return crashes;

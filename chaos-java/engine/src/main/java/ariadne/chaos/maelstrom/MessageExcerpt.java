@@ -4,6 +4,7 @@ import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.report.DrawnMessage;
 import ariadne.chaos.report.MessageDrawing;
+import ariadne.command.Secrets;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
@@ -124,7 +125,7 @@ record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long>
     return new DrawnMessage(
         name(entry.from()),
         name(entry.to()),
-        text,
+        Secrets.mask(text),
         sent,
         entry.endNanos() - startNanos,
         entry.lost(),

@@ -5,6 +5,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.process.ProcessFamily;
 import ariadne.chaos.process.RunLog;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -299,9 +300,8 @@ final class PipedNode {
             + shortened(line));
   }
 
-  private static String shortened(CharSequence line) {
-    return line.length() <= SHOWN_CHARS
-        ? line.toString()
-        : line.subSequence(0, SHOWN_CHARS) + "...";
+  private static String shortened(CharSequence printed) {
+    String line = Secrets.mask(printed.toString());
+    return line.length() <= SHOWN_CHARS ? line : line.substring(0, SHOWN_CHARS) + "...";
   }
 }

@@ -1,6 +1,7 @@
 package ariadne.chaos.plan;
 
 import ariadne.chaos.verdict.Contract;
+import ariadne.command.Secrets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public sealed interface Target {
                   contract(),
                   folder(),
                   withUpgrade(image.variables()),
-                  folder().property("upgrade-image", image.image()),
+                  Secrets.reveal(folder().property("upgrade-image", image.image())),
                   image.arguments(),
                   image.volumes());
           case TieredTarget tiers -> {

@@ -7,6 +7,8 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.LossAllowance;
 import ariadne.command.BadInput;
+import ariadne.command.SecretFiles;
+import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
 import ariadne.faults.ClockShape;
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
  * The programs of a target, and its {@code target.properties}.
  *
  * @param path null in {@link #NONE}
+ * @param properties with references in place of their secrets
  * @param role whose own keys and programs replace the common ones; empty for the whole target
  */
 public record TargetFolder(Path path, Map<String, String> properties, String role) {
@@ -112,7 +115,10 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
                   ? "; only these can name a role: " + String.join(", ", RoleKeys.KEYS)
                   : "; there are: " + String.join(", ", PROPERTIES)));
     }
-    TargetFolder target = RoleKeys.completed(new TargetFolder(folder, Map.copyOf(properties), ""));
+    SecretFiles.noticeTarget(folder);
+    TargetFolder target =
+        RoleKeys.completed(
+            new TargetFolder(folder, Map.copyOf(Secrets.hideProperties(properties)), ""));
     if (!properties.containsKey(Contract.CLIENTS) && target.list(Contract.CLIENTS).size() > 1) {
       warnings.accept(
           "clients use the roles %s; if only some serve them, say so with clients= in %s"
@@ -258,7 +264,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
       require(
           parts.length == 2 && parts[0].matches("\\w+"),
           "upgrade " + line + ": expected NAME=VALUE");
-      variables.put(parts[0], parts[1]);
+      variables.put(parts[0], Secrets.reveal(parts[1]));
     }
     return variables;
   }

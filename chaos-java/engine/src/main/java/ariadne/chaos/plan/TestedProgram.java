@@ -3,6 +3,7 @@ package ariadne.chaos.plan;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.workload.ProgramDatabase;
+import ariadne.command.Secrets;
 import ariadne.faults.FaultTiming;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -85,7 +86,7 @@ public record TestedProgram(
    * the file that this command runs. The folder of a hunt keeps the name, so that it can resume.
    */
   public String specificName() {
-    Matcher file = LAUNCHED_FILE.matcher(start);
+    Matcher file = LAUNCHED_FILE.matcher(Secrets.mask(start));
     return folder.isEmpty() && start.contains(name) && name.matches(LAUNCHERS) && file.find()
         ? Objects.requireNonNullElse(file.group(1), file.group(2))
         : name;

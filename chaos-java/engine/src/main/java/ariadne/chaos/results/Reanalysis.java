@@ -17,6 +17,7 @@ import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.workload.Workload;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
+import ariadne.command.Secrets;
 import ariadne.command.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
 
   private static Reanalysis ofRecord(Path directory) throws IOException {
     RecordFile file = RecordFile.read(directory);
+    var unused = Secrets.hideArguments(file.plan().targetOptions()); // Older logs may have them.
     TestSpec plan;
     Workload workload;
     try {
@@ -80,7 +82,7 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
   /** The next command names the tested programs, which only the stored result knows. */
   private static RunResult compared(RunResult result, RunResult stored) {
     if (result.validity() == stored.validity()) {
-      return result.withNext(stored.next());
+      return result.withNext(Secrets.hideCommandLine(stored.next()));
     }
     return warned(
         result.withNext(""),
@@ -90,7 +92,8 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
   }
 
   private static RunResult withoutRecord(Path directory) throws IOException {
-    RunResult stored = withText(RunResult.read(directory));
+    RunResult read = withText(RunResult.read(directory));
+    RunResult stored = read.withNext(Secrets.hideCommandLine(read.next()));
     Path path = directory.resolve(EvidenceFile.NAME);
     if (!Files.exists(path)) {
       return warned(

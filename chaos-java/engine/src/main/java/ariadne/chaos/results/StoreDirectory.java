@@ -1,5 +1,7 @@
 package ariadne.chaos.results;
 
+import ariadne.command.SecretFiles;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -7,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.regex.Pattern;
 
 /**
  * The directory of one test in the store: {@code store/<test>/<time>/}. When all results are
@@ -17,6 +21,15 @@ import java.time.format.DateTimeFormatter;
 public record StoreDirectory(Path path) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS");
+
+  /** A database's own file may be named {@code .log}, and be its journal. */
+  private static final Pattern LOG =
+      Pattern.compile(
+          "(?!.*\\b(data|after-cut)\\b.*/).*([.]log|/printed[.]txt|/log-files/[^/]*(?<![.]times))");
+
+  /** The lab's own results, which are masked already, and the states that --replay needs. */
+  private static final Pattern UNCHANGED =
+      Pattern.compile("[^/]*[.](edn|json|html|txt)|(finding|also)-[^/]*/state|image-\\p{XDigit}+");
 
   /**
    * Creates the directory of a test that starts now.
@@ -59,11 +72,36 @@ public record StoreDirectory(Path path) {
     }
   }
 
-  /** Points the {@code latest} links to this test. Call it when all results are written. */
+  /**
+   * Masks the secrets in what the tested programs have written, and points the {@code latest} links
+   * to this test. Call it when all results are written.
+   */
   public void publish() throws IOException {
+    maskSecrets(path);
     Path test = path.getParent();
     link(test.resolveSibling("latest"), test.getFileName().resolve(path.getFileName()));
     link(test.resolve("latest"), path.getFileName());
+  }
+
+  /**
+   * Masks the secrets in the logs and text files below a directory. The checks must be over, as
+   * they read the original logs.
+   */
+  public static void maskSecrets(Path directory) {
+    if (!Secrets.environment().isEmpty()) {
+      // Binary data and crash states are kept as they are, so they may have a secret. A node may
+      // have run as another user, so the directory was open until now.
+      try {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+      } catch (IOException e) {
+        System.err.println(
+            "ariadne: warning: " + directory + " can't be made private: " + e.getMessage());
+      }
+    }
+    SecretFiles.mask(
+        directory,
+        file -> LOG.matcher(directory.relativize(file).toString()).matches(),
+        file -> UNCHANGED.matcher(directory.relativize(file).toString()).matches());
   }
 
   private static void link(Path link, Path target) throws IOException {

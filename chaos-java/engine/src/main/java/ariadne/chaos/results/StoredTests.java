@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import ariadne.chaos.report.StorePage;
 import ariadne.chaos.report.StorePage.StoredRow;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -63,7 +64,7 @@ public final class StoredTests {
               test.seed(),
               result.coverage().okOperations(),
               result.coverage().availableShare(),
-              result.reason()));
+              Secrets.mask(result.reason())));
     } catch (IOException | RuntimeException e) {
       return Optional.empty();
     }

@@ -4,6 +4,7 @@ import ariadne.chaos.image.Sha256;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,9 @@ public final class DatabaseCache {
 
   /** How programs name something in the cache, in a shell or in Python. */
   private static final Pattern MENTION = Pattern.compile("LAB_CACHE[\"'})\\]\\s+]*/([\\w.-]+)");
+
+  /** A daemon that {@code fetch} has started may keep its output open. */
+  private static final long OUTPUT_MILLIS = 2_000;
 
   private final Path shared;
 
@@ -96,11 +100,29 @@ public final class DatabaseCache {
       try (FileChannel channel =
           FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
         var unused = channel.lock();
-        return program.start().waitFor();
+        return run(program);
       } catch (AccessDeniedException e) {
-        return program.start().waitFor(); // The cache belongs to somebody else, who has filled it.
+        return run(program); // The cache belongs to somebody else, who has filled it.
       }
     }
+  }
+
+  /** Without secrets the program keeps the terminal, where it can show its progress. */
+  private static int run(ProcessBuilder program) throws IOException, InterruptedException {
+    if (!Secrets.areKnown()) {
+      return program.start().waitFor();
+    }
+    Process process = program.redirectError(ProcessBuilder.Redirect.PIPE).start();
+    Thread printer =
+        Thread.ofPlatform()
+            .daemon()
+            .name("fetch output")
+            .start(
+                () ->
+                    process.errorReader().lines().map(Secrets::mask).forEach(System.err::println));
+    int exitCode = process.waitFor();
+    printer.join(OUTPUT_MILLIS);
+    return exitCode;
   }
 
   /** The name of the place for a folder. */

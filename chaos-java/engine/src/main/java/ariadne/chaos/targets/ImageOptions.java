@@ -7,6 +7,7 @@ import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.verdict.Contract;
 import ariadne.command.BadInput;
+import ariadne.command.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +143,10 @@ final class ImageOptions {
     return all;
   }
 
+  List<String> revealedArguments() {
+    return arguments().stream().map(Secrets::reveal).toList();
+  }
+
   String name() {
     return name(image);
   }
@@ -161,6 +166,12 @@ final class ImageOptions {
       TargetFolder folder,
       Map<String, String> variables) {
     return new ImageTarget(
-        program, contract, folder, variables, image, List.copyOf(arguments), List.copyOf(volumes));
+        program,
+        contract,
+        folder,
+        variables,
+        Secrets.reveal(image),
+        revealedArguments(),
+        List.copyOf(volumes));
   }
 }

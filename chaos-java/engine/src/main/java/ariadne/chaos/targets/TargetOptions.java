@@ -4,7 +4,6 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.http.HttpOptions;
 import ariadne.chaos.jdbc.JdbcOptions;
 import ariadne.chaos.lab.LocalhostPorts;
@@ -23,11 +22,10 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
+import ariadne.command.Secrets;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NodeRoles.NodeRole;
 import java.io.File;
-import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,13 +36,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -111,21 +107,12 @@ public final class TargetOptions {
   @Option(
       names = "--client",
       paramLabel = "KIND",
-      converter = HiddenPasswords.class,
       description =
           "How the lab talks to the database: http (the default), redis, command (each request"
               + " runs a CLI), a URL such as 'jdbc:postgresql://$LAB_ADDRESS/db', or a program that"
               + " speaks JSON lines on stdin and stdout. A jdbc: URL without --start tests a"
               + " database that is already running, or embedded.")
   private String client;
-
-  /** Replaces the passwords in a URL by references to them. */
-  static final class HiddenPasswords implements CommandLine.ITypeConverter<String> {
-    @Override
-    public String convert(String client) {
-      return client.matches("(?s)\\s*[\\w+.-]+:.*") ? Secrets.hidePasswords(client) : client;
-    }
-  }
 
   @Option(
       names = "--answer-seconds",
@@ -254,6 +241,7 @@ public final class TargetOptions {
    */
   public Target resolve(
       String mutant, String level, boolean isRemote, UnaryOperator<Contract> overrides) {
+    Secrets.requireVariables(spec.commandLine().getParseResult().originalArgs());
     require(start == null || target == null, "--target DIR replaces --start COMMAND");
     require(start == null || !image.isGiven(), "--image IMAGE replaces --start COMMAND");
     require(start == null || !start.isBlank(), "--start needs the command that starts one node");
@@ -284,7 +272,7 @@ public final class TargetOptions {
     Path cache =
         isRemote ? caches.forMachines(place) : caches.of(place, start == null ? "" : start);
     TestedProgram program = program(level, environment(cache), isRemote);
-    Contract contract = overrides.apply(folder.contract(environment));
+    Contract contract = overrides.apply(folder.contract(variables()));
     Target resolved = target(program, contract, cache);
     require(
         resolved.images().isEmpty()
@@ -334,7 +322,7 @@ public final class TargetOptions {
     return maelstrom.target(
         TestedProgram.of(maelstrom.name(), null, answerMillis, timing()),
         overrides.apply(Contract.NEVER_STOPS),
-        image.arguments());
+        image.revealedArguments());
   }
 
   private TestedProgram program(String level, Map<String, String> variables, boolean isRemote) {
@@ -342,7 +330,10 @@ public final class TargetOptions {
     Map<String, String> readyByRole = new LinkedHashMap<>();
     for (NodeRole role : folder.roles().all()) {
       readyByRole.put(
-          role.name(), ready != null ? ready : folder.ofRole(role.name()).program("ready"));
+          role.name(),
+          ready != null
+              ? Secrets.reveal("ready", ready)
+              : folder.ofRole(role.name()).program("ready"));
     }
     ClientFactory clients = clients(level, variables);
     NodeIo io = io(isRemote);
@@ -445,9 +436,12 @@ public final class TargetOptions {
     }
   }
 
-  /** Those of {@code --env}. */
+  /** Those of {@code --env}, with their secrets. */
   public Map<String, String> variables() {
-    return Collections.unmodifiableMap(new LinkedHashMap<>(environment));
+    Map<String, String> variables = new LinkedHashMap<>();
+    environment.forEach(
+        (name, value) -> variables.put(Secrets.reveal(name), Secrets.reveal(value)));
+    return Collections.unmodifiableMap(variables);
   }
 
   /** The command that becomes a node; empty if that is an image, or depends on its role. */
@@ -457,7 +451,7 @@ public final class TargetOptions {
     }
     return javaStore != null
         ? javaStore.start()
-        : folder.path() == null ? start : required("start");
+        : folder.path() == null ? Secrets.reveal("start", start) : required("start");
   }
 
   /** Whether a target is the name of a class, as {@code com.example.MyStore}. */
@@ -469,7 +463,7 @@ public final class TargetOptions {
     if (client != null) {
       return client;
     }
-    String named = new HiddenPasswords().convert(folder.property("client", ""));
+    String named = folder.property("client", "");
     return folder.path() == null ? "http" : named.isEmpty() ? required("client") : named;
   }
 
@@ -495,7 +489,8 @@ public final class TargetOptions {
                     ? ClientFactory.ofJava(javaStore)
                     : named.equals("redis")
                         ? ClientFactory.ofRedis()
-                        : ClientFactory.ofProgram(named, clientVariables()));
+                        : ClientFactory.ofProgram(
+                            Secrets.reveal("client", named), clientVariables()));
   }
 
   private long answerMillis(long usualMillis) {
@@ -528,7 +523,7 @@ public final class TargetOptions {
     if (folder.path() != null) { // Programs that folders share.
       all.put("PATH", System.getenv("PATH") + File.pathSeparator + KnownTargets.programs());
     }
-    all.putAll(environment);
+    all.putAll(variables());
     if (folder.path() != null) {
       all.putAll(clientVariables());
     }
@@ -537,7 +532,7 @@ public final class TargetOptions {
 
   /** Lets a bundled client or a copy of one import {@code lab_client}, with any kind of target. */
   private Map<String, String> clientVariables() {
-    String own = environment.getOrDefault(PYTHONPATH, System.getenv().getOrDefault(PYTHONPATH, ""));
+    String own = variables().getOrDefault(PYTHONPATH, System.getenv().getOrDefault(PYTHONPATH, ""));
     Path modules = KnownTargets.programs().resolve("python");
     return Map.of(PYTHONPATH, (own.isEmpty() ? "" : own + File.pathSeparator) + modules);
   }
@@ -555,27 +550,11 @@ public final class TargetOptions {
     if (isRunningAlready()) {
       return JdbcOptions.subprotocol(client);
     }
-    Matcher matcher = FILE_NAME.matcher(start.strip());
+    Matcher matcher = FILE_NAME.matcher(Secrets.hide("start", start).strip());
     return matcher.lookingAt() ? matcher.group(1) : "program";
   }
 
   private boolean isGiven(String option) {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
-  }
-
-  /** Replaces the secrets in the properties of a copied folder by references. */
-  public static void hideSecrets(Path copy) throws IOException {
-    Map<String, String> given = TargetFolder.read(copy).properties();
-    Properties hidden = new Properties();
-    hidden.putAll(given);
-    hidden.computeIfPresent("client", (key, url) -> new HiddenPasswords().convert("" + url));
-    hidden.computeIfPresent(
-        "header", (key, all) -> String.join("\n", HttpOptions.hidden("" + all)));
-    if (!hidden.equals(given)) {
-      Files.delete(copy.resolve("target.properties")); // It may be read-only.
-      try (Writer out = Files.newBufferedWriter(copy.resolve("target.properties"))) {
-        hidden.store(out, null);
-      }
-    }
   }
 }

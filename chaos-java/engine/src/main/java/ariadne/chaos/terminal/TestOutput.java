@@ -2,6 +2,7 @@ package ariadne.chaos.terminal;
 
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -158,7 +159,7 @@ public final class TestOutput implements AutoCloseable {
   /** Prints an event with its time. */
   public void event(long nanos, String text) {
     // One println: printf writes in pieces, and lines of other threads could come between.
-    out.println(String.format(Locale.ROOT, "%6.1f s  %s", nanos / 1e9, text));
+    out.println(String.format(Locale.ROOT, "%6.1f s  %s", nanos / 1e9, Secrets.mask(text)));
   }
 
   /** Prints a label, and a path or command that people copy: it never wraps. */
@@ -191,7 +192,7 @@ public final class TestOutput implements AutoCloseable {
     int room = width - indent.length();
     StringBuilder line = new StringBuilder();
     String prefix = label.isEmpty() ? "" : String.format("%-" + LABEL_COLUMNS + "s", label);
-    for (String word : text.split(" ")) {
+    for (String word : Secrets.maskValue(text).split(" ")) {
       if (!line.isEmpty() && line.length() + 1 + word.length() > room) {
         lines.add(prefix + line);
         prefix = indent;
@@ -206,7 +207,7 @@ public final class TestOutput implements AutoCloseable {
   /** Prints a note that arises during the run, and keeps it for the result. */
   public void report(RunNote note) {
     keep(note);
-    print(note.label(), note.text());
+    print(note.label(), Secrets.mask(note.text()));
   }
 
   public void warn(String text) {
@@ -214,7 +215,8 @@ public final class TestOutput implements AutoCloseable {
   }
 
   /** Keeps a note for the result, without printing it. */
-  public synchronized void keep(RunNote note) {
+  public synchronized void keep(RunNote given) {
+    RunNote note = given.withText(Secrets.mask(given.text()));
     boolean fits = notes.size() < MAX_NOTES || notes.contains(note);
     notes.add(fits ? note : NoteKind.WARNING.note("further warnings were printed, but not stored"));
   }

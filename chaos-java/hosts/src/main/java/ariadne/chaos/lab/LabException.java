@@ -1,5 +1,6 @@
 package ariadne.chaos.lab;
 
+import ariadne.command.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,11 +10,11 @@ import java.util.List;
  */
 public class LabException extends RuntimeException {
   public LabException(String message) {
-    super(message);
+    super(Secrets.mask(message));
   }
 
   public LabException(String message, Throwable cause) {
-    super(message, cause);
+    super(Secrets.mask(message), cause);
   }
 
   /** Runs every step of a clean-up, and then throws the first failure. */

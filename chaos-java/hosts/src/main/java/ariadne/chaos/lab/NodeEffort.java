@@ -3,6 +3,7 @@ package ariadne.chaos.lab;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
+import ariadne.command.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -122,7 +123,7 @@ public record NodeEffort(
               return PROGRESS.matcher(text).matches() && known.add(text);
             })
         .reduce((first, last) -> last)
-        .map(String::strip)
+        .map(it -> Secrets.mask(it).strip())
         .orElse("");
   }
 }

@@ -1,5 +1,6 @@
 package ariadne.chaos.logs;
 
+import ariadne.command.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -162,7 +163,7 @@ public final class LogReason {
   }
 
   static String text(LogEntry entry) {
-    String text = entry.message().strip().replaceFirst("^\"([^\"]+)\"$", "$1");
+    String text = Secrets.mask(entry.message()).strip().replaceFirst("^\"([^\"]+)\"$", "$1");
     return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "...";
   }
 

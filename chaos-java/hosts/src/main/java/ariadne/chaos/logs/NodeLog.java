@@ -1,5 +1,6 @@
 package ariadne.chaos.logs;
 
+import ariadne.command.Secrets;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public record NodeLog(Path file) {
       return since(offset).reversed().stream()
           .filter(it -> !it.isBlank())
           .findFirst()
-          .map(String::strip);
+          .map(it -> Secrets.mask(it).strip());
     } catch (IOException e) {
       return Optional.empty();
     }

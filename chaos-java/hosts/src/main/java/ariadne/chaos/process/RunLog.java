@@ -7,6 +7,7 @@ import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.LogSection;
+import ariadne.command.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -168,7 +169,8 @@ public final class RunLog {
         .toList();
   }
 
-  private static String shortened(String line) {
+  private static String shortened(String logged) {
+    String line = Secrets.mask(logged);
     return line.length() <= MAX_LINE_CHARS ? line : line.substring(0, MAX_LINE_CHARS) + "...";
   }
 }

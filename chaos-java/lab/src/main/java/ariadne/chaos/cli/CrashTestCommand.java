@@ -32,6 +32,7 @@ import ariadne.chaos.verdict.FindingText;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
+import ariadne.command.Secrets;
 import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -227,7 +228,7 @@ public final class CrashTestCommand implements Subcommand {
     try {
       new CommandLine(command)
           .setExpandAtFiles(false)
-          .parseArgs(OptionWords.split(options).toArray(String[]::new));
+          .parseArgs(Secrets.hideArguments(OptionWords.split(options)).toArray(String[]::new));
     } catch (CommandLine.ParameterException e) {
       throw new BadInput(e.getMessage() + "; ./ariadne crash-test --help lists the options");
     }
@@ -243,6 +244,11 @@ public final class CrashTestCommand implements Subcommand {
 
   private boolean isGiven(String option) {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  @Override
+  public boolean hidesSecrets() {
+    return true;
   }
 
   @Override
@@ -328,6 +334,7 @@ public final class CrashTestCommand implements Subcommand {
   }
 
   private CrashTestSpec resolve() {
+    Secrets.requireVariables(spec.commandLine().getParseResult().originalArgs());
     Target target =
         run == null
             ? targetOptions.resolve(mutant, null, false, it -> declarations.over(it, null))
@@ -354,9 +361,14 @@ public final class CrashTestCommand implements Subcommand {
         target == null
             ? new CrashTestSpec.TestedCommands(
                 new CrashPlan.FileCommands(
-                    setup == null ? "" : setup, run, check, targetOptions.variables()))
+                    setup == null ? "" : Secrets.reveal("setup", setup),
+                    Secrets.reveal("run", run),
+                    Secrets.reveal("check", check),
+                    targetOptions.variables()))
             : new CrashTestSpec.TestedNodes(
-                target, nodes, repair == null ? folder.program("repair") : repair),
+                target,
+                nodes,
+                repair == null ? folder.program("repair") : Secrets.reveal("repair", repair)),
         target == null ? declarations.over(Contract.NONE, null) : target.contract(),
         maxStates == null || isGiven("--time-limit") ? seconds : CrashTestSpec.MAX_SECONDS,
         maxStates == null ? OptionalInt.empty() : OptionalInt.of(maxStates),

@@ -2,7 +2,6 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.hunt.Hunt;
 import ariadne.chaos.hunt.HuntLab;
 import ariadne.chaos.hunt.HuntLab.ClusterRole;
@@ -28,6 +27,7 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
+import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import ariadne.command.Subcommand;
 import ariadne.faults.FailoverDraw;
@@ -164,6 +164,11 @@ public final class HuntCommand implements Subcommand {
   @Unmatched private List<String> others = new ArrayList<>();
 
   @Override
+  public boolean hidesSecrets() {
+    return true;
+  }
+
+  @Override
   public Integer call() throws Exception {
     return new JunitReport(fetchOnly ? null : junitXml, "hunt")
         .withMarkdown(fetchOnly ? null : markdown.file)
@@ -280,14 +285,14 @@ public final class HuntCommand implements Subcommand {
     return HuntSummary.write(record, folder, recheckCommand(), output);
   }
 
-  /** Empty if the arguments may include a secret, which no result may store. */
+  /** Empty if it has a secret that no reference replaces, as an image's argument before --. */
   private String recheckCommand() {
-    if (!Secrets.environment().isEmpty()) {
-      return "";
-    }
     List<String> words = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
     words.remove(spec.name());
-    return Launcher.named("./ariadne hunt --recheck") + ShellQuotes.words(words);
+    String options = ShellQuotes.words(Secrets.hideArguments(words));
+    return options.equals(Secrets.maskValue(options))
+        ? Launcher.named("./ariadne hunt --recheck") + options
+        : "";
   }
 
   /**

@@ -9,6 +9,7 @@ import ariadne.chaos.verdict.FindingTags;
 import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
+import ariadne.command.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,9 @@ record KnownBug(
     String file = "known-bugs of " + target + ": ";
     BadInput.require(
         parts.matches(),
-        file + "a line is an exit code, tries, optional [tags], and options, not: " + line);
+        file
+            + "a line is an exit code, tries, optional [tags], and options, not: "
+            + Secrets.hideCommandLine(line));
     List<List<String>> tags =
         alternatives(parts.group("tags")).stream().map(it -> List.of(it.split("\\s+"))).toList();
     tags.stream()
@@ -115,7 +118,7 @@ record KnownBug(
   String command() {
     return Launcher.named(isCrashTest ? "./ariadne crash-test " : "./ariadne test ")
         + (target.isEmpty() ? "" : "--target " + target + " ")
-        + options;
+        + Secrets.hideCommandLine(options);
   }
 
   /** What is wrong with a result; empty if it is the expected one. */

@@ -2,7 +2,6 @@ package ariadne.chaos.cli;
 
 import static ariadne.command.BadInput.require;
 
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.ExternalLab;
@@ -27,6 +26,7 @@ import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.ChildJvm;
 import ariadne.command.Main;
+import ariadne.command.Secrets;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import java.io.IOException;

@@ -217,6 +217,11 @@ public final class MaelstromCommand implements Subcommand {
   @Mixin private VerboseOption verbose = new VerboseOption();
 
   @Override
+  public boolean hidesSecrets() {
+    return true;
+  }
+
+  @Override
   public Integer call() throws Exception {
     if (!action.equals("test")) {
       throw new BadInput(

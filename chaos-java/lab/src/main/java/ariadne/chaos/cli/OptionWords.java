@@ -4,6 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.command.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class OptionWords {
 
   /**
    * The options that were given, or got another value than their default since: a folder may say
-   * that.
+   * that. Secrets are references.
    *
    * @param without the names of options that are left out
    */
@@ -34,7 +35,7 @@ final class OptionWords {
         values.forEach(value -> words.addAll(TestSpec.option(name, value)));
       }
     }
-    return words;
+    return Secrets.hideArguments(words); // A target's file may have named further secrets.
   }
 
   /** One for each time that the option is needed; none if it is not. */

@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
 import ariadne.chaos.plan.FixCheck;
+import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
@@ -16,22 +17,26 @@ import ariadne.chaos.shrink.PaceReducer;
 import ariadne.chaos.shrink.ParallelTests;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.targets.DatabaseCache;
-import ariadne.chaos.targets.TargetOptions;
+import ariadne.command.SecretFiles;
+import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.ScheduledFault;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
 /** Repeats a failed test with ever fewer faults, and writes a program that shows the failure. */
@@ -427,14 +432,7 @@ final class ShrunkTest {
     String folder = test.target();
     boolean ownFolder = !folder.isEmpty() && Files.isDirectory(Path.of(folder));
     if (ownFolder) {
-      FileUtils.copyDirectory(
-          new File(folder),
-          output.resolve("target").toFile(),
-          null,
-          true,
-          REPLACE_EXISTING,
-          COPY_ATTRIBUTES);
-      TargetOptions.hideSecrets(output.resolve("target"));
+      copyTarget(Path.of(folder), output.resolve("target"));
       Files.writeString( // What the original has fetched is there for the copy.
           output.resolve("target").resolve(DatabaseCache.NAME_FILE),
           DatabaseCache.name(Path.of(folder)));
@@ -470,6 +468,31 @@ final class ShrunkTest {
     if (!run.toFile().setExecutable(true)) {
       throw new IOException(run + " can't be made executable");
     }
+  }
+
+  /**
+   * Copies a target's folder for others to read. Its properties get references in place of their
+   * secrets, and any other file that has one becomes a link to its original.
+   */
+  static void copyTarget(Path folder, Path copy) throws IOException {
+    if (Files.isDirectory(copy)) { // Writing to such a link would change the original.
+      try (Stream<Path> files = Files.walk(copy)) {
+        files.filter(Files::isSymbolicLink).toList().forEach(link -> link.toFile().delete());
+      }
+    }
+    FileUtils.copyDirectory(
+        folder.toFile(), copy.toFile(), null, true, REPLACE_EXISTING, COPY_ATTRIBUTES);
+    Map<String, String> properties = TargetFolder.read(folder).properties();
+    if (properties.values().stream().anyMatch(it -> !Secrets.withoutReferences(it).equals(it))) {
+      Properties hidden = new Properties();
+      hidden.putAll(properties);
+      Path file = copy.resolve("target.properties");
+      Files.delete(file); // It may be read-only.
+      try (Writer out = Files.newBufferedWriter(file)) {
+        hidden.store(out, null);
+      }
+    }
+    SecretFiles.linkToOriginals(copy, folder);
   }
 
   /** A text as lines of a script that no shell executes. */

@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
+import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
@@ -45,7 +46,8 @@ record StoredTest(
       return new StoredTest(
           result,
           test.target(),
-          ShellQuotes.words(ShellQuotes.split(test.options())), // A script will contain them.
+          // A script will contain them, and earlier releases stored secrets.
+          ShellQuotes.words(Secrets.hideArguments(ShellQuotes.split(test.options()))),
           test.asksForServed(),
           test.seed(),
           seconds,

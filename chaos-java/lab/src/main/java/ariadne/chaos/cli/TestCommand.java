@@ -41,6 +41,11 @@ public final class TestCommand implements Subcommand {
   @Mixin private MarkdownOption markdown = new MarkdownOption();
 
   @Override
+  public boolean hidesSecrets() {
+    return true;
+  }
+
+  @Override
   public Integer call() throws Exception {
     return new JunitReport(fetchOnly ? null : junitXml, "test")
         .withMarkdown(fetchOnly ? null : markdown.file)

@@ -26,6 +26,7 @@ import ariadne.chaos.workload.Workloads;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.command.BadInput;
+import ariadne.command.Secrets;
 import ariadne.command.TextFile;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
@@ -335,7 +336,7 @@ public final class TestOptions {
       new CommandLine(options)
           .setCommandName("test")
           .setExpandAtFiles(false)
-          .parseArgs(arguments.toArray(String[]::new));
+          .parseArgs(Secrets.hideArguments(arguments).toArray(String[]::new));
     } catch (ParameterException e) {
       throw new BadInput(e.getMessage() + "; ./ariadne test --help lists the options");
     }

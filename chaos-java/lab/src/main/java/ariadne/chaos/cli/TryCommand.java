@@ -10,6 +10,7 @@ import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.OwnTarget;
+import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.targets.TargetOptions;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
@@ -65,6 +66,11 @@ public final class TryCommand implements Subcommand {
   @Mixin private TargetOptions target = new TargetOptions();
 
   @Override
+  public boolean hidesSecrets() {
+    return true;
+  }
+
+  @Override
   public Integer call() throws Exception {
     target.setTargetArgument(folder);
     Target tried = target.resolve("", null, false, declared -> declared);
@@ -116,6 +122,10 @@ public final class TryCommand implements Subcommand {
         FileTrees.delete(directory);
       }
       return works ? Main.DONE : Main.NOT_DONE;
+    } finally {
+      if (Files.exists(directory)) {
+        StoreDirectory.maskSecrets(directory);
+      }
     }
   }
 }

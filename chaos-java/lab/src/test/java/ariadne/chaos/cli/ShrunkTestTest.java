@@ -3,10 +3,10 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ariadne.chaos.clients.Secrets;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredSettings;
+import ariadne.command.Secrets;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;

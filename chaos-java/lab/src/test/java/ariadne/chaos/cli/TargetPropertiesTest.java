@@ -3,7 +3,6 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.plan.TargetFolder;
-import ariadne.chaos.targets.TargetOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +16,12 @@ final class TargetPropertiesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"crash", "failure", "success"})
-  void aPatternKeepsItsBackslashesEvenInAStoredCopy(String key) throws IOException {
+  void aPatternKeepsItsBackslashesEvenInAStoredCopy(String key, @TempDir Path copy)
+      throws IOException {
     Files.writeString(
         folder.resolve("target.properties"), "header=Pin: zq9\n" + key + "=(?:E) \\d\\\\w");
-    TargetOptions.hideSecrets(folder);
-    assertThat(TargetFolder.read(folder).property(key, "")).isEqualTo("(?:E) \\d\\w");
+    ShrunkTest.copyTarget(folder, copy);
+    assertThat(TargetFolder.read(copy).property(key, "")).isEqualTo("(?:E) \\d\\w");
   }
 
   @Test

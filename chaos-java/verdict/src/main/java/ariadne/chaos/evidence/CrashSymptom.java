@@ -1,5 +1,6 @@
 package ariadne.chaos.evidence;
 
+import ariadne.command.Secrets;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,10 @@ import java.util.Optional;
  * @param exitCode of the node, if its process ended without the lab killing it
  */
 public record CrashSymptom(SymptomKind kind, String quote, int number, Optional<Integer> exitCode) {
+  public CrashSymptom {
+    quote = Secrets.mask(quote);
+  }
+
   public CrashSymptom(SymptomKind kind, String quote, int number) {
     this(kind, quote, number, Optional.empty());
   }

@@ -22,6 +22,7 @@ import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.chaos.verdict.TestFinding.TallyBasis;
 import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
+import ariadne.command.Secrets;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -437,9 +438,12 @@ public record FindingText(Evidence evidence, Contract contract) {
     return stripped.matches(".*[.!?]") ? stripped : stripped + ".";
   }
 
-  /** Without colours and control codes: terminals, scripts and XML would obey them. */
+  /** Without secrets, and without colours and control codes, which a terminal would obey. */
   public static String plain(String text) {
-    return CONTROL.matcher(COLOUR.matcher(text).replaceAll("")).replaceAll(" ").strip();
+    return CONTROL
+        .matcher(Secrets.mask(COLOUR.matcher(text).replaceAll("")))
+        .replaceAll(" ")
+        .strip();
   }
 
   private static String format(String pattern, Object... values) {

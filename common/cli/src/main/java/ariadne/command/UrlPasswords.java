@@ -1,4 +1,4 @@
-package ariadne.chaos.clients;
+package ariadne.command;
 
 import java.util.BitSet;
 import java.util.regex.Matcher;
@@ -34,13 +34,19 @@ final class UrlPasswords {
 
   /** Returns the positions of all characters that may belong to a password. */
   static BitSet find(String url) {
-    BitSet secret = new BitSet();
-    USER_INFO.matcher(url).results().forEach(found -> secret.set(found.start(1), found.end(1)));
+    BitSet secret = beforeHost(url);
     for (Matcher found = PARAMETER.matcher(url); found.find(); ) {
       boolean isInParentheses = url.lastIndexOf('(', found.start()) >= 0;
       Matcher end = Pattern.compile(terminator(found.group(1), isInParentheses)).matcher(url);
       secret.set(found.end(), end.find(found.end(2)) ? end.start() : url.length());
     }
+    return secret;
+  }
+
+  /** The same without the URL's parameters. */
+  static BitSet beforeHost(String url) {
+    BitSet secret = new BitSet();
+    USER_INFO.matcher(url).results().forEach(found -> secret.set(found.start(1), found.end(1)));
     return secret;
   }
 

@@ -1,0 +1,78 @@
+package ariadne.command;
+
+import ariadne.command.SecretFinder.SecretPlace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The syntax of an option or a key of {@code target.properties} that can hold a secret. */
+enum SecretSyntax {
+  COMMAND,
+  REQUEST,
+  DATABASE_URL,
+  /** NAME=VALUE. */
+  VARIABLE,
+  /** NAME: VALUE. */
+  HEADER,
+  /** Arguments between spaces, without any quoting. */
+  WORDS,
+  TEXT,
+  /** It has no secret of its own, but may repeat that of another option. */
+  PATTERN,
+  /** A number, a name or a path, which is used as it is. */
+  NONE;
+
+  /** A test can't be repeated without these headers. */
+  private static final Pattern SECRET_HEADER =
+      Pattern.compile("(?is)\\s*+(?!(?:content-type|accept|host)\\s*:)([^:]*):\\s*+(.*\\S)\\s*");
+
+  /**
+   * @param option its name without dashes, or a key with or without a role
+   */
+  static SecretSyntax of(String option, String value) {
+    return switch (option.replaceFirst("[.].*", "")) {
+      case "start", "ready", "setup", "run", "check", "repair" -> COMMAND;
+      case "client" -> value.matches("(?s)\\s*[\\w+.-]+:.*") ? DATABASE_URL : COMMAND;
+      case "read", "write", "cas", "delete", "append", "local-read" ->
+          value.matches("(?s)\\s*[A-Z]+\\s+/.*") ? REQUEST : COMMAND;
+      case "env", "failover-env", "upgrade" -> VARIABLE;
+      case "header" -> HEADER;
+      case "arguments" -> WORDS;
+      case "argument", "image", "upgrade-image" -> TEXT;
+      case "success", "failure", "refusal" -> PATTERN;
+      default -> NONE;
+    };
+  }
+
+  List<SecretPlace> find(String value) {
+    SecretFinder finder = SecretFinder.OUTERMOST;
+    return switch (this) {
+      case COMMAND -> finder.inCommand(value);
+      case REQUEST -> finder.inRequest(value);
+      case DATABASE_URL -> SecretFinder.inDatabaseUrl(value);
+      case VARIABLE -> finder.inVariable(value);
+      case HEADER ->
+          SECRET_HEADER
+              .matcher(value)
+              .results()
+              .filter(it -> it.start() == 0 && !it.group(2).contains("${" + Secrets.PREFIX))
+              .map(it -> new SecretPlace(it.start(2), it.end(2), it.group(1)))
+              .toList();
+      case WORDS -> inWords(value);
+      case TEXT -> finder.inText(value);
+      case PATTERN, NONE -> List.of();
+    };
+  }
+
+  private static List<SecretPlace> inWords(String text) {
+    List<MatchResult> words = Pattern.compile("\\S+").matcher(text).results().toList();
+    List<String> texts = words.stream().map(MatchResult::group).toList();
+    List<SecretPlace> places = new ArrayList<>();
+    for (int i = 0; i < words.size(); i++) {
+      int offset = words.get(i).start();
+      SecretFinder.OUTERMOST.inArgument(texts, i).forEach(it -> places.add(it.shifted(offset)));
+    }
+    return places;
+  }
+}

@@ -1,0 +1,426 @@
+package ariadne.command;
+
+import ariadne.command.SecretFinder.SecretPlace;
+import ariadne.command.SecretMask.KnownSecret;
+import ariadne.command.SecretMask.Rarity;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps secrets out of all that the lab prints and stores, in two ways. An option is <i>hidden</i>
+ * before it is parsed: it holds a reference such as {@code ${ARIADNE_SECRET_PASSWORD}} in place of
+ * each secret, and is revealed where it is used. Text from a database or a client may repeat a
+ * secret, so it is <i>masked</i> before it is quoted or shortened.
+ *
+ * <p>Tests that run in other processes get the values as environment variables. One process runs
+ * one command, so no secret is ever forgotten. Any thread may call these methods.
+ */
+public final class Secrets {
+  static final String PREFIX = "ARIADNE_SECRET_";
+
+  /** Ends a variable whose value is a part of a shell command, with its quotes and escapes. */
+  private static final String RAW = "__RAW";
+
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\{(" + PREFIX + "\\w+)}");
+
+  /** Stays readable even where a secret may be: a reference, or what the lab fills in. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile(
+          REFERENCE
+              + "|\\$\\{LAB_[A-Z_]+}|\\$LAB_[A-Z_]+\\b"
+              + "|\\{(key|old|value|version|lab:client|lab:seq)(:base64)?}");
+
+  /** The shell takes such a value from elsewhere. */
+  private static final Pattern EXPANSION =
+      Pattern.compile("(?s)(\\$([A-Z_][A-Z\\d_]*+|[a-z_]++|\\d|\\{\\w+}|\\(.*\\))|`.*`)+|\\$");
+
+  /** The same within single quotes, where only an inner shell would expand it. */
+  private static final Pattern INNER_EXPANSION = Pattern.compile("\\$([A-Z_]+|\\{\\w+})");
+
+  /** Any other secret, such as a short one, may be in a second option by coincidence. */
+  private static final Pattern REPEATABLE = Pattern.compile("(?=.*[A-Za-z\\d]{3})[^\\s-]\\S{5,}");
+
+  private static final Map<String, String> VARIABLES = new HashMap<>();
+  private static final Set<KnownSecret> KNOWN = new LinkedHashSet<>();
+  private static final Set<String> PUBLIC_TEXTS = new HashSet<>();
+
+  /** Null after a change of the known secrets. */
+  private static volatile KnownMasks masks;
+
+  private static boolean knowsEnvironment;
+
+  private record KnownMasks(SecretMask all, SecretMask unique) {}
+
+  /** The value of an option, or an argument, from this offset of the word at that index. */
+  private record OptionValue(
+      int index, int offset, SecretSyntax syntax, List<SecretPlace> places) {}
+
+  private Secrets() {}
+
+  /** The arguments of a command of the lab, with references in place of their secrets. */
+  public static synchronized List<String> hideArguments(List<String> words) {
+    noticeEnvironment();
+    List<OptionValue> values = optionValues(words);
+    for (OptionValue value : values) {
+      notice(words.get(value.index).substring(value.offset), value.places, value.syntax);
+    }
+    List<String> hidden = new ArrayList<>(words);
+    for (OptionValue value : values) {
+      String word = words.get(value.index);
+      String text = hide(word.substring(value.offset), value.places, value.syntax);
+      hidden.set(value.index, word.substring(0, value.offset) + text);
+    }
+    return hidden;
+  }
+
+  private static List<OptionValue> optionValues(List<String> words) {
+    List<OptionValue> values = new ArrayList<>();
+    List<String> arguments = new ArrayList<>();
+    boolean hasEnded = false;
+    for (int i = 0; i < words.size(); i++) {
+      String[] parts = words.get(i).split("=", 2);
+      String option =
+          hasEnded ? "argument" : parts[0].startsWith("--") ? parts[0].substring(2) : "";
+      boolean hasValue = hasEnded || parts.length == 2 || i + 1 < words.size();
+      if (!hasEnded && words.get(i).equals("--")) {
+        hasEnded = true;
+      } else if (!hasValue || SecretSyntax.of(option, "") == SecretSyntax.NONE) {
+        // Only an error message can quote a secret here, as in "unknown option --password=...".
+        values.add(
+            new OptionValue(i, 0, SecretSyntax.NONE, SecretFinder.OUTERMOST.inArgument(words, i)));
+      } else {
+        int offset = hasEnded || parts.length < 2 ? 0 : parts[0].length() + 1;
+        i += hasEnded || parts.length == 2 ? 0 : 1;
+        String value = words.get(i).substring(offset);
+        SecretSyntax syntax = SecretSyntax.of(option, value);
+        List<SecretPlace> places = syntax.find(value);
+        if (option.equals("argument")) {
+          arguments.add(value);
+          places = SecretFinder.OUTERMOST.inArgument(arguments, arguments.size() - 1);
+        }
+        values.add(new OptionValue(i, offset, syntax, places));
+      }
+    }
+    return values;
+  }
+
+  /** A command line that an earlier release stored, or a user wrote, as it may be printed. */
+  public static String hideCommandLine(String line) {
+    List<String> words =
+        ShellText.of(line).commands().stream()
+            .flatMap(List::stream)
+            .map(DecodedText::text)
+            .toList();
+    List<String> hidden = hideArguments(words);
+    return hidden.equals(words) ? line : ShellQuotes.words(hidden).strip();
+  }
+
+  /** The keys of a target's file, with references in place of their secrets. */
+  public static synchronized Map<String, String> hideProperties(Map<String, String> properties) {
+    // In order, so that every process gives the same names. The first pass learns the secrets.
+    List<String> keys = properties.keySet().stream().sorted().toList();
+    Map<String, String> hidden = new HashMap<>();
+    for (int pass = 0; pass < 2; pass++) {
+      keys.forEach(key -> hidden.put(key, hideProperty(key, properties.get(key))));
+    }
+    return hidden;
+  }
+
+  private static String hideProperty(String key, String value) {
+    return switch (key) {
+      case "header", "upgrade" ->
+          String.join("\n", value.lines().map(line -> hide(key, line.strip())).toList());
+      case "hunt-options" -> String.join(" ", hideArguments(List.of(value.split("\\s+"))));
+      default -> hide(key, value);
+    };
+  }
+
+  /**
+   * The value of an option with references in place of its secrets. A reference stays as it is.
+   *
+   * @param option its name without dashes
+   */
+  public static synchronized String hide(String option, String value) {
+    SecretSyntax syntax = SecretSyntax.of(option, value);
+    List<SecretPlace> places = syntax.find(value);
+    notice(value, places, syntax);
+    return hide(value, places, syntax);
+  }
+
+  private static String hide(String text, List<SecretPlace> found, SecretSyntax syntax) {
+    List<SecretPlace> places = new ArrayList<>(found);
+    places.addAll(repeatedIn(text));
+    StringBuilder hidden = new StringBuilder();
+    int done = 0;
+    for (SecretPlace place : joined(text, places, syntax)) {
+      hidden.append(text, done, place.start());
+      String value = text.substring(place.start(), place.end());
+      char quote = ShellText.openQuote(filled(hidden.toString(), true));
+      String plain = ShellText.unescaped(value, quote);
+      hidden.append(
+          syntax != SecretSyntax.COMMAND
+              ? reference(place.name(), "", value)
+              : ShellText.escaped(plain, quote).equals(value)
+                  ? reference(place.name(), "", plain)
+                  : reference(place.name(), RAW, value));
+      done = place.end();
+    }
+    String result = hidden + text.substring(done);
+    boolean isSetting =
+        syntax == SecretSyntax.HEADER && !SecretNames.saysSecret(text.replaceFirst(":.*", ""));
+    if (PUBLIC_TEXTS.add(isSetting ? filled(text, false) : result)) {
+      masks = null;
+    }
+    return syntax == SecretSyntax.NONE ? text : result;
+  }
+
+  /** The occurrences of secrets that other options or the environment have named. */
+  private static List<SecretPlace> repeatedIn(String text) {
+    List<SecretPlace> places = new ArrayList<>();
+    for (KnownSecret secret : KNOWN) {
+      String value = secret.value();
+      Rarity rarity = Rarity.of(value);
+      if (rarity.compareTo(Rarity.SHORT) >= 0 && REPEATABLE.matcher(value).matches()) {
+        for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
+          if (rarity == Rarity.UNIQUE || SecretMask.beginsWord(text, at)) {
+            places.add(new SecretPlace(at, at + value.length(), secret.name()));
+          }
+        }
+      }
+    }
+    return places;
+  }
+
+  /** The places in order, without overlaps, placeholders and the shell's variables. */
+  private static List<SecretPlace> joined(
+      String text, List<SecretPlace> places, SecretSyntax syntax) {
+    BitSet secret = new BitSet();
+    places.forEach(it -> secret.set(it.start(), it.end()));
+    (syntax == SecretSyntax.HEADER ? REFERENCE : PLACEHOLDER)
+        .matcher(text)
+        .results()
+        .forEach(it -> secret.clear(it.start(), it.end()));
+    List<SecretPlace> joined = new ArrayList<>();
+    for (int at = secret.nextSetBit(0); at >= 0; at = secret.nextSetBit(secret.nextClearBit(at))) {
+      int start = at;
+      int end = secret.nextClearBit(start);
+      String value = text.substring(start, end);
+      SecretPlace first =
+          places.stream()
+              .filter(it -> it.start() <= start && start < it.end())
+              .findFirst()
+              .orElseThrow();
+      Pattern expansion =
+          ShellText.openQuote(text.substring(0, start)) == '\'' ? INNER_EXPANSION : EXPANSION;
+      boolean isExpanded = syntax == SecretSyntax.COMMAND && expansion.matcher(value).matches();
+      boolean isBetweenPlaceholders =
+          value.length() < first.end() - first.start() && value.matches("\\p{Punct}");
+      if (!isExpanded && !isBetweenPlaceholders) {
+        joined.add(new SecretPlace(start, end, first.name()));
+      }
+    }
+    return joined;
+  }
+
+  private static String reference(String name, String suffix, String value) {
+    String words = SecretNames.words(name);
+    String stem = PREFIX + (words.length() < 2 ? "password" : words).toUpperCase(Locale.ROOT);
+    String variable = stem + suffix;
+    // Another secret may have that name, here or in the environment.
+    for (int number = 2;
+        !VARIABLES
+            .computeIfAbsent(variable, free -> System.getenv().getOrDefault(free, value))
+            .equals(value);
+        number++) {
+      variable = stem + "_" + number + suffix;
+    }
+    return "${" + variable + "}";
+  }
+
+  private static void notice(String text, List<SecretPlace> places, SecretSyntax syntax) {
+    for (SecretPlace place : joined(text, places, syntax)) {
+      String value = text.substring(place.start(), place.end());
+      notice(new KnownSecret(value, place.name(), SecretMask.leadOf(text, place.start())));
+      if (syntax == SecretSyntax.COMMAND) {
+        char quote = ShellText.openQuote(text.substring(0, place.start()));
+        notice(
+            new KnownSecret(
+                ShellText.unescaped(value, quote),
+                place.name(),
+                SecretMask.leadOf(text, place.start())));
+      }
+    }
+  }
+
+  private static void notice(KnownSecret secret) {
+    if (KNOWN.add(secret)) {
+      masks = null;
+    }
+  }
+
+  /** Masks from now on the secrets that are written in a shell script. */
+  static synchronized void noticeScript(String script) {
+    notice(script, SecretSyntax.COMMAND.find(script), SecretSyntax.COMMAND);
+  }
+
+  /** The same for a configuration file. */
+  static synchronized void noticeSettings(String text) {
+    text.lines().forEach(line -> notice(line, SecretSyntax.TEXT.find(line), SecretSyntax.TEXT));
+  }
+
+  /** The database inherits the lab's variables, and may print them. */
+  private static void noticeEnvironment() {
+    if (!knowsEnvironment) {
+      knowsEnvironment = true;
+      new TreeMap<>(System.getenv()).forEach(Secrets::noticeVariable);
+    }
+  }
+
+  private static void noticeVariable(String name, String value) {
+    if (name.startsWith(PREFIX)) {
+      notice(new KnownSecret(value, name.substring(PREFIX.length()), name));
+    } else if (!value.matches("/[\\w./-]*")) {
+      String variable = name + "=" + value;
+      notice(variable, SecretSyntax.VARIABLE.find(variable), SecretSyntax.VARIABLE);
+    }
+  }
+
+  /**
+   * The inverse of {@link #hide}. In a command, each value gets the escapes that a shell needs.
+   *
+   * @return null if the value is null
+   * @throws BadInput if a variable is not set
+   */
+  public static String reveal(String option, String value) {
+    return value == null
+        ? null
+        : reveal(value, SecretSyntax.of(option, value) == SecretSyntax.COMMAND);
+  }
+
+  /** The same for a text that no shell reads. */
+  public static String reveal(String text) {
+    return reveal(text, false);
+  }
+
+  private static synchronized String reveal(String text, boolean isCommand) {
+    requireVariables(List.of(text));
+    return filled(text, isCommand);
+  }
+
+  /** Leaves a reference whose variable is not set. */
+  private static String filled(String text, boolean isCommand) {
+    StringBuilder filled = new StringBuilder();
+    int done = 0;
+    for (Matcher found = REFERENCE.matcher(text); found.find(); ) {
+      String variable = found.group(1);
+      String value = VARIABLES.computeIfAbsent(variable, System::getenv);
+      if (value != null) {
+        String before = filled.append(text, done, found.start()).toString();
+        String name = variable.substring(PREFIX.length());
+        notice(new KnownSecret(value, name, SecretMask.leadOf(before, before.length())));
+        boolean isEscaped = isCommand && !variable.endsWith(RAW);
+        filled.append(isEscaped ? ShellText.escaped(value, ShellText.openQuote(before)) : value);
+        done = found.end();
+      }
+    }
+    return filled + text.substring(done);
+  }
+
+  /**
+   * Checks that the references in these texts have values.
+   *
+   * @throws BadInput with all variables that are not set
+   */
+  public static synchronized void requireVariables(List<String> texts) {
+    List<String> missing =
+        texts.stream()
+            .flatMap(text -> REFERENCE.matcher(text).results())
+            .map(it -> it.group(1))
+            .filter(it -> !VARIABLES.containsKey(it) && System.getenv(it) == null)
+            .distinct()
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new BadInput(
+          "secrets are not stored with a test; set the environment variable"
+              + (missing.size() == 1 ? " " : "s ")
+              + String.join(", ", missing));
+    }
+  }
+
+  /** The text with the same mark for each reference, to compare options whatever their secrets. */
+  public static String withoutReferences(String text) {
+    return REFERENCE.matcher(text).replaceAll("***");
+  }
+
+  /** Replaces each secret in a message, and each piece of one, by asterisks. Null stays null. */
+  public static String mask(String text) {
+    return masked(text, masks().all);
+  }
+
+  /** The same for a value that is checked. It leaves whatever a workload may have written. */
+  public static String maskValue(String value) {
+    return masked(value, masks().unique);
+  }
+
+  private static String masked(String text, SecretMask mask) {
+    if (text == null || text.isEmpty() || mask.forms().isEmpty()) {
+      return text;
+    }
+    BitSet secret = find(text, mask);
+    StringBuilder masked = new StringBuilder();
+    int done = 0;
+    for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(done)) {
+      masked.append(text, done, start).append("***");
+      done = secret.nextClearBit(start);
+    }
+    return done == 0 ? text : masked + text.substring(done);
+  }
+
+  /** A secret such as "password" is no reason to mask the name of a variable. */
+  static BitSet find(String text, SecretMask mask) {
+    BitSet secret = mask.find(text);
+    if (!secret.isEmpty()) {
+      Pattern.compile(PREFIX + "\\w+")
+          .matcher(text)
+          .results()
+          .forEach(it -> secret.clear(it.start(), it.end()));
+    }
+    return secret;
+  }
+
+  static SecretMask maskOf(boolean isLog) {
+    return isLog ? masks().all : masks().unique;
+  }
+
+  private static KnownMasks masks() {
+    KnownMasks current = masks;
+    return current != null ? current : newMasks();
+  }
+
+  private static synchronized KnownMasks newMasks() {
+    SecretMask all = SecretMask.of(KNOWN, PUBLIC_TEXTS);
+    KnownMasks current = new KnownMasks(all, all.only(it -> it == Rarity.UNIQUE));
+    masks = current;
+    return current;
+  }
+
+  /** Whether there is anything to mask. */
+  public static boolean areKnown() {
+    return !masks().all.forms().isEmpty();
+  }
+
+  /** For a process that gets the references in its options. */
+  public static synchronized Map<String, String> environment() {
+    return Map.copyOf(VARIABLES);
+  }
+}
