@@ -115,7 +115,7 @@ final class CrashExplorer {
 
   /** Takes one step. Returns false if everything has been tried, or a limit is reached. */
   boolean step() throws IOException, InterruptedException {
-    if (!budget.isOver() && lanes.step()) {
+    if (budget.isOver() ? runsOn() && lanes.survey() : lanes.step()) {
       return true;
     }
     pendingVisits.forEach(
@@ -127,6 +127,11 @@ final class CrashExplorer {
                     : CoverageCount.GROUPS_UNFINISHED,
                 group));
     return false;
+  }
+
+  /** It ends, because no further recovery is recorded, and so no new group appears. */
+  private boolean runsOn() {
+    return plan.runsOn() && !budget.isStopped() && !examiner.hasConfirmedCrash();
   }
 
   /** Plans the crashes and failed calls of a run. */

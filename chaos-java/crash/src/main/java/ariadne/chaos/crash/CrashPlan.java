@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * What a crash test does.
  *
+ * @param runsOn whether the groups that have no judged state after that time still get one
  * @param maxStates after so many states of all workers, no new job starts
  * @param writes of the recorded run; if empty, a database writes until its files roll over
  * @param startSeconds how long a start or a command may take
@@ -28,6 +29,7 @@ public record CrashPlan(
     CrashProgram program,
     Contract contract,
     int seconds,
+    boolean runsOn,
     OptionalInt maxStates,
     OptionalInt writes,
     int startSeconds,

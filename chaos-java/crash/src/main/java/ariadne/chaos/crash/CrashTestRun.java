@@ -106,10 +106,10 @@ public final class CrashTestRun {
             + (plan.clusterNodes().isEmpty() ? "" : ", " + plan.clusterNodes().size() + " nodes")
             + ", "
             + (count == 1 ? "1 worker" : count + " workers")
-            + ", at most "
+            + (plan.runsOn() ? ", " : ", at most ")
             + (plan.maxStates().isPresent() ? plan.maxStates().getAsInt() + " states or " : "")
             + plan.seconds()
-            + " s");
+            + (plan.runsOn() ? " s, or longer to sample each group" : " s"));
     SyncForwarder.unavailableReason()
         .ifPresent(
             it ->

@@ -7,6 +7,8 @@ import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
+import ariadne.chaos.workload.AnswerRules;
+import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.Database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,7 +184,7 @@ final class DatabaseNode {
   /** Sends a request once. */
   Database.Reply ask(NodeRequest request) throws InterruptedException {
     Database.Reply reply = request.send(client());
-    if (reply.value() != null && client().doubt() != null) { // Probably an error text, not data.
+    if (reply.value() != null && isInDoubt()) { // Probably an error text, not data.
       reply = new Database.Reply(Database.ReplyStatus.FAILED, null, client().rawAnswer());
     }
     if (reply.status() != Database.ReplyStatus.OK) {
@@ -192,6 +194,14 @@ final class DatabaseNode {
       disconnect();
     }
     return reply;
+  }
+
+  /** Whether a test would prove nothing by the last answer. */
+  private boolean isInDoubt() {
+    AnswerRules rules = cluster.answers();
+    int row = client().answerRow();
+    return client().doubt() != null
+        || (row != AnswerTable.NO_ROW && rules.doubt(rules.rows().get(row)).isPresent());
   }
 
   /**

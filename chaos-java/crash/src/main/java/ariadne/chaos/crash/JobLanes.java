@@ -104,6 +104,11 @@ final class JobLanes {
     return (isLong && step(QueuedJob::addsCoverage)) || step(job -> true);
   }
 
+  /** The same with only those jobs that give groups their first state. */
+  boolean survey() throws IOException, InterruptedException {
+    return step(job -> job.tier <= SURVEY);
+  }
+
   private boolean step(Predicate<QueuedJob> mayRun) throws IOException, InterruptedException {
     Optional<JobLane> next =
         queues.keySet().stream()

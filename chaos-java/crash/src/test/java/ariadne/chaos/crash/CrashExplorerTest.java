@@ -83,6 +83,17 @@ final class CrashExplorerTest extends MemoryCrashFixture {
   }
 
   @Test
+  void withoutALimitEachGroupIsSampledAfterTheUsualTime() throws Exception {
+    writes = OptionalInt.of(6);
+    endMillis = 0;
+    assertThat(explore(DURABLE, 2).coverage().reaches(100)).isFalse();
+    runsOn = true;
+    CrashCoverage coverage = explore(DURABLE, 2).coverage();
+    assertThat(coverage.get(CoverageCount.GROUPS_JUDGED)).isPositive().isEqualTo(coverage.groups());
+    assertThat(coverage.failedCalls()).isZero();
+  }
+
+  @Test
   void aGroupIsExhaustedOnlyWhenNoPartOrResumedRunHasWorkLeft() throws Exception {
     writes = OptionalInt.of(6);
     share = new WorkShare(0, 2);

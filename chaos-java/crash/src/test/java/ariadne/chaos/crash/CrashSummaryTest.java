@@ -39,6 +39,7 @@ final class CrashSummaryTest {
             new CrashPlan.FileCommands("", "", "", Map.of()),
             Contract.NONE,
             60,
+            false,
             OptionalInt.empty(),
             OptionalInt.empty(),
             5,

@@ -39,6 +39,8 @@ abstract class MemoryCrashFixture {
   Contract contract = Contract.NONE;
   OptionalInt writes = OptionalInt.empty();
   int maxStates = 10_000;
+  long endMillis = Long.MAX_VALUE;
+  boolean runsOn;
   WorkShare share = new WorkShare(0, 1);
   Optional<String> unseenSyncs = Optional.empty();
   CrashResults resumed = CrashResults.NONE;
@@ -56,7 +58,7 @@ abstract class MemoryCrashFixture {
 
     MemoryWorker(String script, Path shared) throws Exception {
       Path own = Files.createTempDirectory(shared, "worker");
-      CrashBudget budget = new CrashBudget(plan(), shared, Long.MAX_VALUE);
+      CrashBudget budget = new CrashBudget(plan(), shared, endMillis);
       disks = new MemoryDisks(own);
       subject = new MemorySubject(script, disks, Files.createFile(own.resolve("log")));
       behaviour.accept(subject);
@@ -127,6 +129,7 @@ abstract class MemoryCrashFixture {
         new CrashPlan.FileCommands("", "", "", Map.of()),
         contract,
         60,
+        runsOn,
         OptionalInt.of(maxStates),
         writes,
         8,

@@ -107,7 +107,9 @@ public final class CrashTestCommand implements Subcommand {
       names = "--time-limit",
       paramLabel = "SECONDS",
       defaultValue = "" + CrashTestSpec.DEFAULT_SECONDS,
-      description = "Start nothing new after this time (default: ${DEFAULT-VALUE}).")
+      description =
+          "Start nothing new after this time. Without a limit, a test takes ${DEFAULT-VALUE} s,"
+              + " and then runs on until each group of crash points has a judged state.")
   private int seconds;
 
   @Option(
@@ -215,6 +217,9 @@ public final class CrashTestCommand implements Subcommand {
   @Option(names = "--worker", arity = "3", hidden = true)
   private List<String> worker;
 
+  /** Whether the caller of {@link #parse} has set the time limit. */
+  private boolean hasCallersLimit;
+
   /**
    * Resolves a user's options, which override the other arguments.
    *
@@ -237,6 +242,7 @@ public final class CrashTestCommand implements Subcommand {
     }
     command.store = command.isGiven("--store") ? command.store : store;
     command.seconds = command.isGiven("--time-limit") ? command.seconds : seconds;
+    command.hasCallersLimit = true;
     command.minCoverage = command.isGiven("--min-coverage") ? command.minCoverage : minCoverage;
     command.checkOptions();
     return command.resolve();
@@ -371,6 +377,7 @@ public final class CrashTestCommand implements Subcommand {
                 repair == null ? folder.program("repair") : Secrets.reveal("repair", repair)),
         target == null ? declarations.over(Contract.NONE, null) : target.contract(),
         maxStates == null || isGiven("--time-limit") ? seconds : CrashTestSpec.MAX_SECONDS,
+        maxStates == null && !isGiven("--time-limit") && !hasCallersLimit,
         maxStates == null ? OptionalInt.empty() : OptionalInt.of(maxStates),
         writes == null ? OptionalInt.empty() : OptionalInt.of(writes),
         startTimeout,

@@ -29,6 +29,7 @@ public record CrashTestSpec(
     CrashTarget tested,
     Contract contract,
     int seconds,
+    boolean runsOn,
     OptionalInt maxStates,
     OptionalInt writes,
     int startSeconds,
@@ -119,6 +120,7 @@ public record CrashTestSpec(
         tested.program(startSeconds),
         contract,
         seconds,
+        runsOn,
         maxStates,
         writes,
         startSeconds,
@@ -132,10 +134,12 @@ public record CrashTestSpec(
         new ArrayList<>(
             List.of(
                 "crash-test",
-                "--time-limit=" + seconds,
                 "--part=" + part.number() + "/" + part.count(),
                 "--min-coverage=" + minCoveragePercent,
                 "--store=" + store));
+    if (!runsOn) {
+      words.add("--time-limit=" + seconds);
+    }
     maxStates.ifPresent(it -> words.add("--max-states=" + it));
     writes.ifPresent(it -> words.add("--writes=" + it));
     words.addAll(otherOptions);

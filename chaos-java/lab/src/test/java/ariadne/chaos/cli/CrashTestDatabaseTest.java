@@ -62,6 +62,13 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
   }
 
   @Test
+  void anErrorWithTheStatusOfAValueIsNoCorruptValue() throws Exception {
+    CommandOutput output =
+        crashTestUntil(6, FAULTY_STORE, "--env=BUG=answers-while-loading", "--writes=3");
+    assertThat(output.exitCode()).as(text(output)).isEqualTo(Main.DONE);
+  }
+
+  @Test
   void theCorrectExamplePasses() throws Exception {
     String start = ScheduledRun.CORRECT_STORE + ScheduledRun.NODE_OPTIONS;
     CommandOutput correct = crashTestUntil(6, "--start=" + start, "--writes=3");

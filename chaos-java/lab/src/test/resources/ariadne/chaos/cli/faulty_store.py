@@ -10,6 +10,7 @@ bug = os.environ.get("BUG")
 data = Path(os.environ["LAB_DATA"])
 values = {file.name: file.read_bytes() for file in data.iterdir()}
 read_only = False
+loading = set(values) if bug == "answers-while-loading" else set()  # That breaks no rule.
 
 
 def save(key, value):
@@ -34,6 +35,9 @@ class Node(BaseHTTPRequestHandler):
 
     def do_GET(self):
         value = values.get(self.path[1:])
+        if self.path[1:] in loading:
+            loading.remove(self.path[1:])
+            value = b"error: still loading"
         self.answer(404 if value is None else 200, value or b"")
 
     def do_PUT(self):
