@@ -230,10 +230,10 @@ public final class MaelstromCommand implements Subcommand {
               + ": there is only maelstrom test; store/latest/index.html shows its"
               + " result");
     }
+    BadInput.require(tests >= 1, "--test-count " + tests + ": at least 1");
     List<String> warnings = new ArrayList<>();
     withoutEffect()
         .forEach((option, reason) -> warnings.add(option + " has no effect here: " + reason));
-    warnings.addAll(weakerLevels());
     warnings.forEach(System.out::println);
     // They have been printed already, but the verdict must repeat them.
     warnings.addAll(
@@ -247,22 +247,6 @@ public final class MaelstromCommand implements Subcommand {
           "Maelstrom kills no nodes, so its challenges allow a program that keeps all in memory.");
     }
     return exitCode;
-  }
-
-  /** A level that nobody judges here is judged as the next weaker one. */
-  private List<String> weakerLevels() {
-    if (level == null || !hasLevels()) {
-      return List.of();
-    }
-    return levelNames().stream()
-        .filter(IsolationLevel::isJudgedAsWeaker)
-        .map(
-            name ->
-                name
-                    + " is checked as "
-                    + judgedFor(name).label()
-                    + ", the next weaker isolation level that is supported")
-        .toList();
   }
 
   /** The test that the options describe, each time with a new seed unless one was given. */
@@ -329,7 +313,7 @@ public final class MaelstromCommand implements Subcommand {
     if (level == null) {
       return null;
     }
-    List<IsolationLevel> levels = levelNames().stream().map(this::judgedFor).toList();
+    List<IsolationLevel> levels = levelNames().stream().map(this::named).toList();
     return levels.stream()
         .filter(each -> levels.stream().allMatch(each::implies))
         .findFirst()
@@ -348,9 +332,9 @@ public final class MaelstromCommand implements Subcommand {
     return List.of(level.strip().split("[\\s,]+"));
   }
 
-  private IsolationLevel judgedFor(String name) {
+  private IsolationLevel named(String name) {
     try {
-      return IsolationLevel.judgedFor(name);
+      return IsolationLevel.named(name);
     } catch (IllegalArgumentException e) {
       throw new BadInput("--consistency-models " + level + ": " + e.getMessage());
     }

@@ -80,7 +80,7 @@ final class MaelstromCommandTest {
   @ValueSource(
       strings = {
         "strong-session-snapshot-isolation,serializable",
-        "serializable,strong-snapshot-isolation,read-committed",
+        "serializable,strong-session-snapshot-isolation,read-committed",
         "snapshot-isolation,update-serializable",
         "cursor-stability,monotonic-view"
       })
@@ -94,8 +94,10 @@ final class MaelstromCommandTest {
   @Test
   void levelsOfElleAreKnown() {
     String options = "test -w txn-list-append --bin ./node --consistency-models ";
-    assertThat(translated(options + "monotonic-atomic-view")).contains("--level read-committed");
-    assertThat(translated(options + "PL-SI,strong-snapshot-isolation"))
+    assertThatThrownBy(() -> translated(options + "monotonic-atomic-view"))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining("the next weaker isolation level is read-committed");
+    assertThat(translated(options + "PL-SI,strong-session-snapshot-isolation"))
         .contains("--level strong-session-snapshot-isolation");
     assertThatThrownBy(() -> translated(options + "PRAM"))
         .isInstanceOf(BadInput.class)
