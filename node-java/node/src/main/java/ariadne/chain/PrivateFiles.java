@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ public final class PrivateFiles {
   private static final Set<PosixFilePermission> FILE_MODE =
       PosixFilePermissions.fromString("rw-------");
 
+  private static final int SETGID = 02000;
   private static final int USUAL_UMASK = 0022;
   private static final int OWN_UMASK = ownUmask();
 
@@ -71,12 +73,18 @@ public final class PrivateFiles {
         || !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ)) {
       return false;
     }
-    int actual = (int) Files.getAttribute(path, "unix:mode") & 07777;
+    int inherited =
+        modeOf(Objects.requireNonNullElse(path.toRealPath().getParent(), path)) & SETGID;
+    int actual = modeOf(path) & ~inherited;
     int requested = Files.isDirectory(path) ? 0777 : 0666;
     if (actual != (requested & ~USUAL_UMASK) && actual != (requested & ~OWN_UMASK)) {
       return false;
     }
     Files.setPosixFilePermissions(path, mode);
     return true;
+  }
+
+  private static int modeOf(Path path) throws IOException {
+    return (int) Files.getAttribute(path, "unix:mode") & 07777;
   }
 }

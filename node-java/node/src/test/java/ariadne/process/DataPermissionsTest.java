@@ -59,6 +59,17 @@ class DataPermissionsTest {
     assertThat(mode(data)).isEqualTo(mode(old)).isEqualTo(mode(archive)).isEqualTo(after);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2775, rwx------", "775, rwxr-xr-x"})
+  void anInheritedSetgidBitIsNoChoice(String parentMode, String after) throws IOException {
+    Path parent = Files.createDirectory(dir.resolve("shared"));
+    Path data = Files.createDirectory(parent.resolve("data"));
+    Files.setAttribute(parent, "unix:mode", Integer.parseInt(parentMode, 8));
+    Files.setAttribute(data, "unix:mode", 02755);
+    DataPermissions.tightenAll(data);
+    assertThat(mode(data)).isEqualTo(after);
+  }
+
   @Test
   void aLogIsPrivateAndKeepsItsContent() throws IOException {
     Path log = Files.writeString(PrivateFiles.createFile(dir.resolve("log")), "put a b");
