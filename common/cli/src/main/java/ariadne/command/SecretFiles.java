@@ -32,8 +32,9 @@ public final class SecretFiles {
 
   private static final int MAX_SCRIPT_BYTES = 100_000;
 
+  private static final Pattern SCRIPT = Pattern.compile(".*(/known-bugs|/environment|[.]sh)");
   private static final Pattern SETTINGS =
-      Pattern.compile(".*[.](env|conf|cfg|cnf|ini|ya?ml|toml|json|xml|properties)");
+      Pattern.compile(".*[.](env([.]\\w+)?|conf|cfg|cnf|ini|ya?ml|toml|json|xml|properties)");
 
   private record SecretRange(long start, int length) {}
 
@@ -148,7 +149,7 @@ public final class SecretFiles {
       for (Path file :
           files(folder, it -> Files.isDirectory(it) && !folder.equals(it.getParent()))) {
         String text = smallText(file);
-        if (file.endsWith("known-bugs") || text.matches("(?s)#![^\n]*sh\\b.*")) {
+        if (SCRIPT.matcher(file.toString()).matches() || text.matches("(?s)#![^\n]*sh\\b.*")) {
           Secrets.noticeScript(text);
         } else if (file.endsWith("target.properties")) { // Each key has a syntax of its own.
           text.lines().filter(line -> line.startsWith("#")).forEach(Secrets::noticeSettings);
@@ -165,15 +166,15 @@ public final class SecretFiles {
   public static void linkToOriginals(Path copy, Path original) throws IOException {
     for (Path file : files(copy, it -> false)) {
       if (!find(file, Secrets.maskOf(true).only(it -> it != SecretMask.Rarity.COMMON)).isEmpty()
-          || hasPrivateKey(file)) {
+          || hasCredentials(file)) {
         Files.delete(file);
         Files.createSymbolicLink(file, original.toAbsolutePath().resolve(copy.relativize(file)));
       }
     }
   }
 
-  private static boolean hasPrivateKey(Path file) throws IOException {
-    return file.toString().matches(".*[.](p12|pfx|jks|keystore)")
+  private static boolean hasCredentials(Path file) throws IOException {
+    return file.toString().matches(".*[.](p12|pfx|jks|keystore|pgpass|netrc)")
         || smallText(file).contains("PRIVATE KEY-----");
   }
 

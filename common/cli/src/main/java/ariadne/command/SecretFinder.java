@@ -49,7 +49,7 @@ final class SecretFinder {
           "-a", Pattern.compile("(.*/)?(redis|valkey|keydb)-(cli|benchmark)"),
           "-w", Pattern.compile("(.*/)?ldap\\w+"));
 
-  private static final Pattern MYSQL = Pattern.compile("(.*/)?(mysql|mariadb)[\\w-]*|-u.*");
+  private static final Pattern MYSQL = Pattern.compile("(.*/)?(mysql|mariadb)[\\w-]*|-uroot");
 
   private final int depth;
 
@@ -107,11 +107,13 @@ final class SecretFinder {
 
   private static boolean isPassword(List<String> before, String word) {
     String flag = before.isEmpty() ? "" : before.getLast();
+    boolean isPython =
+        before.stream().anyMatch(it -> it.matches("(.*/)?python[\\d.]*")); // It has -u.
     boolean isPort = word.matches("\\d{1,5}") && !before.contains("sshpass");
     return flag.matches("(?i)requirepass|masterauth|password")
         || before.subList(Math.max(0, before.size() - 2), before.size()).contains("AUTH")
         || (SHORT_FLAGS.containsKey(flag)
-            && !(flag.equals("-p") && isPort)
+            && !(flag.equals("-p") && (isPort || isPython))
             && before.stream().anyMatch(SHORT_FLAGS.get(flag).asMatchPredicate()));
   }
 
@@ -135,7 +137,7 @@ final class SecretFinder {
       return List.of(new SecretPlace(0, value.length(), name));
     } else if (SecretNames.namesUser(name)
         && value.matches("(?s)[^:/]*:(?!//).+")
-        && !value.matches("\\d+:\\d+|[\\d.]+:\\d+|\\$\\{?LAB_.*")) {
+        && !value.matches("([\\d.]*|localhost):\\d+|nobody:\\w+|\\$\\{?LAB_.*")) {
       return afterUser(value);
     }
     return inWord(value);

@@ -1,5 +1,6 @@
 package ariadne.command;
 
+import java.io.File;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -50,7 +51,8 @@ final class SecretNames {
       return false;
     } else if (name.matches("(OLD)?PWD") && value.startsWith("/")) {
       return false; // The shell's working directory.
-    } else if (value.matches("\\$\\{?LAB_(DATA|SHARED|CACHE)}?/.*")) {
+    } else if (value.matches("\\$\\{?LAB_(DATA|SHARED|CACHE)}?/.*")
+        || (value.contains("/") && new File(value).isFile())) {
       return false; // A file that has the secret.
     }
     return saysSecret(name)

@@ -102,7 +102,7 @@ record ShellText(List<List<DecodedText>> commands, List<DecodedText> texts) {
     return switch (quote) {
       case '\'' -> value.replace("'", "'\\''");
       case '"' -> value.replaceAll("[\\\\$`\"]", "\\\\$0");
-      default -> value.replaceAll("[\\\\$`\"' \t;&|()<>]", "\\\\$0");
+      default -> value.replaceAll("^[#~]|[\\\\$`\"' \t;&|()<>]", "\\\\$0").replace("\n", "'\n'");
     };
   }
 

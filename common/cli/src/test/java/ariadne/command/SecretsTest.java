@@ -23,6 +23,7 @@ class SecretsTest {
       start  | db --password %s --port 1
       start  | db --password=%s --port 1
       start  | db -password %s
+      start  | db -user app -password %s
       start  | db --api-key %s
       start  | db --client-secret "%s" --dir $LAB_DATA
       start  | java -Dx.password=%s -jar db.jar
@@ -201,12 +202,21 @@ class SecretsTest {
           start | db --password "$DB_PASSWORD" --token $(cat token) --secret=${S}
           start | mkdir -p data && db -p 6379 --key server.key --user 1000:1000 --auth --dir x
           start | sh -c 'db --password $DB_PASSWORD'
+          start | python3 -u kv.py -peers $LAB_PEERS -p data
+          start | kv -url http://a -port 8080 -a localhost:8001 -a :8080 --user nobody:nogroup
+          env   | GOOGLE_APPLICATION_CREDENTIALS=/bin/sh
           read  | curl -H "Authorization: Bearer $TOKEN" "$LAB_ADDRESS/get?key={key}"
           write | PUT /secret/{key}?token={lab:client}-{lab:seq} {"key":"{key}","secret":"{value}"}
           image | registry.example:5000/db:8@sha256:0123abcd
           """)
   void anOptionWithoutASecretStaysReadable(String option, String value) {
     assertThat(Secrets.hide(option, value)).isEqualTo(value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'#a#b', \\#a#b", "~x, \\~x", "a b, a\\ b"})
+  void aShellReadsARevealedValueAsOneWord(String value, String escaped) {
+    assertThat(ShellText.escaped(value + "\n", (char) 0)).isEqualTo(escaped + "'\n'");
   }
 
   @Test

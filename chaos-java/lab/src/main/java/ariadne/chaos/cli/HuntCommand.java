@@ -290,7 +290,7 @@ public final class HuntCommand implements Subcommand {
     List<String> words = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
     words.remove(spec.name());
     String options = ShellQuotes.words(Secrets.hideArguments(words));
-    return options.equals(Secrets.maskValue(options))
+    return options.equals(Secrets.mask(options))
         ? Launcher.named("./ariadne hunt --recheck") + options
         : "";
   }
