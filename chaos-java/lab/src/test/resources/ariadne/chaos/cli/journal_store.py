@@ -262,7 +262,9 @@ def is_exposed():
         return True
     if split_seconds() > 1.2:
         return data.last_update > max(heard.values()) + 1
-    if any(is_forgotten(key) and not all(it.mark for it in data.versions(key)[1:])
+    # No read follows the lab's final updates, so only the workload's writes can be missed.
+    ended = (data.workload_began or 0) + int(trait("WORKLOAD_SECONDS"))
+    if any(is_forgotten(key) and not all(it.mark for it in data.versions(key, ended)[1:])
            for key in ("r0", "r1")):
         return True
     if BUG == "unreadable-key" or OWN_BUG == "diverged-copy":
