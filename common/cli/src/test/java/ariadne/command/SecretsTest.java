@@ -203,7 +203,7 @@ class SecretsTest {
           start | mkdir -p data && db -p 6379 --key server.key --user 1000:1000 --auth --dir x
           start | sh -c 'db --password $DB_PASSWORD'
           start | python3 -u kv.py -peers $LAB_PEERS -p data
-          start | kv -url http://a -port 8080 -a localhost:8001 -a :8080 --user nobody:nogroup
+          start | kv -url $URL -port 8080 -a localhost:8001 -a :8080 --user nobody:nogroup
           env   | GOOGLE_APPLICATION_CREDENTIALS=/bin/sh
           read  | curl -H "Authorization: Bearer $TOKEN" "$LAB_ADDRESS/get?key={key}"
           write | PUT /secret/{key}?token={lab:client}-{lab:seq} {"key":"{key}","secret":"{value}"}

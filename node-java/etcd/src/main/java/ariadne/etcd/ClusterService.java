@@ -180,8 +180,9 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
               MemberNames.shown(name)
                   + " has the only copy of blocks "
                   + blocks
-                  + "; wait until the other members have copied them. If their retention has pruned them, give them up: stop that"
-                  + " member, keep its --data-dir, and remove it again")
+                  + "; wait until the other members have copied them. If their retention has"
+                  + " pruned them, give them up: stop that member, keep its --data-dir, and"
+                  + " remove it again")
           .asRuntimeException();
     }
   }

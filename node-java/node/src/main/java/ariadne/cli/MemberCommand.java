@@ -367,8 +367,8 @@ public final class MemberCommand implements Subcommand {
               + onlyCopy
               + Launcher.named(
                   "; with all members running, copy them by ./ariadne member refetch OTHER and"
-                      + " ./ariadne status --wait-history 3600, or give them up with --force, as you"
-                      + " must if a retention has pruned them on the others"),
+                      + " ./ariadne status --wait-history 3600, or give them up with --force,"
+                      + " as you must if a retention has pruned them on the others"),
           Main.NOT_DONE);
     }
   }
