@@ -53,7 +53,7 @@ public final class SecretFiles {
     for (Path file : Secrets.areKnown() ? files(directory, isSkipped) : List.<Path>of()) {
       try {
         if (isLog.test(file) || !head(file).contains("\0")) {
-          overwrite(file, find(file, Secrets.maskOf(isLog.test(file))));
+          overwrite(file, find(file, KnownSecrets.maskOf(isLog.test(file))));
         }
       } catch (IOException e) {
         if (Files.exists(file)) { // After a signal, a node may still delete its files.
@@ -107,7 +107,7 @@ public final class SecretFiles {
         byte[] chunk = new byte[(int) Math.min(size - offset, CHUNK_BYTES + OVERLAP_BYTES)];
         in.seek(offset);
         in.readFully(chunk);
-        BitSet found = Secrets.find(new String(chunk, ISO_8859_1), mask);
+        BitSet found = KnownSecrets.find(new String(chunk, ISO_8859_1), mask);
         for (int at = found.nextSetBit(0); at >= 0; at = found.nextSetBit(found.nextClearBit(at))) {
           ranges.add(new SecretRange(offset + at, found.nextClearBit(at) - at));
         }
@@ -165,7 +165,8 @@ public final class SecretFiles {
   /** Replaces each file of a copy that has a secret or a private key by a link to its original. */
   public static void linkToOriginals(Path copy, Path original) throws IOException {
     for (Path file : files(copy, it -> false)) {
-      if (!find(file, Secrets.maskOf(true).only(it -> it != SecretMask.Rarity.COMMON)).isEmpty()
+      if (!find(file, KnownSecrets.maskOf(true).only(it -> it != SecretMask.Rarity.COMMON))
+              .isEmpty()
           || hasCredentials(file)) {
         Files.delete(file);
         Files.createSymbolicLink(file, original.toAbsolutePath().resolve(copy.relativize(file)));

@@ -53,17 +53,6 @@ final class SecretFinder {
 
   private final int depth;
 
-  /**
-   * The characters of a secret.
-   *
-   * @param name of its variable, flag or parameter
-   */
-  record SecretPlace(int start, int end, String name) {
-    SecretPlace shifted(int offset) {
-      return new SecretPlace(start + offset, end + offset, name);
-    }
-  }
-
   private SecretFinder(int depth) {
     this.depth = depth;
   }

@@ -1,6 +1,5 @@
 package ariadne.command;
 
-import ariadne.command.SecretFinder.SecretPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

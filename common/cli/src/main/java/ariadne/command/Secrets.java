@@ -1,17 +1,13 @@
 package ariadne.command;
 
-import ariadne.command.SecretFinder.SecretPlace;
 import ariadne.command.SecretMask.KnownSecret;
 import ariadne.command.SecretMask.Rarity;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +22,7 @@ import java.util.regex.Pattern;
  * one command, so no secret is ever forgotten. Any thread may call these methods.
  */
 public final class Secrets {
-  static final String PREFIX = "ARIADNE_SECRET_";
+  static final String PREFIX = KnownSecrets.VARIABLE_PREFIX;
 
   /** Ends a variable whose value is a part of a shell command, with its quotes and escapes. */
   private static final String RAW = "__RAW";
@@ -51,15 +47,7 @@ public final class Secrets {
   private static final Pattern REPEATABLE = Pattern.compile("(?=.*[A-Za-z\\d]{3})[^\\s-]\\S{5,}");
 
   private static final Map<String, String> VARIABLES = new HashMap<>();
-  private static final Set<KnownSecret> KNOWN = new LinkedHashSet<>();
-  private static final Set<String> PUBLIC_TEXTS = new HashSet<>();
-
-  /** Null after a change of the known secrets. */
-  private static volatile KnownMasks masks;
-
   private static boolean knowsEnvironment;
-
-  private record KnownMasks(SecretMask all, SecretMask unique) {}
 
   /** The value of an option, or an argument, from this offset of the word at that index. */
   private record OptionValue(
@@ -178,16 +166,14 @@ public final class Secrets {
     String result = hidden + text.substring(done);
     boolean isSetting =
         syntax == SecretSyntax.HEADER && !SecretNames.saysSecret(text.replaceFirst(":.*", ""));
-    if (PUBLIC_TEXTS.add(isSetting ? filled(text, false) : result)) {
-      masks = null;
-    }
+    KnownSecrets.addPublicText(isSetting ? filled(text, false) : result);
     return syntax == SecretSyntax.NONE ? text : result;
   }
 
   /** The occurrences of secrets that other options or the environment have named. */
   private static List<SecretPlace> repeatedIn(String text) {
     List<SecretPlace> places = new ArrayList<>();
-    for (KnownSecret secret : KNOWN) {
+    for (KnownSecret secret : KnownSecrets.all()) {
       String value = secret.value();
       Rarity rarity = Rarity.of(value);
       if (rarity.compareTo(Rarity.SHORT) >= 0 && REPEATABLE.matcher(value).matches()) {
@@ -250,21 +236,16 @@ public final class Secrets {
   private static void notice(String text, List<SecretPlace> places, SecretSyntax syntax) {
     for (SecretPlace place : joined(text, places, syntax)) {
       String value = text.substring(place.start(), place.end());
-      notice(new KnownSecret(value, place.name(), SecretMask.leadOf(text, place.start())));
+      KnownSecrets.add(
+          new KnownSecret(value, place.name(), SecretMask.leadOf(text, place.start())));
       if (syntax == SecretSyntax.COMMAND) {
         char quote = ShellText.openQuote(text.substring(0, place.start()));
-        notice(
+        KnownSecrets.add(
             new KnownSecret(
                 ShellText.unescaped(value, quote),
                 place.name(),
                 SecretMask.leadOf(text, place.start())));
       }
-    }
-  }
-
-  private static void notice(KnownSecret secret) {
-    if (KNOWN.add(secret)) {
-      masks = null;
     }
   }
 
@@ -288,7 +269,7 @@ public final class Secrets {
 
   private static void noticeVariable(String name, String value) {
     if (name.startsWith(PREFIX)) {
-      notice(new KnownSecret(value, name.substring(PREFIX.length()), name));
+      KnownSecrets.add(new KnownSecret(value, name.substring(PREFIX.length()), name));
     } else if (!value.matches("/[\\w./-]*")) {
       String variable = name + "=" + value;
       notice(variable, SecretSyntax.VARIABLE.find(variable), SecretSyntax.VARIABLE);
@@ -327,7 +308,7 @@ public final class Secrets {
       if (value != null) {
         String before = filled.append(text, done, found.start()).toString();
         String name = variable.substring(PREFIX.length());
-        notice(new KnownSecret(value, name, SecretMask.leadOf(before, before.length())));
+        KnownSecrets.add(new KnownSecret(value, name, SecretMask.leadOf(before, before.length())));
         boolean isEscaped = isCommand && !variable.endsWith(RAW);
         filled.append(isEscaped ? ShellText.escaped(value, ShellText.openQuote(before)) : value);
         done = found.end();
@@ -364,59 +345,17 @@ public final class Secrets {
 
   /** Replaces each secret in a message, and each piece of one, by asterisks. Null stays null. */
   public static String mask(String text) {
-    return masked(text, masks().all);
+    return KnownSecrets.mask(text);
   }
 
   /** The same for a value that is checked. It leaves whatever a workload may have written. */
   public static String maskValue(String value) {
-    return masked(value, masks().unique);
-  }
-
-  private static String masked(String text, SecretMask mask) {
-    if (text == null || text.isEmpty() || mask.forms().isEmpty()) {
-      return text;
-    }
-    BitSet secret = find(text, mask);
-    StringBuilder masked = new StringBuilder();
-    int done = 0;
-    for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(done)) {
-      masked.append(text, done, start).append("***");
-      done = secret.nextClearBit(start);
-    }
-    return done == 0 ? text : masked + text.substring(done);
-  }
-
-  /** A secret such as "password" is no reason to mask the name of a variable. */
-  static BitSet find(String text, SecretMask mask) {
-    BitSet secret = mask.find(text);
-    if (!secret.isEmpty()) {
-      Pattern.compile(PREFIX + "\\w+")
-          .matcher(text)
-          .results()
-          .forEach(it -> secret.clear(it.start(), it.end()));
-    }
-    return secret;
-  }
-
-  static SecretMask maskOf(boolean isLog) {
-    return isLog ? masks().all : masks().unique;
-  }
-
-  private static KnownMasks masks() {
-    KnownMasks current = masks;
-    return current != null ? current : newMasks();
-  }
-
-  private static synchronized KnownMasks newMasks() {
-    SecretMask all = SecretMask.of(KNOWN, PUBLIC_TEXTS);
-    KnownMasks current = new KnownMasks(all, all.only(it -> it == Rarity.UNIQUE));
-    masks = current;
-    return current;
+    return KnownSecrets.masked(value, KnownSecrets.maskOf(false));
   }
 
   /** Whether there is anything to mask. */
   public static boolean areKnown() {
-    return !masks().all.forms().isEmpty();
+    return !KnownSecrets.maskOf(true).forms().isEmpty();
   }
 
   /** For a process that gets the references in its options. */
