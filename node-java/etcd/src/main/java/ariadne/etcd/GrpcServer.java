@@ -5,6 +5,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
@@ -107,7 +108,9 @@ final class GrpcServer {
     }
     for (Channel connection : connections) {
       // From the first handler on, since gRPC's own ones wait for the requests.
-      connection.pipeline().firstContext().close().awaitUninterruptibly();
+      ChannelHandlerContext first = connection.pipeline().firstContext();
+      // A connection that has just closed has no handlers left.
+      (first == null ? connection.close() : first.close()).awaitUninterruptibly();
     }
     server.shutdownNow();
   }
