@@ -44,6 +44,8 @@ class ChainProcessTest {
       assertThat(cluster.client(0).put(bytes("a"), bytes("new")).join().why()).isEmpty();
       cluster.kill(List.of(0, 1));
       cluster.start(2);
+      AriadneClient lagging = cluster.clientOf(2);
+      ProcessCluster.await(() -> lagging.status().join(), it -> it instanceof Outcome.Ok);
       Path export = dir.resolve("export");
       Path backups = dir.resolve("backups");
       assertThat(expect(0, "chain", "head", "--allow-stale")).contains("may be missing");
@@ -65,7 +67,8 @@ class ChainProcessTest {
   void gapsAreFilledByOtherNodesOrBridgedByASnapshot() throws Exception {
     try (ProcessCluster cluster =
         new ProcessCluster(dir, 3, List.of("log.limits=small", "archive.serve=no"))) {
-      Files.writeString(cluster.config(2), "log=keep\n", StandardOpenOption.APPEND);
+      Files.writeString(
+          cluster.config(2), "log=keep\narchive.serve=yes\n", StandardOpenOption.APPEND);
       cluster.startAll();
       AriadneClient keeper = cluster.clientOf(2);
       for (int i = 0; i < 250; i++) {
