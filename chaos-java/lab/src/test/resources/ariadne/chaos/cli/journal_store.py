@@ -257,15 +257,18 @@ def stuck_kinds():
     return kinds if is_affected else []
 
 
+def has_workload_write(key):
+    """No read follows the lab's final updates, so only the workload's writes can be missed."""
+    ended = (data.workload_began or 0) + int(trait("WORKLOAD_SECONDS"))
+    return not all(it.mark for it in data.versions(key, ended)[1:])
+
+
 def is_exposed():
     if stuck_kinds() or any(is_lost_key(key) for key in ("r1", "c1", "q1")):
         return True
     if split_seconds() > 1.2:
         return data.last_update > max(heard.values()) + 1
-    # No read follows the lab's final updates, so only the workload's writes can be missed.
-    ended = (data.workload_began or 0) + int(trait("WORKLOAD_SECONDS"))
-    if any(is_forgotten(key) and not all(it.mark for it in data.versions(key, ended)[1:])
-           for key in ("r0", "r1")):
+    if any(is_forgotten(key) and has_workload_write(key) for key in ("r0", "r1")):
         return True
     if BUG == "unreadable-key" or OWN_BUG == "diverged-copy":
         return data.age() > 1 and len(data.versions("r1")) > 1
