@@ -290,7 +290,8 @@ public final class HuntCommand implements Subcommand {
     List<String> words = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
     words.remove(spec.name());
     String options = ShellQuotes.words(Secrets.hideArguments(words));
-    return options.equals(Secrets.mask(options))
+    boolean hasLogin = options.matches("(?s).*://[^/@:\\s]*:(?!\\$)[^@\\s]+@.*");
+    return options.equals(Secrets.maskValue(options)) && !hasLogin
         ? Launcher.named("./ariadne hunt --recheck") + options
         : "";
   }
