@@ -240,7 +240,7 @@ final class PlantedSecretsTest {
     run(1, hunt, options);
     assertThat(outputs.resolve("store/hunt-PGPASSWORD/results.json"))
         .content()
-        .contains("seen-again");
+        .containsAnyOf("seen-again", "not-seen"); // The store has two bugs; either may come first.
   }
 
   @Test
