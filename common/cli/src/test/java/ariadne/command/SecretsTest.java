@@ -69,6 +69,9 @@ class SecretsTest {
       env    | CONNECTION=Server=db;Pwd=%s;User Id=a
       env    | ARGS=--port 1 --token %s -v
       env    | ARGS=["--token", "%s"]
+      repair | db-repair --password %s $LAB_DATA
+      client | ./client --token=%s
+      failover-env | DB_PASSWORD=%s
       arguments | --port 1 --password %s -v
       image  | app:%s@registry.example/db
       """;
