@@ -17,7 +17,7 @@ enum SecretSyntax {
   /** Arguments between spaces, without any quoting. */
   WORDS,
   TEXT,
-  /** It has no secret of its own, but may repeat that of another option. */
+  /** A pattern has no secret of its own, but may repeat that of another option. */
   PATTERN,
   /** A number, a name or a path, which is used as it is. */
   NONE;

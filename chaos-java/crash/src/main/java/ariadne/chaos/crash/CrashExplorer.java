@@ -129,7 +129,7 @@ final class CrashExplorer {
     return false;
   }
 
-  /** It ends, because no further recovery is recorded, and so no new group appears. */
+  /** The extra time is finite: no further recovery is recorded, so no new group appears. */
   private boolean runsOn() {
     return plan.runsOn() && !budget.isStopped() && !examiner.hasConfirmedCrash();
   }

@@ -436,7 +436,7 @@ public final class TargetOptions {
     }
   }
 
-  /** Those of {@code --env}, with their secrets. */
+  /** The variables of {@code --env}, with their secrets. */
   public Map<String, String> variables() {
     Map<String, String> variables = new LinkedHashMap<>();
     environment.forEach(
