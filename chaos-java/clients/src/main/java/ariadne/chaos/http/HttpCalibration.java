@@ -4,6 +4,7 @@ import ariadne.chaos.workload.AppendedElements;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.NodeTurns;
 import ariadne.chaos.workload.StoredValues;
+import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -232,7 +233,10 @@ final class HttpCalibration {
     failures.forEach(
         e -> errors.putIfAbsent(e.getMessage().replaceAll("[\\d.:]{4,}", ""), e.getMessage()));
     throw new NoHttpAnswer(
-        String.join("; on another node: ", errors.values()), false, failures.getLast().outcome());
+        String.join("; on another node: ", errors.values()),
+        false,
+        failures.getLast().outcome(),
+        failures.stream().allMatch(NoHttpAnswer::isDeclined));
   }
 
   private AnswerShape learnAppends(HttpTransport node, String key, Consumer<String> remarks)
@@ -581,8 +585,8 @@ final class HttpCalibration {
     return answer;
   }
 
-  private static NoHttpAnswer notYet(HttpAnswer answer) {
-    return new NoHttpAnswer(answer.shown(), false);
+  private NoHttpAnswer notYet(HttpAnswer answer) {
+    return new NoHttpAnswer(answer.shown(), false, ReplyOutcome.REJECTED, api.isRefusal(answer));
   }
 
   /** A buggy database may confuse the calibration once. The same confusion again is a refusal. */

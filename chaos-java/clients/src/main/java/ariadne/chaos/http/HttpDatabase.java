@@ -312,6 +312,9 @@ final class HttpDatabase implements Database {
       answers.add(
           request, answer, isRefusal ? AnswerMeaning.REFUSAL : AnswerMeaning.ERROR, evidence);
     }
+    if (api.isRefusal(answer)) {
+      return ErrorReplies.declined(rawAnswer);
+    }
     return isRefusal || isRead
         ? ErrorReplies.refusal(rawAnswer)
         : new Reply(ReplyStatus.INDETERMINATE, null, rawAnswer);
@@ -333,8 +336,10 @@ final class HttpDatabase implements Database {
     try {
       return operation.run();
     } catch (NoHttpAnswer e) {
-      return Reply.unanswered(
-          e.mayHaveArrived() ? unanswered : ReplyStatus.FAILED, e.getMessage(), e.outcome());
+      ReplyStatus status = e.mayHaveArrived() ? unanswered : ReplyStatus.FAILED;
+      return e.isDeclined()
+          ? ErrorReplies.declined(e.getMessage())
+          : Reply.unanswered(status, e.getMessage(), e.outcome());
     }
   }
 

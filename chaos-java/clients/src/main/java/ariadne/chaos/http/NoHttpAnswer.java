@@ -10,13 +10,20 @@ final class NoHttpAnswer extends Exception {
 
   private final ReplyOutcome outcome;
 
+  private final boolean isDeclined;
+
   /** A rejection, or a connection that was refused or closed. */
   NoHttpAnswer(String reason, boolean mayHaveArrived) {
     this(reason, mayHaveArrived, ReplyOutcome.REJECTED);
   }
 
   NoHttpAnswer(String reason, boolean mayHaveArrived, ReplyOutcome outcome) {
+    this(reason, mayHaveArrived, outcome, false);
+  }
+
+  NoHttpAnswer(String reason, boolean mayHaveArrived, ReplyOutcome outcome, boolean isDeclined) {
     super(reason, null, false, false);
+    this.isDeclined = isDeclined;
     this.outcome = outcome;
     this.mayHaveArrived = mayHaveArrived;
   }
@@ -24,6 +31,11 @@ final class NoHttpAnswer extends Exception {
   /** Whether a node may have executed the request. */
   boolean mayHaveArrived() {
     return mayHaveArrived;
+  }
+
+  /** Whether each node that calibration asked gave an answer that matches {@code --refusal}. */
+  boolean isDeclined() {
+    return isDeclined;
   }
 
   ReplyOutcome outcome() {

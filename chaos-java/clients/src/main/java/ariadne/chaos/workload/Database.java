@@ -38,6 +38,8 @@ public interface Database extends AutoCloseable {
    * @param id of a write in the chain; null for a get, and for a write that was never sent
    * @param reason why it failed or is indeterminate, else empty
    * @param outcome whether an answer came
+   * @param isDeclined whether the store has understood the request, and rejected it with a declared
+   *     refusal such as "not the leader". Other errors may be a mistake in the request
    */
   record Reply(
       ReplyStatus status,
@@ -45,7 +47,8 @@ public interface Database extends AutoCloseable {
       ChainPosition position,
       OpId id,
       String reason,
-      ReplyOutcome outcome) {
+      ReplyOutcome outcome,
+      boolean isDeclined) {
     public Reply {
       value = Secrets.maskValue(value);
       reason = Secrets.mask(reason);
@@ -63,6 +66,22 @@ public interface Database extends AutoCloseable {
             case OK, MISMATCH, MISMATCH_VALUE_LOST -> ReplyOutcome.DONE;
             case FAILED, INDETERMINATE, UNSUPPORTED -> ReplyOutcome.REJECTED;
           });
+    }
+
+    /** Any reply but a declared refusal. */
+    public Reply(
+        ReplyStatus status,
+        String value,
+        ChainPosition position,
+        OpId id,
+        String reason,
+        ReplyOutcome outcome) {
+      this(status, value, position, id, reason, outcome, false);
+    }
+
+    /** The reply to a declared refusal. */
+    public static Reply declined(String reason) {
+      return new Reply(ReplyStatus.FAILED, null, null, null, reason, ReplyOutcome.REJECTED, true);
     }
 
     /** A failed or indeterminate reply that carries no answer of the database. */

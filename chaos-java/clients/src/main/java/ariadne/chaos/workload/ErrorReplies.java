@@ -46,6 +46,12 @@ public final class ErrorReplies {
           "WRONGPASS",
           ErrorReplies.TOO_LITTLE);
 
+  /** These refusals depend on the state of the cluster, and not on the request. */
+  private static final Pattern UNAVAILABLE =
+      Pattern.compile(
+          "(?i)(CLUSTERDOWN|LOADING|MASTERDOWN|NOCLUSTER|NOREPLICAS|NOTLEADER|READONLY|TRYAGAIN)"
+              + "\\b.*|ERR (node is )?not (the |a )?leader");
+
   /** Our own script says so before it writes. */
   static final String TOO_LITTLE = "TOOLITTLE";
 
@@ -84,7 +90,10 @@ public final class ErrorReplies {
         REFUSING_CODES.contains(code)
             || isUnknownCommand(error)
             || (isOneCommand && REFUSED_COMMAND.matcher(error).matches());
-    return reply(isRead, isRefusal && !UnclearError.isOf(error), error);
+    boolean isCertain = isRefusal && !UnclearError.isOf(error);
+    return isCertain && UNAVAILABLE.matcher(error).matches()
+        ? declined(error)
+        : reply(isRead, isCertain, error);
   }
 
   /** Whether an HTTP status tells a client that its request had no effect. */
@@ -96,7 +105,12 @@ public final class ErrorReplies {
     return UNKNOWN_COMMAND.matcher(redisError).matches();
   }
 
-  /** The reply to an update that the user declares as rejected. The reason may be null. */
+  /** The reply to a request that the user declares as rejected. The reason may be null. */
+  public static Reply declined(String reason) {
+    return Reply.declined(refusal(reason).reason());
+  }
+
+  /** The reply to any other request that had no effect. The reason may be null. */
   public static Reply refusal(String reason) {
     return reply(false, true, reason);
   }

@@ -146,7 +146,7 @@ public final class JavaDatabase implements Database {
     } catch (InterruptedException e) {
       throw e;
     } catch (TestedStore.RequestRejectedException e) {
-      return ErrorReplies.refusal(e.getMessage());
+      return ErrorReplies.declined(e.getMessage());
     } catch (Exception e) {
       close();
       boolean reached = connected && !(e instanceof ConnectException);

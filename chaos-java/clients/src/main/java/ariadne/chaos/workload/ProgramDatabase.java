@@ -328,7 +328,7 @@ public final class ProgramDatabase implements Database {
     } else if (fields.containsKey("mismatch")) {
       return new Reply(ReplyStatus.MISMATCH, fields.get("mismatch"), "");
     } else if (fields.containsKey("fail")) {
-      return ErrorReplies.refusal(fields.get("fail"));
+      return ErrorReplies.declined(fields.get("fail"));
     } else if (fields.containsKey("unknown")) {
       return new Reply(ReplyStatus.INDETERMINATE, null, fields.get("unknown"));
     } else if (fields.containsKey("unsupported")) {

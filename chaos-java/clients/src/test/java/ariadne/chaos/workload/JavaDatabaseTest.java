@@ -80,8 +80,7 @@ final class JavaDatabaseTest {
     failure = new UnsupportedOperationException();
     assertThat(client.cas("r1", null, "5").status()).isEqualTo(ReplyStatus.INDETERMINATE);
     failure = new TestedStore.RequestRejectedException("not the leader");
-    assertThat(client.cas("r1", null, "5"))
-        .isEqualTo(new Database.Reply(ReplyStatus.FAILED, null, "not the leader"));
+    assertThat(client.cas("r1", null, "5")).isEqualTo(Database.Reply.declined("not the leader"));
     failure = new ConnectException("refused");
     assertThat(client.cas("r1", null, "5").status()).isEqualTo(ReplyStatus.FAILED);
   }

@@ -52,8 +52,7 @@ final class ProgramDatabaseTest {
     assertThat(answered("{\"ok\":null}"))
         .isEqualTo(new Reply(ReplyStatus.OK, null, null, null, ""));
     assertThat(answered("{\"mismatch\":\"16\"}").status()).isEqualTo(ReplyStatus.MISMATCH);
-    assertThat(answered("{\"fail\":\"no leader\"}"))
-        .isEqualTo(new Reply(ReplyStatus.FAILED, null, null, null, "no leader"));
+    assertThat(answered("{\"fail\":\"no leader\"}")).isEqualTo(Reply.declined("no leader"));
     assertThat(answered("{\"unknown\":\"timeout\"}").status()).isEqualTo(ReplyStatus.INDETERMINATE);
     assertThat(answered("{\"unsupported\":true}").status()).isEqualTo(ReplyStatus.UNSUPPORTED);
     assertThatThrownBy(() -> answered("done"))
@@ -142,8 +141,7 @@ final class ProgramDatabaseTest {
   void aTransferNamesBothAccounts() throws Exception {
     try (ProgramDatabase client =
         client(READY + "read line; echo \"$line\" >&2; echo '{\"fail\":\"too little\"}'")) {
-      assertThat(client.transfer(0, 3, 5))
-          .isEqualTo(new Reply(ReplyStatus.FAILED, null, "too little"));
+      assertThat(client.transfer(0, 3, 5)).isEqualTo(Reply.declined("too little"));
     }
     assertThat(directory.resolve("client.log"))
         .hasContent("{\"f\":\"transfer\",\"from\":0,\"to\":3,\"amount\":5}");

@@ -136,7 +136,7 @@ final class RedisDatabaseTest {
   @Test
   void onlyAWriteWithoutAnswerIsIndeterminate() throws Exception {
     assertThat(answered("-READONLY it follows\r\n", client -> client.put("r1", "5")))
-        .isEqualTo(of(ReplyStatus.FAILED, null, "READONLY it follows"));
+        .isEqualTo(Database.Reply.declined("READONLY it follows"));
     assertThat(answered("", client -> client.put("r1", "5")).status())
         .isEqualTo(ReplyStatus.INDETERMINATE);
     assertThat(answered("", client -> client.get("r1")).status()).isEqualTo(ReplyStatus.FAILED);

@@ -16,9 +16,11 @@ import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -57,6 +59,9 @@ final class ServingCheck implements AutoCloseable {
   private final List<TrialOperation> served = new ArrayList<>();
   private final NodeTurns<String> turns;
 
+  /** The nodes that have given a declared refusal since the last answer of another kind. */
+  private final Set<String> declining = new HashSet<>();
+
   /** The time spent waiting for abandoned trials. It counts towards no deadline. */
   private long drainedNanos;
 
@@ -92,6 +97,7 @@ final class ServingCheck implements AutoCloseable {
    *
    * @return whether the database has it
    * @throws LabException if no node serves the first one in time, or one is answered wrongly
+   * @throws UnavailableCluster instead, if every node gives its declared refusal
    */
   boolean has(TrialOperation operation) throws InterruptedException {
     long since = clockNanos.getAsLong() - drainedNanos;
@@ -148,7 +154,7 @@ final class ServingCheck implements AutoCloseable {
               "no node is available for " + operation.function() + ": " + problem));
       return Optional.of(true);
     }
-    await(name, since, deadline, problem + remedy(name, operation), reply.outcome());
+    await(name, since, deadline, problem + remedy(name, operation), reply);
     if (hasGrown) {
       close();
       drainedNanos += timeout.backlogNanos();
@@ -274,9 +280,14 @@ final class ServingCheck implements AutoCloseable {
         + (missing.isEmpty() ? "" : "; expected: " + missing);
   }
 
-  private void await(String name, long since, long deadline, String problem, ReplyOutcome outcome)
+  private void await(String name, long since, long deadline, String problem, Database.Reply reply)
       throws InterruptedException {
     long now = clockNanos.getAsLong();
+    if (reply.isDeclined()) {
+      declining.add(name);
+    } else {
+      declining.clear();
+    }
     Optional<String> exited =
         lab.nodes().stream()
             .filter(it -> (it.equals(name) || !nodes.contains(it)) && !lab.isRunning(it))
@@ -287,9 +298,15 @@ final class ServingCheck implements AutoCloseable {
               + " exited before it became available; "
               + problem
               + lab.logExcerpt(exited.get()).quoted("; it logged "));
-    } else if (now - deadline > 0 && outcome == ReplyOutcome.NO_ANSWER) {
+    } else if (now - deadline > 0 && declining.containsAll(nodes)) {
+      throw new UnavailableCluster(
+          "the cluster never became available: every node rejected its requests, as if no leader"
+              + " was elected; "
+              + FindingText.plain(problem)
+              + "; read the nodes' logs, or raise --start-seconds if the cluster is only slow");
+    } else if (now - deadline > 0 && reply.outcome() == ReplyOutcome.NO_ANSWER) {
       throw new LabException(problem + StartAdvice.NO_ANSWER + "; see " + lab.logFile(name));
-    } else if (now - deadline > 0) {
+    } else if (now - deadline > 0 && !reply.isDeclined()) {
       throw new LabException(
           problem
               + "; are the requests (--read, --write, --header) or the client right? For an"

@@ -75,6 +75,7 @@ public final class ServingCluster {
    * Starts the nodes and waits until they serve.
    *
    * @throws BadInput if the user's own program does not, after the end of its log
+   * @throws UnavailableCluster if all nodes run, but give their declared refusal
    */
   public void start(TestClock clock) throws IOException, InterruptedException {
     StartAdvice advice = new StartAdvice(lab, plan.program());
@@ -98,6 +99,9 @@ public final class ServingCluster {
         advice.missingOptions().forEach(output::warn);
       }
       cluster.prepareClients();
+    } catch (UnavailableCluster e) {
+      advice.afterFailure().forEach(output::warn);
+      throw e;
     } catch (LabException e) {
       if (plan.isOwnDatabase()) {
         throw e;

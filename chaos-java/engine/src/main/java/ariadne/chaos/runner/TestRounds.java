@@ -8,6 +8,9 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RequestRecorder;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.ServingCluster;
+import ariadne.chaos.cluster.UnavailableCluster;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.logs.LogRecorder;
@@ -20,6 +23,7 @@ import ariadne.chaos.workload.Workload;
 import ariadne.command.BadInput;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
@@ -49,6 +53,7 @@ final class TestRounds implements ClusterListener {
    * @param workloads from which its workload was drawn
    * @param operations the functions that the database supports
    * @param goal of the whole test, with the counts of the earlier rounds
+   * @param unavailability present if the round did not begin because no node accepted a request
    */
   record RoundRecord(
       int number,
@@ -57,7 +62,8 @@ final class TestRounds implements ClusterListener {
       RecordedTest recorded,
       List<String> workloads,
       List<String> operations,
-      CoverageGoal goal) {}
+      CoverageGoal goal,
+      Optional<Obstacle> unavailability) {}
 
   TestRounds(TestSpec plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
     this.plan = plan;
@@ -81,14 +87,15 @@ final class TestRounds implements ClusterListener {
       RoundRuns runs = new RoundRuns(lab);
       try {
         serving.start(clock);
+      } catch (UnavailableCluster e) {
+        Obstacle obstacle = new Obstacle(ObstacleKind.NO_REQUESTS, e.getMessage());
+        return unstarted(serving, runs, copiers, logs, Optional.of(obstacle));
       } catch (BadInput e) {
         if (!serving.hasCrashed()) {
           throw e;
         }
         output.warn("the workload did not begin: " + e.getMessage());
-        RoundRecord round = unstarted(serving, runs, copiers);
-        store(logs);
-        return round;
+        return unstarted(serving, runs, copiers, logs, Optional.empty());
       }
       TestSpec next = serving.plan();
       NodeOperator operator = new NodeOperator(next, lab, serving, this);
@@ -107,7 +114,8 @@ final class TestRounds implements ClusterListener {
                 runner.run(number + 1 == plan.rounds() ? goal : CoverageGoal.NONE),
                 serving.workloads(),
                 serving.operations().stream().map(TrialOperation::function).distinct().toList(),
-                goal);
+                goal,
+                Optional.empty());
         if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
           store(logs);
           return round;
@@ -118,8 +126,13 @@ final class TestRounds implements ClusterListener {
     }
   }
 
-  /** A crash before the workload gets a verdict too. */
-  private RoundRecord unstarted(ServingCluster serving, RoundRuns runs, List<LogCopier> copiers)
+  /** A crash before the workload gets a verdict too, and so does a cluster without a leader. */
+  private RoundRecord unstarted(
+      ServingCluster serving,
+      RoundRuns runs,
+      List<LogCopier> copiers,
+      LogRecorder logs,
+      Optional<Obstacle> unavailability)
       throws InterruptedException {
     TestSpec first = plan.withWorkload(plan.workloads().getFirst());
     Workload workload = first.newWorkload(operation -> true);
@@ -127,8 +140,16 @@ final class TestRounds implements ClusterListener {
     RecordedTest recorded =
         new TestRunner(first, lab, serving, operator, 0, workload, clock, runs, copiers, output)
             .recordUnstarted();
+    store(logs);
     return new RoundRecord(
-        0, first, workload, recorded, plan.workloads(), List.of(), CoverageGoal.NONE);
+        0,
+        first,
+        workload,
+        recorded,
+        plan.workloads(),
+        List.of(),
+        CoverageGoal.NONE,
+        unavailability);
   }
 
   private List<String> logFiles() {

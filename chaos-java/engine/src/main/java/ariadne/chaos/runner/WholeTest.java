@@ -150,13 +150,14 @@ public final class WholeTest {
             Optional.ofNullable(recorded.failure() != null ? recorded.failure() : closeFailure));
   }
 
-  private static Optional<Obstacle> abort(LabException closeFailure) {
+  private Optional<Obstacle> abort(LabException closeFailure) {
     if (closeFailure != null) {
       return Optional.of(
           new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: " + closeFailure.getMessage()));
     }
     return Optional.of(new Obstacle(ObstacleKind.INTERRUPTED, "the test was interrupted"))
-        .filter(it -> InterruptHandler.wasCancelled());
+        .filter(it -> InterruptHandler.wasCancelled())
+        .or(last::unavailability);
   }
 
   private List<RunNote> notes() {

@@ -19,6 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes that a function plays: it answers an operation on a node. */
 final class ServingCheckTest {
@@ -110,6 +112,28 @@ final class ServingCheckTest {
     assertThatThrownBy(() -> workload("register", check((node, f) -> after(100_000, f))))
         .hasMessageContaining("raise --answer-seconds")
         .hasMessageNotContaining("are the requests");
+  }
+
+  @Test
+  void declaredRefusalsOfAllNodesAreNotBlamedOnTheRequests() {
+    assertThatThrownBy(() -> workload("register", check((node, f) -> Reply.declined("no leader"))))
+        .isInstanceOf(UnavailableCluster.class)
+        .hasMessageContaining("to write is: no leader")
+        .hasMessageNotContaining("--read");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3"})
+  void theErrorOfALeaderIsQuotedInsteadOfTheRefusalsOfItsFollowers(String leader) {
+    ServingCheck check =
+        check(
+            (node, function) ->
+                node.equals(leader)
+                    ? not(Database.ReplyStatus.FAILED, "no such path")
+                    : Reply.declined("not the leader"));
+    assertThatThrownBy(() -> workload("register", check))
+        .isInstanceOf(LabException.class)
+        .hasMessageContaining(leader + " to write is: no such path; are the requests");
   }
 
   @Test

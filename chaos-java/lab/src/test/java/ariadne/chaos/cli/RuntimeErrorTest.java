@@ -55,4 +55,31 @@ final class RuntimeErrorTest {
           .isEqualTo(exitCode);
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"not the leader, 2, never became available", "busy, 254, are the requests"})
+  void aClusterWithoutALeaderIsUnknownIfItsRefusalIsDeclared(
+      String refusal, int exitCode, String text) throws Exception {
+    assumeTrue(Files.isExecutable(Path.of(PYTHON)), "there is no Python");
+    Path program = Path.of(getClass().getResource("crashing_store.py").toURI());
+
+    CommandOutput output =
+        CommandOutput.of(
+            "test",
+            "--start=" + PYTHON + " " + program,
+            "--env=ENDING=no-leader",
+            "--refusal=" + refusal,
+            "--nodes=2",
+            "--lab=proxy",
+            "--start-seconds=4",
+            "--store=" + store);
+
+    assertThat(output.exitCode()).as("%s", output).isEqualTo(exitCode);
+    assertThat((output.out() + output.err()).replaceAll("\\s+", " ")).contains(text);
+    if (exitCode == 2) {
+      CommandOutput again = CommandOutput.of("analyze", store.resolve("latest").toString());
+      assertThat(again.exitCode()).isEqualTo(exitCode);
+      assertThat(again.out().replaceAll("\\s+", " ")).contains(text);
+    }
+  }
 }

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""A single node whose first process ends as ENDING says, soon after its sixtieth write."""
+"""A single node whose first process ends as ENDING says, soon after its sixtieth write.
+
+With "no-leader", it rejects every write instead.
+"""
 import http.server
 import os
 import pathlib
@@ -26,6 +29,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.answer(*((200, file.read_bytes()) if file.exists() else (404,)))
 
     def do_PUT(self):
+        if ENDING == "no-leader":
+            return self.answer(503, b"not the leader")
         if ENDING == "in-calibration":
             written.extend(range(60))
             time.sleep(9)
