@@ -36,7 +36,7 @@ public interface Database extends AutoCloseable {
    * @param value what a get read, or what a cas with a mismatch found; null for an absent key
    * @param position null when unknown
    * @param id of a write in the chain; null for a get, and for a write that was never sent
-   * @param reason why it failed or is indeterminate, else empty
+   * @param reason why it failed or is indeterminate, else empty. A long one is shortened
    * @param outcome whether an answer came
    * @param isDeclined whether the store has understood the request, and rejected it with a declared
    *     refusal such as "not the leader". Other errors may be a mistake in the request
@@ -51,7 +51,7 @@ public interface Database extends AutoCloseable {
       boolean isDeclined) {
     public Reply {
       value = Secrets.maskValue(value);
-      reason = Secrets.mask(reason);
+      reason = ErrorTexts.bounded(reason);
     }
 
     /** The reply to an answer that the client has understood, or to a broken connection. */
@@ -140,7 +140,7 @@ public interface Database extends AutoCloseable {
   record Exchange(String request, String answer) {
     public Exchange {
       request = Secrets.mask(request);
-      answer = Secrets.mask(answer);
+      answer = ErrorTexts.bounded(answer);
     }
   }
 

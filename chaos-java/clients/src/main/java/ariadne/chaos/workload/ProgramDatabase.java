@@ -185,7 +185,7 @@ public final class ProgramDatabase implements Database {
     if (reads.size() < steps.stream().filter(TransactionWorkload::isRead).count()) {
       throw new BadAnswer(
           "the client answered "
-              + answer
+              + ErrorTexts.bounded(answer)
               + " to the transaction "
               + Edn.print(steps)
               + "; it must repeat all operations, with what each r has read, as in"
@@ -336,7 +336,7 @@ public final class ProgramDatabase implements Database {
     }
     throw new BadAnswer(
         "the client answered "
-            + line
+            + ErrorTexts.bounded(line)
             + " to "
             + request.strip()
             + "; an answer has one of ok, mismatch, fail, unknown and unsupported");

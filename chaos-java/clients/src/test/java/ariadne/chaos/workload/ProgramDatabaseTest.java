@@ -46,6 +46,15 @@ final class ProgramDatabaseTest {
   }
 
   @Test
+  void aLongErrorKeepsItsStartAndItsEnd() throws Exception {
+    for (String status : List.of("fail", "unknown")) {
+      assertThat(answered("{\"" + status + "\":\"503 " + "x".repeat(50_000) + " why\"}").reason())
+          .hasSize(ErrorTexts.MAX_CHARS)
+          .matches("503 x+ \\[...] x+ why");
+    }
+  }
+
+  @Test
   void eachAnswerHasAMeaning() throws Exception {
     assertThat(answered("{\"ok\":\"17\"}").value()).isEqualTo("17");
     assertThat(answered("{\"ok\":17}").value()).isEqualTo("17");
