@@ -22,8 +22,12 @@ import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
 import ariadne.command.BadInput;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The rounds of a test on one running cluster. Each has its own keys, faults and verdict, and the
@@ -81,7 +85,10 @@ final class TestRounds implements ClusterListener {
             .filter(node -> !logFiles().isEmpty())
             .map(node -> lab.followLogs(node, logFiles()))
             .toList();
-    try (LogRecorder logs = new LogRecorder(local.stream().map(lab::logFile).toList(), copiers);
+    Map<Path, Optional<Pattern>> outputs =
+        local.stream()
+            .collect(Collectors.toMap(lab::logFile, node -> plan.contract().ofNode(node).crash()));
+    try (LogRecorder logs = new LogRecorder(outputs, copiers);
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, requests, output);
       RoundRuns runs = new RoundRuns(lab);

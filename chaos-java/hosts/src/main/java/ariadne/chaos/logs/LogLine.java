@@ -48,6 +48,12 @@ public record LogLine(long offset, String text) {
     return hasDigit || word == 0 ? hash : (hash ^ word) * PRIME;
   }
 
+  /** Whether a line contains a match, with or without its colour codes. */
+  static boolean matches(String line, Pattern pattern) {
+    return pattern.matcher(line).find()
+        || (line.indexOf('\033') >= 0 && pattern.matcher(uncoloured(line)).find());
+  }
+
   static String uncoloured(String text) {
     return text.indexOf('\033') < 0 ? text : COLOUR.matcher(text).replaceAll("");
   }

@@ -14,13 +14,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * Records when the nodes' logs grow. The nodes write straight to their files, so they never wait
- * for the lab, and neither the format of a log nor the clock of its node matters.
+ * Records when the nodes' logs grow, and bounds their size. The nodes write straight to their
+ * files, so they never wait for the lab, and neither the format of a log nor the clock of its node
+ * matters.
  */
 public final class LogRecorder implements AutoCloseable {
   /** The interval on systems without inotify. */
@@ -39,15 +42,23 @@ public final class LogRecorder implements AutoCloseable {
 
   private final Map<Path, LogTimes> logs = new LinkedHashMap<>();
   private final List<LogCopier> copiers;
+  private final LogLimiter limiter;
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean isClosed;
 
-  /** Starts to record. The logs need not exist yet. */
-  public LogRecorder(List<Path> files, List<LogCopier> copiers) {
+  /**
+   * Starts to record. The logs need not exist yet.
+   *
+   * @param outputs by the output of each node, the pattern of its crash lines
+   */
+  public LogRecorder(Map<Path, Optional<Pattern>> outputs, List<LogCopier> copiers) {
     this.copiers = copiers;
+    limiter = new LogLimiter(outputs);
+    List<Path> files = List.copyOf(outputs.keySet());
     files.forEach(file -> logs.put(file, new LogTimes()));
     if (!files.isEmpty()) {
       start(files, this::look);
+      Thread.ofPlatform().daemon().name("log limit").start(this::limit);
     }
     // The disk of one node may be slow, so each copier has its own thread.
     for (LogCopier copier : copiers) {
@@ -118,6 +129,17 @@ public final class LogRecorder implements AutoCloseable {
     }
   }
 
+  private void limit() {
+    try {
+      while (!isClosed) {
+        limiter.trim();
+        Thread.sleep(CHECK_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      // The logs are still shortened in the end.
+    }
+  }
+
   private void look(Path log) {
     try {
       BasicFileAttributes file = Files.readAttributes(log, BasicFileAttributes.class);
@@ -135,9 +157,12 @@ public final class LogRecorder implements AutoCloseable {
     }
   }
 
-  /** Stops, and writes the times relative to this value of {@link System#nanoTime}. */
+  /**
+   * Stops, writes the times relative to this value of {@link System#nanoTime}, and shortens the
+   * logs that exceed their limit.
+   */
   public void store(long originNanos) throws IOException, InterruptedException {
-    close();
+    isClosed = true;
     for (Thread thread : threads) {
       thread.join(STOP_MILLIS);
     }
@@ -151,10 +176,16 @@ public final class LogRecorder implements AutoCloseable {
     for (LogCopier copier : copiers) {
       copier.store(originNanos);
     }
+    limiter.compact();
   }
 
   @Override
   public void close() {
     isClosed = true;
+    try {
+      limiter.compact();
+    } catch (IOException e) {
+      // The test has failed before it stored its logs. They keep their holes.
+    }
   }
 }

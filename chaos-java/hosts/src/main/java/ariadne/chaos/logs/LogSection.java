@@ -54,11 +54,6 @@ public record LogSection(Path output, Map<Path, Long> offsets) {
 
   /** The first line that contains a match, with or without its colour codes. */
   public Optional<String> firstMatch(Pattern pattern) {
-    return lines()
-        .filter(
-            it ->
-                pattern.matcher(it).find()
-                    || (it.indexOf('\033') >= 0 && pattern.matcher(LogLine.uncoloured(it)).find()))
-        .findFirst();
+    return lines().filter(it -> LogLine.matches(it, pattern)).findFirst();
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +67,15 @@ public final class LogTimes {
     int found = Arrays.binarySearch(sizes, 0, count, offset + 1);
     int index = found < 0 ? -found - 1 : found;
     return new LogMark(sizes[index], times[index]);
+  }
+
+  /** The same times for a log whose bytes have moved, but kept their order. */
+  LogTimes moved(LongUnaryOperator newOffset) {
+    LogTimes moved = new LogTimes();
+    for (int i = 0; i < count; i++) {
+      moved.add(newOffset.applyAsLong(sizes[i]), times[i]);
+    }
+    return moved;
   }
 
   private static Path file(Path log) {

@@ -6,9 +6,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +24,9 @@ public record NodeLog(Path file) {
   /** Defaults for a node's environment. Python would otherwise print in blocks of 8 kB. */
   public static final Map<String, String> UNBUFFERED = Map.of("PYTHONUNBUFFERED", "1");
 
+  static final int MAX_LINE_BYTES = 1 << 16;
+
   private static final int MAX_BYTES = 1 << 20;
-  private static final int MAX_LINE_BYTES = 1 << 16;
 
   /** The log of a node in the folder of a test. */
   public static NodeLog of(Path test, String node) {
@@ -40,15 +38,13 @@ public record NodeLog(Path file) {
     if (!Files.exists(file)) {
       return List.of();
     }
-    try (FileChannel channel = FileChannel.open(file)) {
-      long size = channel.size();
-      long start = Math.min(offset, size);
-      List<String> lines = new ArrayList<>(read(channel, start, Math.min(size, start + MAX_BYTES)));
-      if (size > start + MAX_BYTES) {
-        lines.addAll(read(channel, Math.max(start + MAX_BYTES, size - MAX_BYTES), size));
-      }
-      return lines;
+    long size = Files.size(file);
+    long start = Math.min(offset, size);
+    List<String> lines = new ArrayList<>(read(start, Math.min(size, start + MAX_BYTES)));
+    if (size > start + MAX_BYTES) {
+      lines.addAll(read(Math.max(start + MAX_BYTES, size - MAX_BYTES), size));
     }
+    return lines;
   }
 
   /** The last line after an offset that is not blank; empty also if the log can't be read. */
@@ -77,6 +73,10 @@ public record NodeLog(Path file) {
 
   /** The same from a byte offset on. */
   public Stream<String> lines(long offset) throws IOException {
+    return lines(offset, file.toFile().length()); // A node may write faster than the lab reads.
+  }
+
+  Stream<String> lines(long from, long to) throws IOException {
     if (!Files.exists(file)) {
       return Stream.empty();
     }
@@ -84,15 +84,14 @@ public record NodeLog(Path file) {
     BufferedReader reader =
         new BufferedReader(
             new InputStreamReader(
-                new ShortLines(Channels.newInputStream(FileChannel.open(file).position(offset))),
-                StandardCharsets.UTF_8));
+                new ShortLines(new KeptBytes(file, from, to)), StandardCharsets.UTF_8));
     return reader.lines().onClose(() -> IOUtils.closeQuietly(reader));
   }
 
-  private static List<String> read(FileChannel channel, long from, long to) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
-    IOUtils.read(channel.position(from), bytes);
-    return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).lines().toList();
+  private List<String> read(long from, long to) throws IOException {
+    try (InputStream bytes = new KeptBytes(file, from, to)) {
+      return new String(bytes.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
   }
 
   /** Replaces a byte by a line break wherever a line exceeds its limit. */
