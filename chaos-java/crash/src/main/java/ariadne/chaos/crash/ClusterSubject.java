@@ -281,7 +281,8 @@ final class ClusterSubject implements CrashSubject {
 
     for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(maxLagMillis); ; ) {
       try {
-        Map<String, String> values = requests.verified(ledger, patience(scrutiny));
+        Map<String, String> values =
+            requests.verified(ledger, patience(scrutiny), patience(scrutiny)).values();
         requests.requirePresent(newKeys, patience(scrutiny));
         return values;
       } catch (SubjectFailure e) {
@@ -301,8 +302,9 @@ final class ClusterSubject implements CrashSubject {
 
   @Override
   public WriteOutcome write(WriteLedger ledger) throws InterruptedException {
-    if (new WorkloadRequests(workload, writer).write(ledger)) {
-      return WriteOutcome.ACKNOWLEDGED;
+    WriteOutcome outcome = new WorkloadRequests(workload, writer).write(ledger);
+    if (outcome.seemsSuccessful()) {
+      return outcome;
     }
     return stalls(patienceMillis) ? WriteOutcome.UNANSWERED : WriteOutcome.FAILED;
   }

@@ -41,8 +41,15 @@ interface CrashSubject extends AutoCloseable {
   /** How a write ended. */
   enum WriteOutcome {
     ACKNOWLEDGED,
+    /** The answer looks like a success, but an error may look the same. */
+    IN_DOUBT,
     FAILED,
-    UNANSWERED
+    UNANSWERED;
+
+    /** Whether a run goes on as after a success. */
+    boolean seemsSuccessful() {
+      return this == ACKNOWLEDGED || this == IN_DOUBT;
+    }
   }
 
   /**

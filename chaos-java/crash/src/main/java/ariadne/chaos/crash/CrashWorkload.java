@@ -32,6 +32,9 @@ public record CrashWorkload(boolean largeValues, boolean transactions, boolean d
   /** Written after each recovery. */
   static final String PROBE_KEY = "probe";
 
+  /** Written to find out whether a node works. Nothing reads it. */
+  static final String WITNESS_KEY = "witness";
+
   static final int PROBE = 999_999;
 
   private static final int HOT_KEYS = 12;

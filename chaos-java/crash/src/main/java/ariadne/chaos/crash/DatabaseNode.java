@@ -7,9 +7,10 @@ import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.NodeLog;
-import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.SeenAnswer;
+import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -186,6 +187,8 @@ final class DatabaseNode {
     Database.Reply reply = request.send(client());
     if (reply.value() != null && isInDoubt()) { // Probably an error text, not data.
       reply = new Database.Reply(Database.ReplyStatus.FAILED, null, client().rawAnswer());
+    } else if (reply.status() == Database.ReplyStatus.OK && !reply.isServed()) {
+      reply = Database.Reply.unfamiliar(reply.reason(), false); // No read shows its effect.
     }
     if (reply.status() != Database.ReplyStatus.OK) {
       lastFailure = reply.reason();
@@ -197,11 +200,30 @@ final class DatabaseNode {
   }
 
   /** Whether a test would prove nothing by the last answer. */
-  private boolean isInDoubt() {
-    AnswerRules rules = cluster.answers();
+  boolean isInDoubt() {
+    return client().doubt() != null || lastAnswer().flatMap(cluster.answers()::doubt).isPresent();
+  }
+
+  /** The last answer, if the client had to interpret it. */
+  Optional<SeenAnswer> lastAnswer() {
     int row = client().answerRow();
-    return client().doubt() != null
-        || (row != AnswerTable.NO_ROW && rules.doubt(rules.rows().get(row)).isPresent());
+    return row == AnswerTable.NO_ROW
+        ? Optional.empty()
+        : Optional.of(cluster.answers().rows().get(row));
+  }
+
+  /** Whether the status or the words of an answer state its meaning, and no witness objects. */
+  boolean isStated(SeenAnswer answer) {
+    return answer.evidence() == AnswerEvidence.STATED && cluster.answers().doubt(answer).isEmpty();
+  }
+
+  /**
+   * Whether the node returns a value or accepts a write. A write that fails becomes a witness
+   * against the answers of the same shape.
+   */
+  boolean works() throws InterruptedException {
+    return ask(it -> it.get(CrashWorkload.PROBE_KEY)).value() != null
+        || ask(it -> it.put(CrashWorkload.WITNESS_KEY, "1")).status() == Database.ReplyStatus.OK;
   }
 
   /**

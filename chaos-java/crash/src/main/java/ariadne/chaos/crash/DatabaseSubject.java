@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -152,7 +153,7 @@ final class DatabaseSubject implements CrashSubject {
   @Override
   public void verify(WriteLedger ledger, Scrutiny scrutiny)
       throws SubjectFailure, InterruptedException {
-    requests().verified(ledger, retryMillis(scrutiny));
+    requests().verified(ledger, retryMillis(scrutiny), patience(scrutiny));
   }
 
   @Override
@@ -177,8 +178,9 @@ final class DatabaseSubject implements CrashSubject {
   @Override
   public WriteOutcome write(WriteLedger ledger) throws InterruptedException {
     long began = System.nanoTime();
-    if (requests().write(ledger)) {
-      return WriteOutcome.ACKNOWLEDGED;
+    WriteOutcome outcome = requests().write(ledger);
+    if (outcome.seemsSuccessful()) {
+      return outcome;
     }
     return tookTooLong(began) && node.isRunning() ? WriteOutcome.UNANSWERED : WriteOutcome.FAILED;
   }
@@ -230,14 +232,18 @@ final class DatabaseSubject implements CrashSubject {
     try {
       Workspace.FileListing before = Workspace.FileListing.of(directories.peek());
       boolean repaired = startOrRepair(directories.peek(), reuse, scrutiny);
-      Map<String, String> values = requests().verified(ledger, retryMillis(scrutiny));
+      KeyReads reads = requests().verified(ledger, retryMillis(scrutiny), patience(scrutiny));
       String changes = before.changes(workspace.roles());
-      Map<String, Integer> found = CrashWorkload.writes(values);
       String probe = workload.value(CrashWorkload.PROBE);
       node.insist(
           it -> it.put(CrashWorkload.PROBE_KEY, probe),
           reopens ? retryMillis(scrutiny) : patience(scrutiny),
           SymptomKind.WRITE_FAILS);
+      if (reads.rereadAbsences()) { // Only the write has shown that the node works.
+        reads.require(it -> workload.violation(it, ledger), patience(scrutiny));
+      }
+      Map<String, Integer> found = CrashWorkload.writes(reads.values());
+      Map<String, String> values = new TreeMap<>(reads.values());
       values.put(CrashWorkload.PROBE_KEY, probe);
       if (scrutiny != Scrutiny.CONFIRM_WITHOUT_KILL) {
         if (reuse) {
@@ -319,12 +325,13 @@ final class DatabaseSubject implements CrashSubject {
       throws SubjectFailure, InterruptedException {
     Set<String> keys = new TreeSet<>(workload.keys(ledger));
     keys.addAll(before.keySet());
-    Map<String, String> after = requests().read(keys, retryMillis(scrutiny));
-    for (String key : keys) {
-      if (!Objects.equals(before.get(key), after.get(key))) {
-        throw new SubjectFailure(SymptomKind.CHANGES_AFTER_RECOVERY, key, 1);
-      }
-    }
+    KeyReads.ValueCheck unchanged =
+        after ->
+            keys.stream()
+                .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .findFirst()
+                .map(key -> new CrashSymptom(SymptomKind.CHANGES_AFTER_RECOVERY, key, 1));
+    requests().read(keys, retryMillis(scrutiny)).require(unchanged, patience(scrutiny));
   }
 
   @Override

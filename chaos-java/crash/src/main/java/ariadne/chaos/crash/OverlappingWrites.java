@@ -32,10 +32,12 @@ final class OverlappingWrites {
     inFlight++;
     var unused =
         answers.submit(
-            () ->
-                requests.send(client, write).status() == Database.ReplyStatus.OK
-                    ? OptionalInt.of(write)
-                    : OptionalInt.empty());
+            () -> {
+              Database.Reply reply = requests.send(client, write);
+              return reply.status() == Database.ReplyStatus.OK && reply.isServed()
+                  ? OptionalInt.of(write)
+                  : OptionalInt.empty();
+            });
   }
 
   /**

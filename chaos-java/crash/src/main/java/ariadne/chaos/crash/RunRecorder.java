@@ -209,7 +209,7 @@ final class RunRecorder {
           if (output.isPresent()) {
             ledger = ledger.with(Optional.of(PrintedOutput.of(output.get())));
           }
-          return lastWrite == CrashSubject.WriteOutcome.ACKNOWLEDGED;
+          return lastWrite.seemsSuccessful();
         }
         case WRITE_TWO -> {
           return writeTwo();
@@ -275,7 +275,7 @@ final class RunRecorder {
 
     /** Whether the last write failed, and the program {@link CrashSubject#staysUnavailable}. */
     boolean staysUnavailable() throws InterruptedException {
-      return lastWrite != CrashSubject.WriteOutcome.ACKNOWLEDGED
+      return (lastWrite == null || !lastWrite.seemsSuccessful())
           && subject.staysUnavailable(lastWrite);
     }
 

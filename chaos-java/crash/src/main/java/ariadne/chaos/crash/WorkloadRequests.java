@@ -1,5 +1,6 @@
 package ariadne.chaos.crash;
 
+import ariadne.chaos.crash.CrashSubject.WriteOutcome;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.verdict.CrashText;
@@ -13,11 +14,8 @@ import ariadne.checker.edn.Keyword;
 import ariadne.command.BadInput;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Sends the reads and writes of the workload to a node. */
 record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
@@ -110,34 +108,35 @@ record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
         : List.of();
   }
 
-  /** Reads all keys, and compares them with what was written. */
-  Map<String, String> verified(WriteLedger ledger, long retryMillis)
+  /**
+   * Reads all keys, and compares them with what was written.
+   *
+   * @param startMillis as for {@link KeyReads#require}
+   */
+  KeyReads verified(WriteLedger ledger, long retryMillis, long startMillis)
       throws SubjectFailure, InterruptedException {
-    Map<String, String> values = read(workload.keys(ledger), retryMillis);
-    Optional<CrashSymptom> violation = workload.violation(values, ledger);
-    if (violation.isPresent()) {
-      throw new SubjectFailure(violation.get());
-    }
-    return values;
+    KeyReads reads = read(workload.keys(ledger), retryMillis);
+    reads.require(values -> workload.violation(values, ledger), startMillis);
+    return reads;
   }
 
-  void requirePresent(Set<String> keys, long retryMillis)
-      throws SubjectFailure, InterruptedException {
-    Set<String> present = read(keys, retryMillis).keySet();
+  void requirePresent(Set<String> keys, long millis) throws SubjectFailure, InterruptedException {
+    read(keys, millis).require(values -> loss(keys, values.keySet()), millis);
+  }
+
+  private static Optional<CrashSymptom> loss(Set<String> keys, Set<String> present) {
     List<String> lost = keys.stream().filter(key -> !present.contains(key)).toList();
-    if (!lost.isEmpty()) {
-      throw new SubjectFailure(SymptomKind.LOST_WRITES, lost.getFirst(), lost.size());
-    }
+    return lost.stream()
+        .findFirst()
+        .map(key -> new CrashSymptom(SymptomKind.LOST_WRITES, key, lost.size()));
   }
 
-  Map<String, String> read(Set<String> keys, long retryMillis)
-      throws SubjectFailure, InterruptedException {
-    Map<String, String> values = new TreeMap<>();
+  KeyReads read(Set<String> keys, long retryMillis) throws SubjectFailure, InterruptedException {
+    KeyReads values = new KeyReads(node, retryMillis);
     List<String> together = keys.stream().filter(CrashWorkload::isTransactionKey).toList();
     for (String key : keys) {
       if (!together.contains(key)) {
-        String value = node.insist(it -> it.get(key), retryMillis, SymptomKind.READ_FAILS);
-        values.put(key, value == null ? null : StoredValues.small(value));
+        values.read(key);
       }
     }
     if (!together.isEmpty()) {
@@ -146,19 +145,21 @@ record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
       try {
         List<String> list = listOf(answer);
         for (int i = 0; i < together.size(); i++) {
-          values.put(together.get(i), i < list.size() ? list.get(i) : null);
+          values.add(together.get(i), i < list.size() ? list.get(i) : null);
         }
       } catch (EdnException e) {
         throw new SubjectFailure(SymptomKind.FOREIGN_VALUE, together.getFirst(), 1);
       }
     }
-    values.values().removeIf(Objects::isNull);
     return values;
   }
 
-  /** Sends the write after those of the ledger, and returns whether it was acknowledged. */
-  boolean write(WriteLedger ledger) throws InterruptedException {
-    return node.ask(it -> send(it, ledger.sent() + 1)).status() == Database.ReplyStatus.OK;
+  /** Sends the write after those of the ledger. Without an answer, it counts as failed. */
+  WriteOutcome write(WriteLedger ledger) throws InterruptedException {
+    if (node.ask(it -> send(it, ledger.sent() + 1)).status() != Database.ReplyStatus.OK) {
+      return WriteOutcome.FAILED;
+    }
+    return node.isInDoubt() ? WriteOutcome.IN_DOUBT : WriteOutcome.ACKNOWLEDGED;
   }
 
   Database.Reply send(Database client, int write) throws InterruptedException {

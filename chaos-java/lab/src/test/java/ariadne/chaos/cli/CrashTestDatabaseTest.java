@@ -68,6 +68,17 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
     assertThat(output.exitCode()).as(text(output)).isEqualTo(Main.DONE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"none, 0, No bug was proved", "forgets-a-key, 1, writes are lost (the key once1)"})
+  void anAbsenceCountsOnlyWhileItsNodeWorks(String bug, int exitCode, String words)
+      throws Exception {
+    CommandOutput output =
+        crashTestUntil(
+            4, FAULTY_STORE, "--env=BUG=" + bug, "--env=NO_ROUTES_SECONDS=0.5", "--writes=3");
+    assertThat(text(output)).contains(words);
+    assertThat(output.exitCode()).as(text(output)).isEqualTo(exitCode);
+  }
+
   @Test
   void theCorrectExamplePasses() throws Exception {
     String start = ScheduledRun.CORRECT_STORE + ScheduledRun.NODE_OPTIONS;

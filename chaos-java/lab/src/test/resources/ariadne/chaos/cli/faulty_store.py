@@ -3,6 +3,7 @@
 import os
 import signal
 import sys
+import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
@@ -11,6 +12,8 @@ data = Path(os.environ["LAB_DATA"])
 values = {file.name: file.read_bytes() for file in data.iterdir()}
 read_only = False
 loading = set(values) if bug == "answers-while-loading" else set()  # That breaks no rule.
+# After a restart, every request gets 404 for this long.
+routes_at = time.monotonic() + (float(os.environ.get("NO_ROUTES_SECONDS", 0)) if values else 0)
 
 
 def save(key, value):
@@ -27,7 +30,13 @@ def segfault(*_):
 
 
 class Node(BaseHTTPRequestHandler):
+    def parse_request(self):
+        self.has_routes = time.monotonic() >= routes_at
+        return super().parse_request()
+
     def answer(self, status, body=b""):
+        if not self.has_routes:
+            status, body = 404, b""
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -45,13 +54,13 @@ class Node(BaseHTTPRequestHandler):
         read_only |= bug == "rejects-writes" and self.path == "/probe"
         value = self.rfile.read(int(self.headers["Content-Length"]))
         try:
-            if bug != "never-saves" and not read_only:
+            if bug != "never-saves" and not read_only and self.has_routes:
                 save(self.path[1:], value)
         except OSError:
             if bug != "read-only-on-error":
                 os._exit(1)
             read_only = True
-        if not read_only:
+        if not read_only and self.has_routes:
             values[self.path[1:]] = value
         self.answer(503 if read_only else 200)
 
@@ -63,6 +72,8 @@ if bug == "exits":
     sys.exit("error: cannot start")
 elif bug == "invents-values":
     values["once1"] = b"77"
+elif bug == "forgets-a-key":
+    values.pop("once1", None)
 elif bug == "undoes-deletes" and "probe" in values:
     values.update({f"hot{i}": b"2" for i in range(12)})
 elif bug == "segfault-on-stop":
