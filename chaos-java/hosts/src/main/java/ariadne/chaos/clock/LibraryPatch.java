@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -34,11 +35,10 @@ record LibraryPatch(Map<Long, byte[]> code, SettingPlace setting, Map<Long, byte
     return setting.isThere(memory);
   }
 
-  /** Writes all but the jumps. */
-  void prepare(ProcessMemory memory, WallClock clock) throws IOException {
-    for (Map.Entry<Long, byte[]> part : code.entrySet()) {
-      memory.write(part.getKey(), part.getValue());
-    }
-    setting.begin(memory, clock);
+  /** The writes that must precede the jumps, by address and in order. */
+  Map<Long, byte[]> preparation(WallClock clock) {
+    Map<Long, byte[]> writes = new LinkedHashMap<>(code);
+    writes.put(setting.address(), SettingPlace.initialBytes(clock));
+    return writes;
   }
 }

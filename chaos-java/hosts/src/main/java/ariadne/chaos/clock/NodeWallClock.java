@@ -37,6 +37,11 @@ public final class NodeWallClock {
   private volatile long lastPatchNanos = System.nanoTime();
   private WallClock clock = WallClock.TRUE;
   private String problem = "";
+  private Optional<StartTracer> tracer = Optional.empty();
+
+  /** A setuid program or a debugger can't be patched, and would also fail under a tracer. */
+  private boolean wasEverRefused;
+
   private boolean paused;
   private boolean closed;
 
@@ -62,6 +67,7 @@ public final class NodeWallClock {
     if (Math.abs(offsetMillis) > WallClock.MAX_OFFSET_MILLIS) {
       return "clock skew is limited to 200 years";
     }
+    endTrace();
     clock = WallClock.of(offsetMillis, rate);
     problem = "";
     refused.clear();
@@ -72,10 +78,30 @@ public final class NodeWallClock {
   }
 
   /**
+   * Prepares a start of the node, of which no process may be left. The caller closes the tracer
+   * once the node is up; a pause or a change of the clock closes it earlier.
+   *
+   * @return empty if the clock is not skewed, or the node can't be traced
+   */
+  public synchronized Optional<StartTracer> traceStart() {
+    endTrace();
+    if (isSkewed && !wasEverRefused && !closed) {
+      tracer = StartTracer.open(tools, clock);
+    }
+    return tracer;
+  }
+
+  private void endTrace() {
+    tracer.ifPresent(StartTracer::close);
+    tracer = Optional.empty();
+  }
+
+  /**
    * Runs something that stops the processes of the node. From then on they are left alone: to
    * change one for the first time it is stopped and resumed, which would end the pause.
    */
   public synchronized void pause(Runnable stop) {
+    endTrace();
     stop.run();
     paused = true;
   }
@@ -101,6 +127,9 @@ public final class NodeWallClock {
 
   /** Until one look finds nothing to change: a process may start another one meanwhile. */
   synchronized void look() {
+    if (tracer.filter(StartTracer::isActive).isPresent()) {
+      return; // The tracer patches every process, and nobody else can stop a traced one.
+    }
     boolean changed = true;
     for (int round = 0; changed && !closed && round < TRIES; round++) {
       Set<Long> alive = new HashSet<>(family.get());
@@ -133,6 +162,7 @@ public final class NodeWallClock {
         } else if (ProcessStops.hasEnded(pid)) {
           return false;
         } else if (attempt >= TRIES) {
+          wasEverRefused = true;
           refused.put(pid, System.nanoTime() + RETRY_NANOS);
           problem = "process " + pid + " keeps its clock: " + ClockRefusal.reason(e);
           return false;
@@ -153,6 +183,7 @@ public final class NodeWallClock {
 
   synchronized void close() {
     closed = true;
+    endTrace();
     processes.entrySet().forEach(NodeWallClock::close);
     processes.clear();
   }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +83,30 @@ final class PatchedProcess implements Closeable {
     }
   }
 
+  /** The writes, by address and in order, that patch a process whose program has not run yet. */
+  static Map<Long, byte[]> firstWrites(long pid, PatchTools tools, WallClock clock)
+      throws IOException {
+    Map<Long, byte[]> writes = new LinkedHashMap<>();
+    try (PatchedProcess process = new PatchedProcess(pid, tools)) {
+      for (LibraryPatch patch : process.newPatches()) {
+        writes.putAll(patch.preparation(clock));
+        writes.putAll(patch.jumps());
+      }
+    }
+    return writes;
+  }
+
   private boolean patch(WallClock clock) throws IOException {
+    List<LibraryPatch> patches = newPatches();
+    install(patches, clock);
+    patches.forEach(patch -> settings.add(patch.setting()));
+    nextLookNanos = System.nanoTime() + waitNanos;
+    waitNanos *= 2;
+    return !settings.isEmpty();
+  }
+
+  /** The patches for the libraries that the process has loaded since the last call. */
+  private List<LibraryPatch> newPatches() throws IOException {
     List<LibraryPatch> patches = new ArrayList<>();
     for (MappedFile file : MappedFile.of(pid)) {
       if (file.isVdso() && seen.add(file.identity())) {
@@ -94,18 +118,16 @@ final class PatchedProcess implements Closeable {
         tools.waits(pid, file).ifPresent(waits -> patches.add(waits.at(file.start())));
       }
     }
-    install(patches, clock);
-    patches.forEach(patch -> settings.add(patch.setting()));
-    nextLookNanos = System.nanoTime() + waitNanos;
-    waitNanos *= 2;
-    return !settings.isEmpty();
+    return patches;
   }
 
   private void install(List<LibraryPatch> patches, WallClock clock) throws IOException {
     Map<Long, byte[]> jumps = new HashMap<>();
     for (LibraryPatch patch : patches) {
       if (!patch.isThere(memory)) { // A forked process has it.
-        patch.prepare(memory, clock);
+        for (Map.Entry<Long, byte[]> part : patch.preparation(clock).entrySet()) {
+          memory.write(part.getKey(), part.getValue());
+        }
         jumps.putAll(patch.jumps());
       }
     }

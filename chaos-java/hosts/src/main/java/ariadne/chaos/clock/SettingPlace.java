@@ -18,14 +18,12 @@ record SettingPlace(long address) {
     return Arrays.equals(MARK, memory.read(address + MARK.length, MARK.length));
   }
 
-  /** Writes all of it. No thread may read it yet. */
-  void begin(ProcessMemory memory, WallClock clock) throws IOException {
-    memory.write(
-        address,
-        ByteBuffer.allocate(HEAD + WallClock.BYTES)
-            .put(MARK.length, MARK)
-            .put(HEAD, clock.bytes())
-            .array());
+  /** The first contents, to be written before any thread reads them. */
+  static byte[] initialBytes(WallClock clock) {
+    return ByteBuffer.allocate(HEAD + WallClock.BYTES)
+        .put(MARK.length, MARK)
+        .put(HEAD, clock.bytes())
+        .array();
   }
 
   void change(ProcessMemory memory, WallClock clock) throws IOException {

@@ -8,5 +8,8 @@
  * ariadne.chaos.clock.ClockPatch}. Waits until a time of the wall clock end in the kernel, which
  * knows the true time alone. So the C library translates the times for it: {@link
  * ariadne.chaos.clock.TimedWaits}.
+ *
+ * <p>{@link ariadne.chaos.clock.ProcessClocks} polls for new processes. While a node starts with a
+ * skewed clock, {@link ariadne.chaos.clock.StartTracer} patches its programs before they run.
  */
 package ariadne.chaos.clock;

@@ -2,6 +2,7 @@ package ariadne.chaos.local;
 
 import ariadne.chaos.clock.NodeWallClock;
 import ariadne.chaos.clock.ProcessClocks;
+import ariadne.chaos.clock.StartTracer;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabException;
@@ -157,6 +158,9 @@ final class NodeProcess {
     }
     command.addAll(program.startCommand(context()));
     firstStart = firstStart == null ? Instant.now() : firstStart;
+    Optional<StartTracer> tracer =
+        Optional.ofNullable(wallClock).flatMap(NodeWallClock::traceStart);
+    tracer.ifPresent(it -> command.addAll(0, it.launcher()));
     ProcessBuilder builder = builder(command);
     if (program.io().keepsStdin()) {
       builder.redirectInput(ProcessBuilder.Redirect.PIPE); // Java closes it when the node exits.
@@ -165,7 +169,7 @@ final class NodeProcess {
     process = started;
     startedNanos = System.nanoTime();
     killedNanos = OptionalLong.empty();
-    Thread.ofPlatform().daemon().name(name + " starts").start(() -> watchPort(started));
+    Thread.ofPlatform().daemon().name(name + " starts").start(() -> watchPort(started, tracer));
     LOG.debug("{} started, pid {}", name, process.pid());
   }
 
@@ -178,8 +182,8 @@ final class NodeProcess {
     return program.dataHint(context(), firstStart);
   }
 
-  /** Notes when a process begins to listen. */
-  private void watchPort(Process started) {
+  /** Notes when a process begins to listen, and then ends the tracing of its start. */
+  private void watchPort(Process started, Optional<StartTracer> tracer) {
     try {
       while (!started.waitFor(PORT_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         if (listens()) {
@@ -189,6 +193,8 @@ final class NodeProcess {
       }
     } catch (InterruptedException | LabException e) {
       LOG.debug("the port of {} is no longer watched", name, e);
+    } finally {
+      tracer.ifPresent(StartTracer::close);
     }
   }
 

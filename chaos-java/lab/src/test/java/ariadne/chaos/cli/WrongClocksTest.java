@@ -158,40 +158,10 @@ final class WrongClocksTest {
   @ParameterizedTest
   @ValueSource(strings = {"namespaces", "proxy"})
   void everyProgramSeesTheClockOfItsNode(String lab) throws Exception {
-    assumeTrue(
-        lab.equals("proxy") || NetworkNamespaces.isAvailable(),
-        () -> "refused here: " + NetworkNamespaces.unavailableReason());
+    assumeAvailable(lab);
     makePrograms();
     Files.createDirectory(directory.resolve("times"));
-    Files.writeString(directory.resolve("schedule"), SCHEDULE);
-    int exitCode =
-        run(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LabMain.class.getName(),
-                "test",
-                "--start",
-                START,
-                "--lab",
-                lab,
-                "--nodes",
-                "1",
-                "--time-limit",
-                "19",
-                "--answer-seconds",
-                "10",
-                "--schedule",
-                directory.resolve("schedule").toString(),
-                "--store",
-                directory.resolve("store").toString(),
-                "--env",
-                "PROGRAMS=" + directory.resolve("programs"),
-                "--env",
-                "SOUND=" + Path.of("../examples/sound.py").toRealPath()));
-    assertThat(exitCode).isZero();
+    assertPasses(lab, START, SCHEDULE, 19);
     Map<String, List<Double>> errors = errors();
     assertThat(errors).containsKeys("python", "java");
     errors.forEach(
@@ -204,6 +174,63 @@ final class WrongClocksTest {
     if (!missing.isEmpty()) {
       abort("the rest passed; not installed here: " + String.join(", ", missing));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"namespaces", "proxy"})
+  void aNodeThatRestartsDuringAFaultSeesTheSkewAtOnce(String lab) throws Exception {
+    assumeAvailable(lab);
+    Path programs = Files.createDirectory(directory.resolve("programs"));
+    String start =
+        """
+        date +%s >>"$PROGRAMS/starts"
+        exec python3 "$SOUND" --listen $LAB_LISTEN --data $LAB_DATA
+        """;
+    String schedule = "ariadne schedule 1\n0.5 clock n1 +3600s for 4\n1 kill n1 for 0.3\n";
+    assertPasses(lab, start, schedule, 6);
+
+    List<String> starts = Files.readAllLines(programs.resolve("starts"));
+    assertThat(Long.parseLong(starts.get(1)) - Long.parseLong(starts.get(0)))
+        .isBetween(3_600L, 3_800L);
+  }
+
+  private static void assumeAvailable(String lab) {
+    assumeTrue(
+        lab.equals("proxy") || NetworkNamespaces.isAvailable(),
+        () -> "refused here: " + NetworkNamespaces.unavailableReason());
+  }
+
+  private void assertPasses(String lab, String start, String schedule, int seconds)
+      throws Exception {
+    Files.writeString(directory.resolve("schedule"), schedule);
+    int exitCode =
+        run(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LabMain.class.getName(),
+                "test",
+                "--start",
+                start,
+                "--lab",
+                lab,
+                "--nodes",
+                "1",
+                "--time-limit",
+                Integer.toString(seconds),
+                "--answer-seconds",
+                "10",
+                "--schedule",
+                directory.resolve("schedule").toString(),
+                "--store",
+                directory.resolve("store").toString(),
+                "--env",
+                "PROGRAMS=" + directory.resolve("programs"),
+                "--env",
+                "SOUND=" + Path.of("../examples/sound.py").toRealPath()));
+    assertThat(exitCode).isZero();
   }
 
   private void makePrograms() throws Exception {
