@@ -38,6 +38,11 @@ final class PacketRelay implements AutoCloseable {
   private volatile boolean closed;
   private volatile Throwable failure;
 
+  /** Schedules work that runs with the relay's lock, unless the relay closes. Does not block. */
+  interface RelayTimer {
+    void runAfter(long nanos, Runnable work);
+  }
+
   private record QueuedFrame(RelayedFrame frame, long dueNanos) {}
 
   private final class RelayedLink {
@@ -76,11 +81,7 @@ final class PacketRelay implements AutoCloseable {
       Optional<Stragglers.Straggler> straggler =
           lane.claim(
               isNew ? frame.dataBytes() : 0, () -> runLocked(PacketRelay.this::deliverReleased));
-      if (straggler.isPresent()) {
-        KeptPackets packets = new KeptPackets(straggler.get(), frame, PacketRelay.this::send);
-        kept.add(packets);
-        runAfter(Stragglers.GATHER_NANOS, packets::resetSender);
-      }
+      straggler.ifPresent(it -> kept.add(keep(it, frame)));
       if (straggler.isEmpty() || frame.isDatagram()) {
         send(frame.bytes());
       }
@@ -94,23 +95,18 @@ final class PacketRelay implements AutoCloseable {
   }
 
   private boolean isIntercepted(RelayedFrame frame) {
+    kept.removeIf(KeptPackets::isFinished);
     return kept.stream().anyMatch(it -> it.intercepts(frame));
   }
 
-  private void deliverReleased() {
-    for (KeptPackets packets : kept) {
-      if (packets.deliver()) {
-        runAfter(Stragglers.READ_NANOS, () -> finish(packets));
-      }
-    }
+  private KeptPackets keep(Stragglers.Straggler straggler, RelayedFrame frame) {
+    return frame.isDatagram()
+        ? new KeptDatagrams(straggler, frame, this::send, this::runAfter)
+        : new KeptSegments(straggler, frame.segment().orElseThrow(), this::send, this::runAfter);
   }
 
-  private void finish(KeptPackets packets) {
-    if (packets.finish()) {
-      kept.remove(packets);
-    } else {
-      runAfter(Stragglers.READ_NANOS, () -> finish(packets));
-    }
+  private void deliverReleased() {
+    kept.forEach(KeptPackets::deliver);
   }
 
   /** Starts forwarding, and takes ownership of the socket. */

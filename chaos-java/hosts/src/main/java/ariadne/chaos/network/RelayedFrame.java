@@ -18,10 +18,16 @@ final class RelayedFrame {
   private static final int DESTINATION = PacketSocket.HEADER_BYTES;
   private static final int SOURCE = DESTINATION + 6;
   static final int IP = DESTINATION + 14;
+  private static final int IP_IDENTIFICATION = IP + 4;
+  private static final int IP_FRAGMENT = IP + 6;
   private static final int IP_PROTOCOL = IP + 9;
   private static final int IPV6_NEXT_HEADER = IP + 6;
   private static final int IPV6_HEADER_BYTES = 40;
+  private static final int IPV6_FRAGMENT = IP + IPV6_HEADER_BYTES;
+  private static final int IPV6_FRAGMENT_BYTES = 8;
+  private static final int FRAGMENT_HEADER = 44;
   private static final int TCP_DATA_OFFSET = 12;
+  private static final int UDP_LENGTH = 4;
   private static final int UDP_HEADER_BYTES = 8;
   private static final int ICMP_UNREACHABLE = 3;
   private static final int ICMPV6_UNREACHABLE = 1;
@@ -85,17 +91,66 @@ final class RelayedFrame {
   }
 
   private int protocol() {
-    return bytes[isIpv6() ? IPV6_NEXT_HEADER : IP_PROTOCOL];
+    if (!isIpv6()) {
+      return bytes[IP_PROTOCOL];
+    }
+    return isFragment() ? field(IPV6_FRAGMENT, 1) : bytes[IPV6_NEXT_HEADER];
+  }
+
+  /** Reads a big-endian number. Bytes beyond the end of the frame count as 0. */
+  private int field(int offset, int length) {
+    int value = 0;
+    for (int i = offset; i < offset + length; i++) {
+      value = (value << 8) | (i < bytes.length ? bytes[i] & 0xff : 0);
+    }
+    return value;
+  }
+
+  private boolean isFragment() {
+    return isIpv6()
+        ? bytes[IPV6_NEXT_HEADER] == FRAGMENT_HEADER
+        : (field(IP_FRAGMENT, 2) & 0x3fff) != 0; // The flag "more fragments", and the offset.
+  }
+
+  /** Whether the frame is a fragment other than the first, and so has no transport header. */
+  boolean isContinuation() {
+    return isFragment()
+        && (isIpv6() ? field(IPV6_FRAGMENT + 2, 2) >> 3 : field(IP_FRAGMENT, 2) & 0x1fff) != 0;
+  }
+
+  /** Whether the frame is a later fragment of the packet to which the other frame belongs. */
+  boolean continues(RelayedFrame other) {
+    return isContinuation()
+        && other.isFragment()
+        && isIpv6() == other.isIpv6()
+        && identification() == other.identification()
+        && link().equals(other.link());
+  }
+
+  private int identification() {
+    return isIpv6() ? field(IPV6_FRAGMENT + 4, 4) : field(IP_IDENTIFICATION, 2);
   }
 
   /** The offset of the TCP, UDP or ICMP header. */
   int transport() {
-    return IP + (isIpv6() ? IPV6_HEADER_BYTES : 4 * (bytes[IP] & 15));
+    if (!isIpv6()) {
+      return IP + 4 * (bytes[IP] & 15);
+    }
+    return IP + IPV6_HEADER_BYTES + (isFragment() ? IPV6_FRAGMENT_BYTES : 0);
   }
 
-  /** The size of the TCP or UDP payload, approximate for a fragment; 0 for other protocols. */
+  /**
+   * The size of the TCP or UDP payload; 0 for other protocols. A fragmented datagram counts once:
+   * its first fragment has the whole size, and the others have 0.
+   */
   int dataBytes() {
-    int length = bytes.length - transport();
+    if (isContinuation()) {
+      return 0;
+    }
+    int length =
+        isDatagram() && isFragment()
+            ? field(transport() + UDP_LENGTH, 2)
+            : bytes.length - transport();
     if (protocol() == TCP && length > TCP_DATA_OFFSET) {
       return Math.max(0, length - 4 * ((bytes[transport() + TCP_DATA_OFFSET] >> 4) & 15));
     }
@@ -108,7 +163,9 @@ final class RelayedFrame {
 
   /** Empty unless the frame has a complete TCP header. */
   Optional<TcpSegment> segment() {
-    return protocol() == TCP && bytes.length >= transport() + TcpSegment.HEADER_BYTES
+    return protocol() == TCP
+            && !isContinuation()
+            && bytes.length >= transport() + TcpSegment.HEADER_BYTES
         ? Optional.of(new TcpSegment(this))
         : Optional.empty();
   }
@@ -116,6 +173,7 @@ final class RelayedFrame {
   /** Whether it is the ICMP error with which a kernel answers a datagram for a closed port. */
   boolean isUnreachable() {
     return protocol() == (isIpv6() ? ICMPV6 : ICMP)
+        && !isContinuation()
         && bytes.length > transport()
         && bytes[transport()] == (isIpv6() ? ICMPV6_UNREACHABLE : ICMP_UNREACHABLE);
   }

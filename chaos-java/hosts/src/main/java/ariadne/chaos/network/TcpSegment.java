@@ -11,9 +11,11 @@ record TcpSegment(RelayedFrame frame) {
   private static final int ACKNOWLEDGEMENT = 8;
   private static final int FLAGS = 13;
   private static final int CHECKSUM = 16;
+  private static final int FIN = 1;
   private static final int SYN = 2;
   private static final int RST = 4;
   private static final int ACK = 16;
+  private static final char MAX_WINDOW = 0xffff;
 
   private static final int IPV4_HEADER_BYTES = 20;
   private static final int IPV4_CHECKSUM = 10;
@@ -40,6 +42,11 @@ record TcpSegment(RelayedFrame frame) {
     return header().getInt(SEQUENCE);
   }
 
+  /** The count of sequence numbers that the segment uses: one for each byte, and one for a FIN. */
+  int length() {
+    return frame.dataBytes() + (header().get(FLAGS) & FIN);
+  }
+
   private int flags() {
     return header().get(FLAGS) & (SYN | RST | ACK);
   }
@@ -53,13 +60,22 @@ record TcpSegment(RelayedFrame frame) {
     return flags() == ACK;
   }
 
-  /** Whether its sender has received the first byte of that segment. */
-  boolean acknowledges(TcpSegment data) {
-    return isEstablished() && header().getInt(ACKNOWLEDGEMENT) - data.sequence() > 0;
+  /** The next sequence number that its sender expects. */
+  int acknowledgement() {
+    return header().getInt(ACKNOWLEDGEMENT);
   }
 
   /** A frame that resets the connection at this segment's sender. */
   byte[] reset() {
+    return answer(RST, 0);
+  }
+
+  /** A frame that tells this segment's sender that all before the sequence number has arrived. */
+  byte[] acknowledge(int next) {
+    return answer(ACK, next);
+  }
+
+  private byte[] answer(int flags, int next) {
     int addressBytes = frame.isIpv6() ? 16 : 4;
     int source = RelayedFrame.IP + (frame.isIpv6() ? IPV6_SOURCE : IPV4_SOURCE);
     int tcp = source + 2 * addressBytes;
@@ -73,8 +89,8 @@ record TcpSegment(RelayedFrame frame) {
     out.put(frame.bytes(), source + addressBytes, addressBytes);
     out.put(frame.bytes(), source, addressBytes);
     out.putChar(flow().toPort()).putChar(flow().fromPort());
-    out.putInt(header().getInt(ACKNOWLEDGEMENT)).putInt(0);
-    out.put((byte) (HEADER_BYTES / 4 << 4)).put((byte) RST);
+    out.putInt(acknowledgement()).putInt(next);
+    out.put((byte) (HEADER_BYTES / 4 << 4)).put((byte) flags).putChar(MAX_WINDOW);
     if (!frame.isIpv6()) {
       out.putChar(RelayedFrame.IP + IPV4_CHECKSUM, checksum(out, RelayedFrame.IP, tcp, 0));
     }

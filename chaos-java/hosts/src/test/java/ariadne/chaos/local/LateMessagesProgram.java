@@ -75,7 +75,9 @@ final class LateMessagesProgram {
             deliverThroughDroppingCut(network, sender, receiver);
             skipRetransmissions(network, sender, receiver);
             closeBeforeDelivery(network, sender, receiver);
+            endWithFin(network, sender, receiver);
             copyDatagram(network, sender, receiver);
+            copyFragments(network, sender, receiver);
           }
         }
       }
@@ -98,7 +100,7 @@ final class LateMessagesProgram {
     receiver.expect("old.recv(99)", "ConnectionResetError");
     network.heal("n1", "n2");
     network.heal("n2", "n1");
-    assertDelivered(network, false, true);
+    assertDelivered(network, 5, false, true);
   }
 
   private static void deliverThroughDroppingCut(
@@ -111,7 +113,7 @@ final class LateMessagesProgram {
     receiver.expect("old.settimeout(0.7) or old.recv(99)", "TimeoutError");
     network.heal("n2", "n1");
     receiver.expect("old.settimeout(2) or old.recv(99)", "ConnectionResetError");
-    assertDelivered(network, false, true);
+    assertDelivered(network, 5, false, true);
   }
 
   /** Without acknowledgements, the sender repeats a segment that its receiver has had. */
@@ -144,7 +146,55 @@ final class LateMessagesProgram {
     keepSegment(network, sender, receiver);
     receiver.run("old.close()");
     network.gate().stragglers().release(LINK);
-    assertDelivered(network, false, false);
+    assertDelivered(network, 5, false, false);
+  }
+
+  /**
+   * The FIN has its own segment, or shares the last one with data because of MSG_MORE. The largest
+   * message exceeds the congestion window and the receiver's window.
+   */
+  private static void endWithFin(NamespaceNetwork network, PythonNode sender, PythonNode receiver)
+      throws IOException, InterruptedException {
+    record Ending(int bytes, String flags, String call, boolean isReceiverHalfClosed) {}
+    for (Ending ending :
+        List.of(
+            new Ending(5, "0", "close()", false),
+            new Ending(5, "socket.MSG_MORE", "close()", false),
+            new Ending(9_000, "0", "shutdown(socket.SHUT_WR)", true),
+            new Ending(200_000, "0", "close()", false))) {
+      sender.run("(old := socket.create_connection(to))");
+      sender.run("old.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1 << 20)");
+      receiver.run("(old := server.accept()[0])");
+      receiver.run(ending.isReceiverHalfClosed() ? "old.shutdown(socket.SHUT_WR)" : "old");
+      network.hold("n1", "n2"); // The FIN precedes the reset, however slow the sender is.
+      network.gate().stragglers().keepNext(LINK, 5);
+      sender.run(
+          "old.sendall(b'x' * %d, %s), old.%s"
+              .formatted(ending.bytes(), ending.flags(), ending.call()));
+      network.heal("n1", "n2");
+      receiver.expect("old.settimeout(0.3) or old.recv(99)", "TimeoutError");
+      network.gate().stragglers().release(LINK);
+      receiver.expect(
+          "old.settimeout(2) or b'%d' % len(old.makefile('rb').read())", "" + ending.bytes());
+      assertDelivered(network, ending.bytes(), false, true);
+    }
+  }
+
+  private static void copyFragments(
+      NamespaceNetwork network, PythonNode sender, PythonNode receiver)
+      throws IOException, InterruptedException {
+    String receiveSize = "b'%d' % len(udp.recv(65536))";
+    receiver.run("(udp := socket.socket(family, socket.SOCK_DGRAM)).bind(to)");
+    for (int bytes : List.of(4_000, 60_000)) {
+      network.gate().stragglers().keepNext(LINK, bytes);
+      for (int sent : List.of(bytes - 1, bytes)) {
+        sender.run("udp.sendto(b'x' * %d, to)".formatted(sent));
+        receiver.expect(receiveSize, "" + sent);
+      }
+      network.gate().stragglers().release(LINK);
+      receiver.expect(receiveSize, "" + bytes);
+      assertDelivered(network, bytes, true, true);
+    }
   }
 
   private static void copyDatagram(NamespaceNetwork network, PythonNode sender, PythonNode receiver)
@@ -161,16 +211,16 @@ final class LateMessagesProgram {
       receiver.run(staysOpen ? "udp" : "udp.close()");
       network.gate().stragglers().release(LINK);
       receiver.expect("udp.recv(99)", staysOpen ? "older" : "OSError");
-      assertDelivered(network, true, staysOpen);
+      assertDelivered(network, 5, true, staysOpen);
     }
   }
 
   private static void assertDelivered(
-      NamespaceNetwork network, boolean isDatagram, boolean isAccepted)
+      NamespaceNetwork network, int bytes, boolean isDatagram, boolean isAccepted)
       throws InterruptedException {
     Thread.sleep(400); // The receiver's kernel answers within this time, if it does.
     assertThat(network.gate().stragglers().takeDelivered(0))
         .extracting(LateMessage::bytes, LateMessage::isDatagram, LateMessage::isAccepted)
-        .containsExactly(tuple(5, isDatagram, isAccepted));
+        .containsExactly(tuple(bytes, isDatagram, isAccepted));
   }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
@@ -100,6 +101,33 @@ class LinkProxyTest {
         .containsExactly(tuple(late, 5, true));
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, false", "5, true", "30000, false", "30000, true"})
+  void aKeptMessageEndsWithItsFinAndReachesAHalfClosedReceiver(int bytes, boolean isHalfClosed)
+      throws IOException {
+    DirectedLink link = new DirectedLink("n1", "n2");
+    String message = "older".repeat(bytes / 5);
+    try (Socket sender = connect();
+        Socket receiver = listener.accept()) {
+      proxy.stall("n1", "n2"); // The FIN precedes the reset, however slow this thread is.
+      proxy.gate().stragglers().keepNext(link, 1);
+      send(sender, message);
+      sender.shutdownOutput();
+      proxy.heal("n1", "n2");
+      assertThatThrownBy(() -> receive(sender, 1)).isInstanceOf(SocketException.class);
+      if (isHalfClosed) {
+        receiver.shutdownOutput();
+      }
+      assertSilent(receiver);
+
+      proxy.gate().stragglers().release(link);
+      assertThat(receiver.getInputStream().readAllBytes()).asString().isEqualTo(message);
+    }
+    assertThat(proxy.gate().stragglers().takeDelivered(0))
+        .extracting(LateMessage::bytes, LateMessage::isAccepted)
+        .containsExactly(tuple(bytes, true));
+  }
+
   @Test
   void aKeptMessageIsNotAcceptedIfItsReceiverHasClosed() throws IOException {
     DirectedLink link = new DirectedLink("n1", "n2");
@@ -111,7 +139,9 @@ class LinkProxyTest {
       receiver.close();
     }
     proxy.gate().stragglers().release(link);
-    proxy.rule("n1", "n2"); // Waits for the proxy's thread.
+    while (proxy.hadConnection(System.nanoTime())) {
+      Thread.yield();
+    }
     assertThat(proxy.gate().stragglers().takeDelivered(0))
         .extracting(LateMessage::isAccepted)
         .containsExactly(false);

@@ -48,6 +48,43 @@ class RelayedFrameTest {
     assertThat(RelayedFrame.forward(bytes).orElseThrow().dataBytes()).isEqualTo(7);
   }
 
+  /** A fragment of a datagram with 4,000 bytes. Its offset counts units of eight bytes. */
+  private static byte[] fragment(boolean isIpv6, int id, int offset, boolean isLast) {
+    int ip = RelayedFrame.IP;
+    int more = isLast ? 0 : 1;
+    ByteBuffer out = ByteBuffer.wrap(tcp(N1, TO_N9, 5, 5, 100));
+    if (isIpv6) {
+      out.put(ip, (byte) 0x60).put(ip + 6, (byte) 44).put(ip + 40, (byte) 17);
+      out.putChar(ip + 42, (char) ((offset << 3) | more)).putInt(ip + 44, id);
+    } else {
+      out.put(ip + 9, (byte) 17).putChar(ip + 4, (char) id);
+      out.putChar(ip + 6, (char) ((more << 13) | offset));
+    }
+    return out.putChar(ip + (isIpv6 ? 52 : 24), (char) 4_008).array();
+  }
+
+  @Test
+  void aFragmentedDatagramCountsOnceWithItsWholeSize() {
+    for (int seed = 0; seed < 500; seed++) {
+      Random random = new Random(seed);
+      boolean isIpv6 = random.nextBoolean();
+      int id = random.nextInt();
+      byte[] bytes = fragment(isIpv6, id, random.nextInt(1, 1 << 13), random.nextBoolean());
+      byte[] truncated = Arrays.copyOf(bytes, random.nextInt(bytes.length));
+      RelayedFrame first = RelayedFrame.forward(fragment(isIpv6, id, 0, false)).orElseThrow();
+      RelayedFrame other = RelayedFrame.forward(fragment(isIpv6, id + 1, 0, false)).orElseThrow();
+      RelayedFrame later = RelayedFrame.forward(bytes).orElseThrow();
+
+      assertThat(first.dataBytes()).as("seed %d", seed).isEqualTo(4_000);
+      assertThat(later.dataBytes()).as("seed %d", seed).isZero();
+      assertThat(later.isDatagram() && later.continues(first)).as("seed %d", seed).isTrue();
+      assertThat(later.continues(other) || first.continues(later)).as("seed %d", seed).isFalse();
+      assertThat(RelayedFrame.forward(truncated).map(RelayedFrame::dataBytes).orElse(0))
+          .as("seed %d", seed)
+          .isZero();
+    }
+  }
+
   @Test
   void ignoresFramesThatTheBridgeFloods() {
     for (String to :
