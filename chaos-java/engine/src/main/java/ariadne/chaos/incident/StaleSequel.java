@@ -21,8 +21,18 @@ import java.util.stream.Stream;
  * @param outcome empty if they do not tell a lagging node from a lost write
  * @param read the read on the stale node that shows the outcome, or else the stale read itself
  * @param isOverwritten whether that node's next correct read returned a later write
+ * @param unseenWrite the missed write, if no read ever returned it
  */
-public record StaleSequel(Optional<StaleOutcome> outcome, Call read, boolean isOverwritten) {
+public record StaleSequel(
+    Optional<StaleOutcome> outcome, Call read, boolean isOverwritten, Optional<Call> unseenWrite) {
+  private StaleSequel(Optional<StaleOutcome> outcome, Call read, boolean isOverwritten) {
+    this(outcome, read, isOverwritten, Optional.empty());
+  }
+
+  StaleSequel with(Optional<Call> unseen) {
+    return new StaleSequel(outcome, read, isOverwritten, unseen);
+  }
+
   /** The relation of a read's result to the missed write. */
   enum ReadAge {
     OLDER,

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * @param anomaly see {@link FindingText#name(TestFinding)}
  * @param nodes that gave the wrong response, acknowledged the lost write, or failed
  * @param observation a sentence that begins with those nodes
- * @param mentions sentences about the faults on those nodes
+ * @param mentions sentences about the faults on those nodes, and on the node that they contradict
  * @param sequel present if the wrong response was a stale read of a register or a set
  */
 public record FailureLead(
@@ -72,7 +72,7 @@ public record FailureLead(
                   case HistoryBasis history ->
                       test.counterexample()
                           .flatMap(found -> ofHistory(test, finding, found))
-                          .map(it -> test.recorded().stoppedEarly() ? it.ofStoppedTest() : it);
+                          .map(it -> test.recorded().stoppedEarly() ? it.ofStoppedTest(test) : it);
                   case ExitBasis exit when exit.run().end() == NodeRun.RunEnd.EXITED ->
                       Optional.of(ofExit(test, finding, exit.run()));
                   case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
@@ -114,12 +114,49 @@ public record FailureLead(
         : this;
   }
 
-  /** A node may have been about to catch up when the test stopped. */
-  private FailureLead ofStoppedTest() {
-    boolean isKnown = staleOutcome().map(StaleOutcome.CAUGHT_UP::equals).orElse(true);
-    return isKnown
-        ? this
-        : new FailureLead(anomaly, nodes, observation, mentions, Optional.empty());
+  /**
+   * A node may have been about to catch up when the test stopped, and only the final reads would
+   * have shown a write to be lost. The faults on a writer that had no quorum therefore come first.
+   */
+  private FailureLead ofStoppedTest(JudgedTest test) {
+    Optional<Call> unseen = sequel.flatMap(StaleSequel::unseenWrite);
+    if (unseen.isEmpty() || node(unseen.get()).isEmpty()) {
+      boolean isKnown = staleOutcome().map(StaleOutcome.CAUGHT_UP::equals).orElse(true);
+      return isKnown ? this : new FailureLead(anomaly, nodes, observation, mentions);
+    }
+    NodeFaultText text = faultText(test);
+    List<FaultMention> ofWriter =
+        ofEarlier(unseen.get(), test.counterexample().orElseThrow().culprit(), text);
+    boolean isSuspect =
+        text.disable(ofWriter, node(unseen.get()).orElseThrow(), test.test().nodes().size());
+    return new FailureLead(
+        isSuspect ? anomaly + " or lost write" : anomaly,
+        nodes,
+        observation + " No read returned that write before the test stopped.",
+        mentions.stream()
+            .sorted(Comparator.comparing(it -> !(isSuspect && ofWriter.contains(it))))
+            .toList());
+  }
+
+  /** Adds the faults on the node whose earlier answer the wrong response contradicts. */
+  private FailureLead withEarlier(Call earlier, Call wrong, NodeFaultText text) {
+    boolean isSameNode = node(earlier).equals(node(wrong));
+    Stream<FaultMention> added =
+        ofEarlier(earlier, wrong, text).stream()
+            .filter(it -> !(isSameNode && namedFaults().containsAll(it.faults())));
+    return new FailureLead(
+        anomaly, nodes, observation, Stream.concat(mentions.stream(), added).toList(), sequel);
+  }
+
+  private static List<FaultMention> ofEarlier(Call earlier, Call wrong, NodeFaultText text) {
+    TimeSpan at = span(List.of(earlier));
+    long until = Math.min(wrong.returnedNanos(), at.endNanos() + IMMEDIATE_NANOS);
+    boolean isWrite =
+        earlier.action() instanceof Action.Write
+            || earlier.action() instanceof Action.CompareAndSet
+            || earlier.action() instanceof Action.Add;
+    String request = isWrite ? "the write" : "the earlier request";
+    return node(earlier).map(it -> text.aroundEarlier(it, request, at, until)).orElse(List.of());
   }
 
   /** The lines that follow the headline. */
@@ -296,7 +333,9 @@ public record FailureLead(
             predicate,
             text,
             window)
-        .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel));
+        .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel))
+        .map(
+            it -> contradicted.map(call -> it.withEarlier(call, found.culprit(), text)).orElse(it));
   }
 
   /**

@@ -43,7 +43,8 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
     List<FaultMention> sentences =
         nodes.stream()
             .flatMap(
-                node -> sentences(node, at, window).limit(nodes.size() == 1 ? MAX_SENTENCES : 1))
+                node ->
+                    sentences(node, at, window, "").limit(nodes.size() == 1 ? MAX_SENTENCES : 1))
             .limit(MAX_SENTENCES + 1)
             .toList();
     return sentences.isEmpty()
@@ -51,6 +52,34 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
             new FaultMention(
                 "No fault was active on " + ReportFormatter.listed(nodes) + " at that time."))
         : sentences;
+  }
+
+  /**
+   * The faults on the node that answered an earlier request; empty if there were none.
+   *
+   * @param request its name in the sentences, such as "the write"
+   * @param untilNanos the end of the time in which a fault may have undone it
+   */
+  List<FaultMention> aroundEarlier(String node, String request, TimeSpan at, long untilNanos) {
+    TimeSpan window = new TimeSpan(at.startNanos(), untilNanos);
+    return sentences(node, at, window, request).limit(MAX_SENTENCES).toList();
+  }
+
+  /** Whether these faults stopped a node, or left it without a majority of the cluster. */
+  boolean disable(List<FaultMention> mentions, String node, int clusterSize) {
+    List<InjectedFault> named = mentions.stream().flatMap(it -> it.faults().stream()).toList();
+    long lostPeers =
+        named.stream()
+            .filter(cutLinks::containsKey)
+            .flatMap(fault -> cutLinks.get(fault).cuts().stream())
+            .filter(cut -> cut.from().equals(node) || cut.to().equals(node))
+            .map(cut -> cut.from().equals(node) ? cut.to() : cut.from())
+            .distinct()
+            .count();
+    return 2 * lostPeers >= clusterSize
+        || named.stream()
+            .map(fault -> fault.kind().traits())
+            .anyMatch(it -> it.stopsNodes() || it.restartsNodes());
   }
 
   /**
@@ -131,7 +160,9 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
             .toList());
   }
 
-  private Stream<FaultMention> sentences(String node, TimeSpan at, TimeSpan window) {
+  /** The request has a name unless it is the one that the verdict is about. */
+  private Stream<FaultMention> sentences(
+      String node, TimeSpan at, TimeSpan window, String request) {
     Map<FaultKind, List<InjectedFault>> byKind = new LinkedHashMap<>();
     faults.stream()
         .map(fault -> fault.on(node))
@@ -155,7 +186,8 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
     List<FaultMention> sentences = new ArrayList<>();
     if (!active.isEmpty()) {
       boolean endedEarly = during.stream().anyMatch(fault -> fault.endNanos() < at.endNanos());
-      String when = endedEarly ? " during the request." : " at that time.";
+      String own = endedEarly ? " during the request." : " at that time.";
+      String when = request.isEmpty() ? own : " during " + request + ".";
       sentences.add(new FaultMention(node + " " + ReportFormatter.listed(active) + when, during));
     }
     nearby.stream()
@@ -163,7 +195,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         .map(
             it ->
                 new FaultMention(
-                    node + " " + predicate(node, List.of(it)) + timing(it, at) + ".", it))
+                    node + " " + predicate(node, List.of(it)) + timing(it, at, request) + ".", it))
         .forEach(sentences::add);
     return sentences.stream();
   }
@@ -214,9 +246,10 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
         0, Math.max(fault.activeNanos() - span.endNanos(), span.startNanos() - fault.endNanos()));
   }
 
-  private static String timing(InjectedFault fault, TimeSpan at) {
+  private static String timing(InjectedFault fault, TimeSpan at, String request) {
     if (fault.activeNanos() > at.endNanos()) {
-      return " " + ReportFormatter.duration(distance(fault, at)) + " later";
+      String later = request.isEmpty() ? " later" : " after " + request;
+      return " " + ReportFormatter.duration(distance(fault, at)) + later;
     }
     return fault.kind().traits().restartsNodes()
         ? " " + ReportFormatter.duration(at.startNanos() - fault.startNanos()) + " earlier"

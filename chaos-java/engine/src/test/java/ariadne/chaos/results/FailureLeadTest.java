@@ -73,6 +73,43 @@ final class FailureLeadTest {
         .isEqualTo(lead.staleOutcome().filter(StaleOutcome.CAUGHT_UP::equals));
   }
 
+  private static List<String> withFaultOnWriter(TestFixture run, FaultKind kind, long from) {
+    return FailureLead.of(
+            run.withInjected(
+                    NodeFaultTextTest.fault(FaultKind.CLOCK, "n3", 2, 4),
+                    NodeFaultTextTest.fault(kind, "n1", from, 3))
+                .result(Path.of("store")))
+        .orElseThrow()
+        .lines();
+  }
+
+  @Test
+  void aStoppedTestPutsADisabledWriterFirstIfNoReadReturnedItsWrite() {
+    assertThat(withFaultOnWriter(stale().stoppedEarly(), FaultKind.PAUSE, 2))
+        .containsExactly(
+            "Stale read or lost write: n3 returned 1 at 3.0 s, 1000 ms after n1 had acknowledged 2."
+                + " No read returned that write before the test stopped.",
+            "n1 was paused during the write.",
+            "n3 had clock skew at that time.");
+    assertThat(withFaultOnWriter(stale().stoppedEarly(), FaultKind.KILL, 3))
+        .element(1)
+        .asString()
+        .matches("n1 was killed .* after the write.");
+  }
+
+  @Test
+  void theReaderComesFirstIfTheWriteSurvivedOrItsNodeWasNotDisabled() {
+    TestFixture survived = stale().ok(4, "n2", "read", 1, "2").stoppedEarly();
+    assertThat(withFaultOnWriter(survived, FaultKind.PAUSE, 2))
+        .containsExactly(
+            "Stale read: n3 returned 1 at 3.0 s, 1000 ms after n1 had acknowledged 2.",
+            "n3 had clock skew at that time.",
+            "n1 was paused during the write.");
+    List<String> lines = withFaultOnWriter(stale().stoppedEarly(), FaultKind.CLOCK, 2);
+    assertThat(lines.getFirst()).startsWith("Stale read: ");
+    assertThat(lines).endsWith("n1 had clock skew during the write.");
+  }
+
   @Test
   void theOnlyNodeThatAnswersDoesNotSpeakForTheOthers() {
     TestFixture run =

@@ -51,6 +51,23 @@ final class NodeFaultTextTest {
 
   @ParameterizedTest
   @CsvSource({
+    "n2 / n1 n3, 3, true",
+    "n2>n1 n3>n2, 3, true",
+    "n2 / n1 n3, 4, true",
+    "n2 / n1 n3, 5, false",
+    "n1 / n2 n3, 3, false"
+  })
+  void aPartitionDisablesANodeThatItLeavesNoMajority(String links, int size, boolean isDisabled) {
+    InjectedFault cut = fault(FaultKind.PARTITION, "n2", 9, 11);
+    NodeFaultText text =
+        new NodeFaultText(List.of(cut), Map.of(cut, Grudge.parse(List.of(links.split(" ")))));
+    TimeSpan write = new TimeSpan(10 * SECOND, 10 * SECOND);
+    List<FaultMention> mentions = text.aroundEarlier("n2", "the write", write, 11 * SECOND);
+    assertThat(text.disable(mentions, "n2", size)).isEqualTo(isDisabled);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "PAUSE, n2, 6, 9, n2 was paused until 1 s earlier.",
     "KILL, n2, 6, 9, n2 was killed 4 s earlier.",
     "POWER, n2, 12, 13, n2 lost power 2 s later.",
