@@ -24,10 +24,52 @@
     <module>engine</module>
     <module>crash</module>
     <module>lab</module>
+    <module>junit</module>
     <module>databases</module>
     <module>mutants</module>
     <module>fuzz</module>
   </modules>
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- The lab in one file: java -jar target/jar/ariadne-lab.jar -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+          <executions>
+            <execution>
+              <id>lab</id>
+              <phase>${archive.phase}</phase>
+              <goals><goal>shade</goal></goals>
+              <configuration>
+                <outputFile>${project.build.directory}/jar/ariadne-lab.jar</outputFile>
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <filters>
+                  <filter>
+                    <artifact>*:*</artifact>
+                    <excludes>
+                      <exclude>META-INF/*.SF</exclude>
+                      <exclude>META-INF/*.RSA</exclude>
+                      <exclude>META-INF/MANIFEST.MF</exclude>
+                      <exclude>**/module-info.class</exclude>
+                    </excludes>
+                  </filter>
+                </filters>
+                <transformers>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                    <mainClass>ariadne.chaos.cli.LabMain</mainClass>
+                    <manifestEntries><Multi-Release>true</Multi-Release></manifestEntries>
+                  </transformer>
+                </transformers>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
   <profiles>
     <profile>
       <!-- Its tests start clusters, so they are not among the quick ones. -->

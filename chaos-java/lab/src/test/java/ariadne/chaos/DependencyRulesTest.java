@@ -1,6 +1,7 @@
 package ariadne.chaos;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,8 +79,8 @@ final class DependencyRulesTest {
           entry("image", uses("lab logs json", "org.apache.commons..")),
           entry("ssh", uses("evidence lab logs network process", FAULTS, "com.jcraft.jsch..", LOG)),
           entry("nemesis", uses("lab logs", FAULTS, LOG)),
-          entry("api", uses("cli plan tested")),
-          entry("workload", uses("tested", CHECKER, JSON)),
+          entry("api", uses("tested")),
+          entry("workload", uses("tested", CHECKER, JSON, LOG)),
           entry("clients", uses("tested workload")),
           entry(
               "http",
@@ -204,6 +205,22 @@ final class DependencyRulesTest {
         .should()
         .onlyDependOnClassesThat(onItsList)
         .check(CLASSES);
+  }
+
+  /** The jar of {@code ariadne-junit} has only these classes. */
+  @Test
+  void theClassesOfAUsersBuildNeedNoOthers() {
+    DescribedPredicate<JavaClass> packed =
+        resideInAnyPackage("ariadne.chaos.api", "ariadne.chaos.tested")
+            .or(JavaClass.Predicates.belongToAnyOf(ChildJvm.class, ShellQuotes.class));
+    classes()
+        .that(packed)
+        .should()
+        .onlyDependOnClassesThat(resideOutsideOfPackage("ariadne..").or(packed))
+        .check(
+            new ClassFileImporter()
+                .withImportOption(new DoNotIncludeTests())
+                .importPackages("ariadne.chaos.api", "ariadne.chaos.tested", "ariadne.command"));
   }
 
   @Test

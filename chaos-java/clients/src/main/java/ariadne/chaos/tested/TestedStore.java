@@ -1,13 +1,22 @@
 package ariadne.chaos.tested;
 
 import ariadne.command.ChildJvm;
+import ariadne.command.ShellQuotes;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A key-value store to test, in Java. The lab creates it by its constructor without parameters,
  * which must be public, like the class.
  */
 public interface TestedStore {
+  /**
+   * The environment variable with the class path of the store. {@code ChaosLab} sets it to that of
+   * its caller. The lab loads the store from there, apart from its own libraries.
+   */
+  String CLASS_PATH_VARIABLE = "ARIADNE_CLASSPATH";
+
   /**
    * The command that starts one node. A shell reads it. The node finds its place in the variables
    * {@code LAB_LISTEN}, {@code LAB_PEERS}, {@code LAB_DATA} and others, as with {@code --start}.
@@ -69,21 +78,26 @@ public interface TestedStore {
   }
 
   /**
-   * A command for {@link #start}: a JVM with the class path of this one.
+   * A command for {@link #start}: a JVM with the class path of the store.
    *
    * @param main the class to run
    * @param arguments as a shell reads them
    */
   static String java(Class<?> main, String arguments) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    return "exec '"
-        + java
-        + "' -Xmx128m "
+    String named = System.getenv().getOrDefault(CLASS_PATH_VARIABLE, "");
+    String classPath =
+        Stream.of((named.isEmpty() ? System.getProperty("java.class.path") : named).split(":"))
+            .map(entry -> Path.of(entry).toAbsolutePath().toString())
+            .collect(Collectors.joining(":"));
+    return "exec "
+        + ShellQuotes.quote(java)
+        + " -Xmx128m "
         + ChildJvm.collectorOption()
-        + " -XX:TieredStopAtLevel=1 -cp '"
-        + System.getProperty("java.class.path")
-        + "' "
-        + main.getName()
+        + " -XX:TieredStopAtLevel=1 -cp "
+        + ShellQuotes.quote(classPath)
+        + " "
+        + ShellQuotes.quote(main.getName())
         + " "
         + arguments;
   }

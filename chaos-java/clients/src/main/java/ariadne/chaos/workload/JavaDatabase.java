@@ -4,6 +4,7 @@ import ariadne.chaos.tested.TestedStore;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.command.BadInput;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -60,11 +61,18 @@ public final class JavaDatabase implements Database {
    * @throws BadInput if it is no such class
    */
   public static TestedStore store(String className) {
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
     try {
-      return Class.forName(className)
+      ClassLoader loader = StoreClassLoader.ofEnvironment();
+      Thread.currentThread().setContextClassLoader(loader);
+      return Class.forName(className, true, loader)
           .asSubclass(TestedStore.class)
           .getDeclaredConstructor()
           .newInstance();
+    } catch (ClassNotFoundException | NoClassDefFoundError | IOException e) {
+      throw new BadInput(
+          "%s can't be loaded (%s); name the store's classes and libraries in %s"
+              .formatted(className, e, TestedStore.CLASS_PATH_VARIABLE));
     } catch (ReflectiveOperationException | ClassCastException e) {
       throw new BadInput(
           className
@@ -72,6 +80,19 @@ public final class JavaDatabase implements Database {
               + " public constructor without parameters ("
               + e
               + ")");
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
+  }
+
+  /** The command that starts a node. Libraries find their resources by the thread's loader. */
+  public static String startCommand(TestedStore store) {
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(store.getClass().getClassLoader());
+    try {
+      return store.start();
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
     }
   }
 
@@ -167,6 +188,8 @@ public final class JavaDatabase implements Database {
   private <T> T await(Callable<T> call, long timeoutMillis) throws Exception {
     if (thread == null) {
       thread = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("client").factory());
+      thread.execute(
+          () -> Thread.currentThread().setContextClassLoader(store.getClass().getClassLoader()));
     }
     Future<T> result = thread.submit(call);
     try {

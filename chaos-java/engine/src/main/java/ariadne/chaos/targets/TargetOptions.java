@@ -450,7 +450,7 @@ public final class TargetOptions {
       return "";
     }
     return javaStore != null
-        ? javaStore.start()
+        ? JavaDatabase.startCommand(javaStore)
         : folder.path() == null ? Secrets.reveal("start", start) : required("start");
   }
 

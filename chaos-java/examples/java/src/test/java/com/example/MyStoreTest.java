@@ -72,13 +72,13 @@ final class MyStoreTest {
         .faults("partition,kill")
         .seconds(10)
         .run()
-        .assertLinearizable();
+        .assertValid();
   }
 
   @Test
   void copiesAnswerWithOldValues() {
     ChaosLab.ChaosResult result =
         ChaosLab.of(CopyStore.class).nodes(3).faults("partition").seconds(10).run();
-    assertThatThrownBy(result::assertLinearizable).hasMessageStartingWith("Not linearizable");
+    assertThatThrownBy(result::assertValid).hasMessageStartingWith("Not linearizable");
   }
 }

@@ -1,50 +1,42 @@
 package ariadne.chaos.api;
 
-import ariadne.chaos.cli.CrashTestCommand;
-import ariadne.chaos.cli.CrashTestSpec;
-import ariadne.chaos.cli.TestOptions;
-import ariadne.chaos.cli.TestProcess;
-import ariadne.chaos.cli.TestProcess.TestResult;
-import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.tested.TestedStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A test of a store under faults, for JUnit or any other test library:
  *
  * <pre>{@code
- * ChaosLab.of(MyStore.class).nodes(3).faults("partition,kill").seconds(20).run()
- *     .assertLinearizable();
+ * ChaosLab.of(MyStore.class).nodes(3).faults("partition,kill").seconds(20).run().assertValid();
  * }</pre>
+ *
+ * <p>It runs the lab's command line in another JVM, so whatever is not set has the default of
+ * {@code ./ariadne test}.
  */
 public final class ChaosLab {
-  private static final String DEFAULT_FAULTS = "partition,kill,pause";
+  private static final Set<String> OF_CRASH_TESTS =
+      Set.of("--target", "--store", "--time-limit", "--min-coverage");
 
-  private final String target;
-  private int nodes = 3;
-  private String faults;
-  private String requirements;
-  private int seconds = 20;
-  private long seed = TestOptions.newSeed();
+  private final Map<String, Object> settings = new LinkedHashMap<>();
   private Path store = Path.of("target", "chaos");
   private String options = "";
-  private double minCoveragePercent;
 
-  private ChaosLab(String target) {
-    this.target = target;
-  }
+  private ChaosLab() {}
 
   /** Tests a store in Java. */
   public static ChaosLab of(Class<? extends TestedStore> store) {
-    return new ChaosLab(store.getName());
+    return new ChaosLab().set("--target", store.getName());
   }
 
   /** Sets the number of nodes, up to 9. */
   public ChaosLab nodes(int count) {
-    nodes = count;
-    return this;
+    return set("--nodes", count);
   }
 
   /**
@@ -52,34 +44,29 @@ public final class ChaosLab {
    * take effect, or the verdict is unknown.
    */
   public ChaosLab faults(String kinds) {
-    faults = kinds;
-    return this;
+    return set("--nemesis", kinds);
   }
 
   /** Sets the counts that a pass needs, as {@code --require} takes them: {@code ok>=200}. */
   public ChaosLab require(String counts) {
-    requirements = counts;
-    return this;
+    return set("--require", counts);
   }
 
   /** Sets how long clients work. */
   public ChaosLab seconds(int duration) {
-    seconds = duration;
-    return this;
+    return set("--time-limit", duration);
   }
 
   /** Repeats the random choices of an earlier test. Its message has the seed. */
   public ChaosLab seed(long number) {
-    seed = number;
-    return this;
+    return set("--seed", number);
   }
 
   /**
    * Makes {@link #crashTest} fail unless it judges this percentage of the groups of crash points.
    */
   public ChaosLab minCoverage(double percent) {
-    minCoveragePercent = percent;
-    return this;
+    return set("--min-coverage", percent);
   }
 
   /** Sets the directory of the results; {@code target/chaos} by default. */
@@ -88,29 +75,28 @@ public final class ChaosLab {
     return this;
   }
 
-  /** Adds options of {@code ./ariadne test}, as a shell reads them. Can be repeated. */
+  /**
+   * Adds options of the command, as a shell reads them. They take precedence over the other
+   * methods. Can be repeated.
+   */
   public ChaosLab options(String more) {
     options += " " + more;
     return this;
   }
 
+  private ChaosLab set(String option, Object value) {
+    settings.put(option, value);
+    return this;
+  }
+
   /**
-   * Runs the test, and prints what was found and how much the store served.
+   * Runs the test, and prints its progress and its verdict. Blocks until it has ended.
    *
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public ChaosResult run() {
-    try {
-      TestSpec test = spec();
-      TestResult result = TestProcess.run(test);
-      System.out.printf("seed %d, %d s: %s%n", test.seed(), result.seconds(), result.sentence());
-      return new ChaosResult(test.seed(), result);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted during the test", e);
-    }
+    LabVerdict verdict = LabProcess.run(store, testArguments());
+    return new ChaosResult(verdict.seed(), verdict);
   }
 
   /**
@@ -120,22 +106,55 @@ public final class ChaosLab {
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public CrashResult crashTest() {
-    CrashTestSpec test =
-        CrashTestCommand.parse(options, target, store, seconds, minCoveragePercent);
-    try {
-      TestResult result = TestProcess.runCrashTest(test);
-      System.out.printf("crash test, %d s: %s%n", result.seconds(), result.sentence());
-      return new CrashResult(result);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted during the test", e);
+    Map<String, Object> chosen = new LinkedHashMap<>(settings);
+    chosen.keySet().retainAll(OF_CRASH_TESTS);
+    return new CrashResult(LabProcess.run(store, arguments(List.of("crash-test"), chosen)));
+  }
+
+  List<String> testArguments() {
+    Map<String, Object> chosen = new LinkedHashMap<>(settings);
+    chosen.remove("--min-coverage");
+    chosen.put("--verbose", true); // A log has room for all notes.
+    return arguments(List.of("test"), chosen);
+  }
+
+  private List<String> arguments(List<String> command, Map<String, Object> chosen) {
+    List<String> written = LabProcess.split(options);
+    chosen.put("--store", store);
+    written.forEach(word -> chosen.remove(word.split("=", 2)[0]));
+    List<String> words = new ArrayList<>(command);
+    chosen.forEach(
+        (option, value) -> {
+          if (value != null) {
+            words.add(value.equals(true) ? option : option + "=" + value);
+          }
+        });
+    words.addAll(written);
+    return words;
+  }
+
+  /**
+   * The verdict of a command. If it ran several tests, the details are those of the last.
+   *
+   * @param exitCode 0 valid, 1 invalid, 2 unknown
+   * @param sentence what was found, and how available the store was
+   * @param notes the warnings, what was not tested, the evidence, and the command to run next
+   * @param seed 0 for a crash test
+   * @param directory of its files
+   */
+  public record LabVerdict(
+      int exitCode, String sentence, List<String> notes, long seed, long seconds, Path directory) {
+    private void requireValid(String label) {
+      if (exitCode != 0) {
+        String head = sentence + " (" + label + directory.resolve("index.html") + ")";
+        throw new AssertionError(
+            notes.stream().map(it -> "\n" + it).collect(Collectors.joining("", head, "")));
+      }
     }
   }
 
   /** The verdict of a crash test. */
-  public record CrashResult(TestResult result) {
+  public record CrashResult(LabVerdict result) {
     /** Whether enough states were judged, and no bug was proved. */
     public boolean isCrashSafe() {
       return result.exitCode() == 0;
@@ -143,49 +162,36 @@ public final class ChaosLab {
 
     /**
      * @throws AssertionError if a bug was proved or too little was judged. The message has the
-     *     findings, and the path of the report
+     *     findings, the notes, and the path of the report
      */
     public void assertCrashSafe() {
-      if (!isCrashSafe()) {
-        throw new AssertionError(
-            result.sentence() + " (" + result.directory().resolve("index.html") + ")");
-      }
+      result.requireValid("");
     }
   }
 
-  TestSpec spec() {
-    TestOptions test = TestOptions.parse(options);
-    return (faults == null ? test.defaultNemesis(DEFAULT_FAULTS) : test.nemesis(faults))
-        .target(target)
-        .nodes(nodes)
-        .requirements(requirements)
-        .seconds(seconds)
-        .seed(seed)
-        .store(store)
-        .resolve();
-  }
-
-  /** The verdict. */
-  public record ChaosResult(long seed, TestResult result) {
-    /** Whether an order of all operations was found that explains every response. */
-    public boolean isLinearizable() {
+  /** The verdict of a test. */
+  public record ChaosResult(long seed, LabVerdict result) {
+    /** Whether the test passed all of its checks. An unknown verdict is no pass. */
+    public boolean isValid() {
       return result.exitCode() == 0;
     }
 
     /**
-     * @throws AssertionError if the store is not linearizable, or if that could not be decided. The
-     *     message says what a client saw, and where the page is
+     * @throws AssertionError if the verdict is invalid or unknown. The message has what a client
+     *     saw, the notes, and the path of the report
      */
+    public void assertValid() {
+      result.requireValid("seed " + seed + ", ");
+    }
+
+    /** The same as {@link #isValid}. */
+    public boolean isLinearizable() {
+      return isValid();
+    }
+
+    /** The same as {@link #assertValid}. */
     public void assertLinearizable() {
-      if (!isLinearizable()) {
-        throw new AssertionError(
-            result.sentence()
-                + " (seed "
-                + seed
-                + ", "
-                + result.directory().resolve("index.html")
-                + ")");
-      }
+      assertValid();
     }
   }
 }

@@ -235,10 +235,7 @@ final class LabLauncher {
         NetworkNamespaces.command(child.command(), target != null && !target.images().isEmpty()));
   }
 
-  /**
-   * A JVM without a terminal. It inherits only the heap and the choice of compiler: this one may be
-   * a user's test runner.
-   */
+  /** A JVM without a terminal. It inherits only the heap and the choice of compiler. */
   static ProcessBuilder child(List<String> arguments) {
     List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
     String heap =

@@ -2,9 +2,11 @@ package ariadne.chaos.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.tested.TestedStore;
 import ariadne.faults.FaultPace;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 public final class ChaosLabTest {
@@ -23,22 +25,44 @@ public final class ChaosLabTest {
 
   private final ChaosLab lab = ChaosLab.of(IdleStore.class);
 
+  private static TestSpec spec(ChaosLab lab) {
+    return TestOptions.parse(
+            lab.testArguments().stream().skip(1).filter(it -> !it.equals("--verbose")).toList())
+        .resolve();
+  }
+
+  @Test
+  void theDefaultsAreThoseOfTheCommandLine() {
+    for (String options : List.of("--seed 7", "--seed 7 --pace failover")) {
+      String target = " --store target/chaos --target '" + IdleStore.class.getName() + "'";
+      assertThat(spec(ChaosLab.of(IdleStore.class).options(options)).arguments())
+          .isEqualTo(TestOptions.parse(options + target).resolve().arguments());
+    }
+  }
+
+  @Test
+  void optionsTakePrecedenceOverSetters() {
+    assertThat(spec(lab.nodes(3).seconds(9).options("--nodes 4 --time-limit=8 --verbose")))
+        .extracting(TestSpec::nodes, TestSpec::timeLimitSeconds)
+        .containsExactly(4, 8);
+  }
+
   @Test
   void optionsAddUpAndAShellReadsThem() {
-    assertThat(lab.options("--rate $((2 * 50))").options("--workload 'set'").seed(7).spec())
+    assertThat(spec(lab.options("--rate $((2 * 50))").options("--workload 'set'").seed(7)))
         .extracting(TestSpec::rate, TestSpec::workload, TestSpec::seed)
         .containsExactly(100.0, "set", 7L);
   }
 
   @Test
   void faultsMayHaveSpaces() {
-    assertThat(lab.faults("partition, kill").spec().nemeses()).containsExactly("partition", "kill");
+    assertThat(spec(lab.faults("partition, kill")).nemeses()).containsExactly("partition", "kill");
   }
 
   @Test
   void thePaceIsClassicWithEverySeedUnlessAnOptionNamesAnother() {
-    assertThat(lab.spec().pace()).isEqualTo(FaultPace.CLASSIC);
-    assertThat(lab.seed(7).spec().pace()).isEqualTo(FaultPace.CLASSIC);
-    assertThat(lab.options("--pace spaced").spec().pace()).isEqualTo(FaultPace.SPACED);
+    assertThat(spec(lab).pace()).isEqualTo(FaultPace.CLASSIC);
+    assertThat(spec(lab.seed(7)).pace()).isEqualTo(FaultPace.CLASSIC);
+    assertThat(spec(lab.options("--pace spaced")).pace()).isEqualTo(FaultPace.SPACED);
   }
 }
