@@ -104,6 +104,8 @@ public final class JavaDatabase implements Database {
       return new Reply(ReplyStatus.OK, value == null ? null : StoredValues.large(value), "");
     } catch (InterruptedException e) {
       throw e;
+    } catch (TestedStore.RequestRejectedException e) {
+      return ErrorReplies.declined(e.getMessage());
     } catch (Exception e) {
       close();
       return Reply.unanswered(

@@ -86,6 +86,19 @@ final class JavaDatabaseTest {
   }
 
   @Test
+  void aRejectedReadIsADeclaredRefusalToo() throws Exception {
+    JavaDatabase client =
+        client(
+            new OldClient() {
+              @Override
+              public String read(String key) {
+                throw new TestedStore.RequestRejectedException("not the leader");
+              }
+            });
+    assertThat(client.get("r1")).isEqualTo(Database.Reply.declined("not the leader"));
+  }
+
+  @Test
   void onlyAParseFailureIsADroppedAnswer() throws Exception {
     JavaDatabase client = client(new NewClient());
     failure = new IOException("timed out");
