@@ -50,6 +50,15 @@ public record FailoverStep(
         .anyMatch(it -> it.getValue() == LoadMix.READS && !minority.contains(it.getKey()));
   }
 
+  /** Whether every correct cluster with a quorum acknowledges a write while these faults last. */
+  boolean allowsWrites() {
+    return !isOneWay
+        && !pausesWrites()
+        && faults.stream()
+            .filter(it -> it.lengthMillis > 0 && it.fault.kind().traits().stopsNodes())
+            .allMatch(it -> minority.containsAll(it.fault.nodes()));
+  }
+
   boolean buildsBacklog() {
     return loads.containsValue(LoadMix.WRITES);
   }

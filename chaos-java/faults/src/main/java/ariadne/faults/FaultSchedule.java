@@ -35,6 +35,15 @@ public record FaultSchedule(
     this(faults, StepScript.NONE, List.of(), List.of());
   }
 
+  public boolean hasSteps() {
+    return !steps.scenarios().isEmpty();
+  }
+
+  /** The number of its steps and timed faults. */
+  public int size() {
+    return faults.size() + steps.steps().size();
+  }
+
   /** The kinds of its faults. */
   public Set<FaultKind> kinds() {
     Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
@@ -136,11 +145,14 @@ public record FaultSchedule(
   }
 
   /**
-   * The same schedule with a kill in place of each power cut. Empty if it has no power cut, or one
-   * that waits for an event or a write. A silent cut is not replaced either, because a kill differs
-   * from it in more than the data that it loses.
+   * The same schedule with a kill in place of each power cut. Empty if it has steps, no power cut,
+   * or one that waits for an event or a write. A silent cut is not replaced either, because a kill
+   * differs from it in more than the data that it loses.
    */
   public Optional<FaultSchedule> withKillsForPowerCuts(List<String> nodes) {
+    if (hasSteps()) {
+      return Optional.empty();
+    }
     List<ScheduledFault> replaced = new ArrayList<>();
     for (ScheduledFault fault : faults) {
       if (fault.kind() != FaultKind.POWER) {
@@ -174,7 +186,7 @@ public record FaultSchedule(
   public String text(List<String> nodes, List<String> leaders) {
     StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
     faults.forEach(fault -> text.append(fault.line(nodes, leaders)));
-    return text.toString();
+    return text + steps.text();
   }
 
   /** The line of a fault in a schedule file. The first line is {@link #FIRST_LINE}. */

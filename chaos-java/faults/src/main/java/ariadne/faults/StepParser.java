@@ -4,6 +4,8 @@ import ariadne.faults.StepEnd.StepTrigger;
 import ariadne.faults.StepScript.FaultScenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,9 +21,10 @@ import java.util.regex.Pattern;
  * </pre>
  */
 final class StepParser {
-  private static final String SCENARIO = "scenario";
-  private static final String LOOP = "loop";
+  static final String SCENARIO = "scenario";
+  static final String LOOP = "loop";
   private static final String SECONDS = "(\\d{1,6}(?:\\.\\d+)?)s?";
+  private static final Pattern RECORDED = Pattern.compile(SECONDS + " ((?:step|then) .*)");
   private static final Pattern STEP =
       Pattern.compile(
           "\\S+ (.+) (?:for "
@@ -56,11 +59,16 @@ final class StepParser {
    * @throws IllegalArgumentException if it is malformed; the message names the line
    */
   boolean read(String line, int number) {
+    Matcher recorded = RECORDED.matcher(line);
+    boolean hasTime = recorded.matches();
+    String rest = hasTime ? recorded.group(2) : line;
+    OptionalLong time =
+        hasTime ? OptionalLong.of(ScheduleParser.millis(recorded.group(1))) : OptionalLong.empty();
     try {
-      switch (line.split(" ")[0]) {
+      switch (rest.split(" ")[0]) {
         case SCENARIO -> beginScenario(line);
-        case WrittenStep.NEW_ROLES -> steps.add(step(line, number, false));
-        case WrittenStep.SAME_ROLES -> steps.add(step(line, number, true));
+        case WrittenStep.NEW_ROLES -> steps.add(step(rest, number, false, time));
+        case WrittenStep.SAME_ROLES -> steps.add(step(rest, number, true, time));
         case LOOP -> {
           require(line.equals(LOOP), "loop stands alone, and repeats the steps until the end");
           loops = true;
@@ -74,6 +82,16 @@ final class StepParser {
       throw new IllegalArgumentException(
           "the line \"" + line + "\" can't be read: " + e.getMessage(), e);
     }
+  }
+
+  /** Reads one line of a valid file by itself; empty if it is no step. */
+  static Optional<WrittenStep> stepOf(String line) {
+    StepParser parser = new StepParser();
+    parser.steps.add(new WrittenStep(0, false, List.of(), StepEnd.after(0))); // For a "then".
+    String words = ScheduleParser.words(line);
+    return !words.startsWith(SCENARIO) && parser.read(words, 0)
+        ? parser.steps.stream().skip(1).findFirst()
+        : Optional.empty();
   }
 
   /** Call it once, after the last line. */
@@ -94,12 +112,12 @@ final class StepParser {
   private void endScenario() {
     require(name.isEmpty() || !steps.isEmpty(), "the scenario " + name + " has no step");
     if (!steps.isEmpty()) {
-      scenarios.add(new FaultScenario(name.isEmpty() ? "steps" : name, steps));
+      scenarios.add(new FaultScenario(name.isEmpty() ? StepScript.UNNAMED : name, steps));
     }
     steps.clear();
   }
 
-  private WrittenStep step(String line, int number, boolean keepsRoles) {
+  private WrittenStep step(String line, int number, boolean keepsRoles, OptionalLong time) {
     Matcher words = STEP.matcher(line);
     require(
         words.matches(),
@@ -110,7 +128,7 @@ final class StepParser {
         !text.matches(".* (for|until) .*"), "a step has one end, which holds for all its faults");
     List<String> actions =
         text.equals(WrittenStep.NO_FAULTS) ? List.of() : List.of(text.split(" ?, ?", -1));
-    WrittenStep step = new WrittenStep(number, keepsRoles, actions, end(words));
+    WrittenStep step = new WrittenStep(number, keepsRoles, actions, end(words), time);
     for (Fault fault : step.exampleFaults(StepScript.ANY_NODES)) {
       FaultKind kind = fault.kind();
       require(KINDS.contains(kind), kind.label() + " can't be part of a step; give it a time");

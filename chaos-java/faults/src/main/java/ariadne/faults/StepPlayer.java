@@ -18,7 +18,7 @@ import java.util.function.LongFunction;
 /**
  * Plays scenarios, one step after another. Before each scenario the cluster rests without faults,
  * until it acknowledges writes and has been available for enough of the test. A step whose event
- * does not come in time ends its scenario.
+ * does not come in time ends its scenario, unless a test has recorded the steps.
  */
 public final class StepPlayer implements StepSource {
   /** The nodes that were isolated catch up in this time. */
@@ -37,9 +37,13 @@ public final class StepPlayer implements StepSource {
   /** By this turn a winner has replicated an entry, so a write may come before any later turn. */
   private static final int COMMIT_TURN = 5;
 
+  /** The deadline of a schedule file, whose scenarios need only their events to count. */
+  private static final long NO_DEADLINE = Long.MAX_VALUE;
+
   private final List<String> nodes;
   private final Random random;
   private final LongFunction<Optional<FaultScenario>> scenarios;
+  private final boolean isScripted;
   private final long timeoutMillis;
   private final long deadlineMillis;
   private final StepMeter meter;
@@ -76,6 +80,7 @@ public final class StepPlayer implements StepSource {
       long deadlineMillis,
       FaultTiming timing,
       LongBinaryOperator labDelayMillis) {
+    this.isScripted = deadlineMillis == NO_DEADLINE;
     this.nodes = nodes;
     this.scenarios = scenarios;
     this.deadlineMillis = deadlineMillis;
@@ -103,7 +108,7 @@ public final class StepPlayer implements StepSource {
           }
           return Optional.ofNullable(left.poll());
         };
-    return new StepPlayer(seed, nodes, next, Long.MAX_VALUE, timing, labDelayMillis);
+    return new StepPlayer(seed, nodes, next, NO_DEADLINE, timing, labDelayMillis);
   }
 
   private static WrittenStep rest(long lingerMillis) {
@@ -147,7 +152,7 @@ public final class StepPlayer implements StepSource {
       timeouts++;
       meter.onTimeout(nowMillis);
       lower(ScenarioOutcome.MISSED);
-      coming.clear();
+      coming.removeIf(it -> it.recordedMillis().isEmpty());
     }
   }
 
@@ -162,7 +167,7 @@ public final class StepPlayer implements StepSource {
   private void endScenario(long nowMillis) {
     if (!meter.wasDisrupted()) {
       tracker.onMiss();
-      lower(ScenarioOutcome.MISSED);
+      lower(isScripted ? ScenarioOutcome.HAPPENED : ScenarioOutcome.MISSED);
     }
     ScenarioResult result = playing.orElseThrow();
     results.add(
@@ -275,15 +280,39 @@ public final class StepPlayer implements StepSource {
     return meter.counts(nowMillis);
   }
 
-  /** The attempts so far. One that is still being played is unfinished. */
+  /** The attempts so far. One that still waits for a step or an event is unfinished. */
   public List<ScenarioResult> results() {
     List<ScenarioResult> all = new ArrayList<>(results);
-    playing.ifPresent(it -> all.add(it.with(ScenarioOutcome.UNFINISHED)));
+    boolean isComplete = isScripted && coming.isEmpty() && !isWaiting && !isChanging;
+    playing.ifPresent(it -> all.add(isComplete ? it : it.with(ScenarioOutcome.UNFINISHED)));
     return all;
   }
 
+  /**
+   * The reasons why the play of a schedule file proves too little, a sentence each. Written steps
+   * must all reach their events in one pass. Of a test's recorded steps, half must do so.
+   */
+  public List<String> shortfalls(StepScript script) {
+    List<WrittenStep> missed = script.steps().stream().filter(it -> !hasFired(it)).toList();
+    int all = script.steps().size();
+    if (script.isRecorded()) {
+      return 2 * missed.size() <= all
+          ? List.of()
+          : List.of("only %d of %d recorded steps happened".formatted(all - missed.size(), all));
+    } else if (!missed.isEmpty()) {
+      return missed.stream()
+          .map(step -> "the step of line " + step.line() + " never happened: " + step.text())
+          .toList();
+    }
+    return ScenarioResult.best(results()).stream()
+        .filter(it -> it.outcome() != ScenarioOutcome.HAPPENED)
+        .map(it -> it.name().equals(StepScript.UNNAMED) ? "the loop" : "the scenario " + it.name())
+        .map(name -> "no pass of " + name + " reached the events of all its steps")
+        .toList();
+  }
+
   /** Whether this step was played, and any event that it waits for has come, at least once. */
-  public boolean hasFired(WrittenStep one) {
+  boolean hasFired(WrittenStep one) {
     return fired.contains(one);
   }
 

@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,8 +21,10 @@ import java.util.stream.Stream;
  * @param line its number in the file
  * @param keepsRoles whether the roles mean the same nodes as in the previous step
  * @param actions the texts of its faults and loads, with roles
+ * @param recordedMillis when it began in the test that recorded it. The time does not delay it
  */
-public record WrittenStep(int line, boolean keepsRoles, List<String> actions, StepEnd end) {
+public record WrittenStep(
+    int line, boolean keepsRoles, List<String> actions, StepEnd end, OptionalLong recordedMillis) {
   static final String NEW_ROLES = "step";
   static final String SAME_ROLES = "then";
   static final String NO_FAULTS = "heal";
@@ -32,13 +36,25 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
     actions = List.copyOf(actions);
   }
 
+  WrittenStep(int line, boolean keepsRoles, List<String> actions, StepEnd end) {
+    this(line, keepsRoles, actions, end, OptionalLong.empty());
+  }
+
   /** Its line in a schedule file. */
   public String text() {
+    String time =
+        recordedMillis.isEmpty()
+            ? ""
+            : String.format(Locale.ROOT, "%.3f ", recordedMillis.getAsLong() / 1e3);
     return String.join(
         " ",
-        keepsRoles ? SAME_ROLES : NEW_ROLES,
+        time + (keepsRoles ? SAME_ROLES : NEW_ROLES),
         actions.isEmpty() ? NO_FAULTS : String.join(", ", actions),
         end.text());
+  }
+
+  WrittenStep withNewRoles() {
+    return new WrittenStep(line, false, actions, end, recordedMillis);
   }
 
   /** The same step with only those of its faults that pass a test on these nodes. */
@@ -51,8 +67,9 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
     return with(action -> resolves(action, roles, nodes));
   }
 
-  private WrittenStep with(Predicate<String> isKept) {
-    return new WrittenStep(line, keepsRoles, actions.stream().filter(isKept).toList(), end);
+  WrittenStep with(Predicate<String> isKept) {
+    return new WrittenStep(
+        line, keepsRoles, actions.stream().filter(isKept).toList(), end, recordedMillis);
   }
 
   /**
@@ -100,13 +117,23 @@ public record WrittenStep(int line, boolean keepsRoles, List<String> actions, St
     }
     Optional<Fault> isolation = new FailoverStep(List.of(), false, faults).isolation();
     List<String> isolated =
-        isolation.map(Fault::nodes).filter(it -> it.size() < nodes.size()).orElse(List.of());
+        isolation
+            .map(it -> isolatedBy(it, roles))
+            .filter(it -> it.size() < nodes.size())
+            .orElse(List.of());
     boolean isOneWay =
         isolation
             .filter(it -> it.kind() == FaultKind.PARTITION)
             .filter(it -> !it.links().equals(cutOff(isolated, nodes)))
             .isPresent();
     return new FailoverStep(isolated, isOneWay, faults, Optional.empty(), loads);
+  }
+
+  /** Of the two ends of a single cut link, the follower still takes part in elections. */
+  private static List<String> isolatedBy(Fault fault, StepRoles roles) {
+    return fault.kind() == FaultKind.PARTITION && fault.links().nodes().size() == 2
+        ? roles.order().stream().filter(fault.nodes()::contains).limit(1).toList()
+        : fault.nodes();
   }
 
   private static String verb(String action) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -190,6 +191,59 @@ final class StepsTest {
   }
 
   @Test
+  void theFollowerOfASingleCutLinkIsNotIsolated() {
+    WrittenStep step =
+        parse("step cut held leader-follower1 until turn 1").steps().steps().getFirst();
+
+    assertThat(step.resolve(StepRoles.of(FIVE.reversed()), FIVE).minority()).containsExactly("n5");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "step isolate leader until write; loop                    | ELECTS    |",
+        "step isolate leader until write within 1; loop           | NEEDS_ALL | line 2 never",
+        "1 step isolate leader until write within 1; 2 step heal for 1 | NEEDS_ALL |",
+        "1 step heal for 20; 2 step heal for 1; 3 step heal for 1 | ELECTS    | only 1 of 3"
+      })
+  void aPlaySaysWhatItMissed(String lines, ModelStore store, String shortfall) {
+    FaultSchedule schedule = parse(lines);
+    StepPlayer player = player(schedule);
+    new ModelCluster(5, store).run(player, () -> 10_000);
+
+    assertThat(player.shortfalls(schedule.steps()))
+        .hasSize(shortfall == null ? 0 : 1)
+        .allMatch(it -> it.contains(shortfall));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 900, 0, 0", "0, 1500, 1, 2", "3500, 3600, 3, 6", "4200, 5500, 3, 6"})
+  void anExcerptHasWholeElectionsAndNoRestAtItsEnds(long from, long to, int first, int end) {
+    List<String> lines =
+        List.of(
+            "step heal until write + 1",
+            "step isolate leader until write",
+            "step heal until write",
+            "step isolate leader until turn 3",
+            "step isolate leader, kill follower1 for 0",
+            "then isolate leader until write + 0.3",
+            "step heal for 1");
+    String recorded =
+        IntStream.range(0, lines.size())
+            .mapToObj(i -> i + " " + lines.get(i))
+            .collect(Collectors.joining("; "));
+
+    StepExcerpt excerpt = StepExcerpt.of(parse(recorded).steps(), from, to);
+
+    assertThat(excerpt.script().steps())
+        .map(WrittenStep::text)
+        .isEqualTo(lines.subList(first, end));
+    assertThat(excerpt.script().repeats()).isEqualTo(end > 0);
+    assertThat(excerpt.millis()).isEqualTo(1000L * (end - first));
+  }
+
+  @Test
   void theFailoverPaceProducesStepsThatCanBePlayed() {
     FaultLimits limits =
         new FaultLimits(
@@ -203,14 +257,16 @@ final class StepsTest {
                   seed, limits, FaultTiming.STANDARD, FIVE, () -> 60_000, (from, to) -> 0),
               FIVE);
       new ModelCluster(5, ModelStore.ELECTS).run(log, () -> 60_000);
-      assertThat(log.text())
+      assertThat(log.lines())
           .contains("isolate leader", "until turn")
           .doesNotContainPattern("n\\d\\b");
 
-      FaultSchedule recorded = FaultSchedule.parse(log.text(), 60_000);
+      FaultSchedule recorded = parse(log.lines());
       StepPlayer player = player(recorded);
       ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
       cluster.run(player, () -> 90_000);
+      assertThat(recorded.steps().isRecorded()).isTrue();
+      assertThat(parse(recorded.steps().text()).steps()).isEqualTo(recorded.steps());
       assertThat(recorded.kinds()).hasSameSizeAs(limits.choices());
       assertThat(recorded.steps().steps()).as("seed %d", seed).allMatch(player::hasFired);
     }

@@ -72,6 +72,7 @@ final class DependencyRulesTest {
           entry("incident", uses("evidence logs page report verdict", CHECKER, FAULTS)),
           entry("terminal", uses("evidence report", "org.jline.terminal..")),
           entry("shrink", uses("evidence plan report results verdict", FAULTS)),
+          entry("replay", uses("evidence plan report results verdict", FAULTS, IO)),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
           entry("network", uses("lab process", FAULTS, LOG, IO)),
@@ -151,8 +152,8 @@ final class DependencyRulesTest {
           entry(
               "hunt",
               uses(
-                  "analysis evidence lab plan process report results shrink terminal verdict"
-                      + " workload",
+                  "analysis evidence lab plan process replay report results shrink terminal"
+                      + " verdict workload",
                   CHECKER,
                   FAULTS,
                   "com.sun.management")),
@@ -160,8 +161,8 @@ final class DependencyRulesTest {
               "cli",
               uses(
                   "analysis clients cluster crash evidence hunt lab local maelstrom"
-                      + " network page plan process report results runner shrink ssh targets"
-                      + " terminal verdict workload",
+                      + " network page plan process replay report results runner shrink ssh"
+                      + " targets terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   "picocli..",

@@ -9,11 +9,21 @@ import java.util.stream.LongStream;
 /**
  * The steps of a test.
  *
- * @param attempts at the classic scenarios; empty if the test had another pace
+ * @param attempts at the classic scenarios, or at the written steps of a schedule file
  * @param text a schedule file with all steps; empty if there were none
  */
 public record PlayedSteps(List<ScenarioResult> attempts, String text) {
   public static final PlayedSteps NONE = new PlayedSteps(List.of(), "");
+
+  /** The attempts that the end of the test did not cut short. */
+  public long passes() {
+    return attempts.stream().filter(it -> it.outcome() != ScenarioOutcome.UNFINISHED).count();
+  }
+
+  /** The attempts in which the event of every step came. */
+  public long completePasses() {
+    return attempts.stream().filter(it -> it.outcome() == ScenarioOutcome.HAPPENED).count();
+  }
 
   /** The best attempt at each scenario. One counts only if all its faults took effect. */
   public static List<ScenarioResult> scenarios(RecordedTest test) {
@@ -26,12 +36,11 @@ public record PlayedSteps(List<ScenarioResult> attempts, String text) {
             .toArray();
     return ScenarioResult.best(
         test.steps().attempts.stream()
-            .map(
-                it ->
-                    it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
-                            && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
-                        ? it.with(ScenarioOutcome.INEFFECTIVE)
-                        : it)
+            .map(it ->
+                it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
+                        && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
+                    ? it.with(ScenarioOutcome.INEFFECTIVE)
+                    : it)
             .toList());
   }
 }

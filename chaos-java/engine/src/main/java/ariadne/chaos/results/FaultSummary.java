@@ -70,8 +70,14 @@ record FaultSummary(JudgedTest result) {
     return String.join(", ", counts);
   }
 
-  /** Which of the classic scenarios happened; empty at another pace. */
+  /** Which of the classic scenarios happened, or how often the steps of a schedule did. */
   String scenarios() {
+    PlayedSteps steps = result.recorded().steps();
+    if (!result.plan().schedule().isEmpty() && !steps.attempts().isEmpty()) {
+      return "every trigger fired in %d of %d %s"
+          .formatted(
+              steps.completePasses(), steps.passes(), steps.passes() == 1 ? "pass" : "passes");
+    }
     List<ScenarioResult> all = PlayedSteps.scenarios(result.recorded());
     return all.isEmpty() ? "" : ScenarioResult.summary(all);
   }
@@ -108,11 +114,8 @@ record FaultSummary(JudgedTest result) {
     long nanos = result.recorded().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
     return Optional.of(nanos)
         .filter(it -> it > 0)
-        .map(
-            it ->
-                "changing the cuts froze all links for "
-                    + ReportFormatter.duration(it)
-                    + " in total");
+        .map(it ->
+            "changing the cuts froze all links for " + ReportFormatter.duration(it) + " in total");
   }
 
   private boolean isSlowdown(NemesisChoice choice) {
@@ -132,23 +135,21 @@ record FaultSummary(JudgedTest result) {
     return tested()
         .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
         .map(FaultRecord::endNanos)
-        .filter(
-            start ->
-                outage.startNanos() <= start && start + SLOW_RESTART_NANOS <= outage.endNanos())
+        .filter(start ->
+            outage.startNanos() <= start && start + SLOW_RESTART_NANOS <= outage.endNanos())
         .max(Long::compare)
-        .map(
-            start -> {
-              long seconds = Math.ceilDiv(outage.endNanos() - start, 1_000_000_000L);
-              return (" After nodes restarted at %s, the database was unavailable for %d s. If"
-                      + " recovery takes that long, allow more time between faults: %sa longer"
-                      + " --time-limit.")
-                  .formatted(
-                      seconds(start),
-                      seconds,
-                      hasFaultSeconds
-                          ? "--fault-seconds " + seconds + "-" + 2 * seconds + " and "
-                          : "");
-            })
+        .map(start -> {
+          long seconds = Math.ceilDiv(outage.endNanos() - start, 1_000_000_000L);
+          return (" After nodes restarted at %s, the database was unavailable for %d s. If"
+                  + " recovery takes that long, allow more time between faults: %sa longer"
+                  + " --time-limit.")
+              .formatted(
+                  seconds(start),
+                  seconds,
+                  hasFaultSeconds
+                      ? "--fault-seconds " + seconds + "-" + 2 * seconds + " and "
+                      : "");
+        })
         .orElse("");
   }
 
@@ -237,14 +238,13 @@ record FaultSummary(JudgedTest result) {
     List<String> lines = new ArrayList<>();
     written.stream()
         .limit(MAX_SKIPPED)
-        .forEach(
-            it ->
-                lines.add(
-                    FindingText.plain(it.text())
-                        + " at "
-                        + seconds(it.dueNanos())
-                        + " was skipped: "
-                        + it.reason()));
+        .forEach(it ->
+            lines.add(
+                FindingText.plain(it.text())
+                    + " at "
+                    + seconds(it.dueNanos())
+                    + " was skipped: "
+                    + it.reason()));
     if (written.size() > MAX_SKIPPED) {
       lines.add("results.edn lists all " + written.size() + " skipped faults under :skipped");
     }

@@ -75,6 +75,8 @@ final class ResultsMap {
     }
     if (!judged.recorded().steps().attempts().isEmpty()) {
       map.put(Keyword.of("scenarios"), EdnRecords.toEdn(PlayedSteps.scenarios(judged.recorded())));
+      map.put(Keyword.of("passes"), judged.recorded().steps().passes());
+      map.put(Keyword.of("complete-passes"), judged.recorded().steps().completePasses());
     }
     if (judged.plan().pacesFailovers() || judged.recorded().failovers().isolations() > 0) {
       map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));

@@ -92,6 +92,9 @@ final class NemesisRecorder implements NemesisListener {
   /** The test's clock minus the runner's. */
   private volatile long offsetNanos;
 
+  /** Later faults belong to the final checks, which a replay runs by itself. */
+  private volatile long healedNanos = Long.MAX_VALUE;
+
   private final boolean isWritten;
   private final long startMillis;
   private final RecoveryPause pause;
@@ -164,14 +167,13 @@ final class NemesisRecorder implements NemesisListener {
     // The parser has already warned of these.
     planned
         .leftOut()
-        .forEach(
-            line ->
-                skipped.add(
-                    new SkippedFault(
-                        line.text(),
-                        line.startMillis() * 1_000_000,
-                        "only the simulation can inject it",
-                        false)));
+        .forEach(line ->
+            skipped.add(
+                new SkippedFault(
+                    line.text(),
+                    line.startMillis() * 1_000_000,
+                    "only the simulation can inject it",
+                    false)));
   }
 
   /** The random faults after the scenarios, and while the test runs on. */
@@ -292,6 +294,7 @@ final class NemesisRecorder implements NemesisListener {
    */
   void heal() {
     heal(runner);
+    healedNanos = Math.min(healedNanos, System.nanoTime() + offsetNanos);
   }
 
   /** Work under isolations that it commands itself. */
@@ -370,10 +373,8 @@ final class NemesisRecorder implements NemesisListener {
       all = new ArrayList<>(injected());
       meters = Map.copyOf(unfinished);
     }
-    meters.forEach(
-        (event, meter) ->
-            all.add(
-                meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
+    meters.forEach((event, meter) ->
+        all.add(meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
     return all;
   }
 
@@ -487,15 +488,14 @@ final class NemesisRecorder implements NemesisListener {
     Thread.ofPlatform()
         .daemon()
         .name("look at a fault")
-        .start(
-            () -> {
-              try {
-                startingNodes.forEach(node -> lab.awaitReady(node, startMillis));
-                events.stream().filter(this::lasts).forEach(this::lookForLeaks);
-              } catch (LabException e) {
-                LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
-              }
-            });
+        .start(() -> {
+          try {
+            startingNodes.forEach(node -> lab.awaitReady(node, startMillis));
+            events.stream().filter(this::lasts).forEach(this::lookForLeaks);
+          } catch (LabException e) {
+            LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
+          }
+        });
   }
 
   private void lookForLeaks(NemesisEvent start) {
@@ -602,11 +602,9 @@ final class NemesisRecorder implements NemesisListener {
     List<String> down =
         fault.nodes().stream()
             .filter(node -> fault.kind() == FaultKind.PAUSE)
-            .filter(
-                node ->
-                    active.stream()
-                        .anyMatch(
-                            it -> it.fault().killsAtOnce() && it.fault().nodes().contains(node)))
+            .filter(node ->
+                active.stream()
+                    .anyMatch(it -> it.fault().killsAtOnce() && it.fault().nodes().contains(node)))
             .toList();
     return down.isEmpty() || down.size() == fault.nodes().size()
         ? ""
@@ -669,17 +667,26 @@ final class NemesisRecorder implements NemesisListener {
   /**
    * The text of a schedule file that causes the same faults again. Those of the same millisecond
    * start in the order of its lines, and of two delays the later one holds. What waited for an
-   * event does so again, also if none came.
+   * event does so again, also if none came. The faults of steps are only comments after the steps.
    */
-  synchronized String schedule() {
+  String schedule() {
     StringBuilder text = new StringBuilder(FaultSchedule.FIRST_LINE).append('\n');
+    StringBuilder named = new StringBuilder();
     planned.awaited().forEach(fault -> text.append(fault.line(lab.nodes(), List.of())));
-    occurred.stream()
+    occurred().stream()
         .map(OccurredFault::event)
         .filter(event -> event.cause().isEmpty())
         .sorted(Comparator.comparingLong(NemesisEvent::startNanos))
-        .forEach(event -> text.append(line(event)));
-    return text.toString();
+        .forEach(event -> {
+          if (steps.filter(it -> it.includes(event.fault())).isPresent()) {
+            named.append("# ").append(line(event));
+          } else if (event.startNanos() < healedNanos) {
+            text.append(line(event));
+          }
+        });
+    return text
+        + steps.map(TestSteps::lines).orElse("")
+        + (named.isEmpty() ? "" : "\n# The steps injected these faults:\n" + named);
   }
 
   /** A line needs a length, even if its fault takes no time on the schedule's clock. */

@@ -6,7 +6,10 @@ import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.faults.ClassicPace;
 import ariadne.faults.FailoverPacer;
+import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultSchedule;
+import ariadne.faults.ScenarioResult;
 import ariadne.faults.StepLog;
 import ariadne.faults.StepPlayer;
 import ariadne.faults.StepScript;
@@ -26,6 +29,7 @@ final class TestSteps {
   private final StepScript script;
   private final StepLog log;
   private final FailoverWatch watch;
+  private final boolean fillsTest;
 
   private TestSteps(
       StepSource source,
@@ -36,6 +40,7 @@ final class TestSteps {
       LongSupplier clockNanos) {
     this.source = source;
     this.script = script;
+    fillsTest = script.repeats() || plan.pacesFailovers();
     log = new StepLog(source, lab.nodes());
     boolean mayFreeze = !plan.sparesMajority() && plan.faultKinds().contains(FaultKind.PARTITION);
     watch = new FailoverWatch(log, length, mayFreeze, lab, clockNanos);
@@ -86,20 +91,30 @@ final class TestSteps {
 
   PlayedSteps played() {
     return watch.ask(
-        () ->
-            new PlayedSteps(
-                source instanceof ClassicPace classic ? classic.results() : List.of(), log.text()));
+        () -> new PlayedSteps(attempts(), FaultSchedule.FIRST_LINE + "\n" + log.lines()));
   }
 
-  /**
-   * A sentence for each step of the schedule file that was not played, or whose event never came.
-   */
+  private List<ScenarioResult> attempts() {
+    return switch (source) {
+      case ClassicPace classic -> classic.results();
+      case StepPlayer player when !script.isRecorded() -> player.results();
+      default -> List.of();
+    };
+  }
+
+  /** The steps as lines of a schedule file. They loop if they went on until the test ended. */
+  String lines() {
+    return watch.ask(log::lines) + (fillsTest ? "loop\n" : "");
+  }
+
+  /** Whether a step has injected this fault. */
+  boolean includes(Fault fault) {
+    return watch.ask(() -> log.includes(fault));
+  }
+
+  /** A sentence for each part of the schedule file that was not played, or missed its event. */
   List<String> missedEvents() {
     return watch.ask(
-        () ->
-            script.steps().stream()
-                .filter(step -> source instanceof StepPlayer player && !player.hasFired(step))
-                .map(step -> "the step of line " + step.line() + " never happened: " + step.text())
-                .toList());
+        () -> source instanceof StepPlayer player ? player.shortfalls(script) : List.of());
   }
 }

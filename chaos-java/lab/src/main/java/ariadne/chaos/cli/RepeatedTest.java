@@ -3,7 +3,6 @@ package ariadne.chaos.cli;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
@@ -15,7 +14,6 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +38,6 @@ final class RepeatedTest {
   private Optional<RunResult> last = Optional.empty();
 
   private volatile boolean interrupted;
-  private long spentSeconds;
 
   /** Blocks and fails as {@link TestProcess#runReporting} does. */
   interface ReportingStarter {
@@ -72,11 +69,10 @@ final class RepeatedTest {
     CompletableFuture<Void> written = new CompletableFuture<>();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () ->
-                    written
-                        .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
-                        .join()));
+            new Thread(() ->
+                written
+                    .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
+                    .join()));
     long startNanos = System.nanoTime();
     long seed = plan.seed();
     try {
@@ -151,12 +147,7 @@ final class RepeatedTest {
       sentence = failure == null ? "Unknown. A signal ended the run." : e.getMessage();
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-    spentSeconds += seconds;
-    // A failed test does not know how many seeds passed before it.
-    String check = new FixCheck(plan).afterElapsed(Duration.ofSeconds(spentSeconds));
-    last =
-        Optional.ofNullable(stored.get())
-            .map(it -> seed == plan.seed() || it.failures().isEmpty() ? it : it.withNext(check));
+    last = Optional.ofNullable(stored.get());
     last.ifPresent(it -> notes.add(it.notes()));
     String name = "seed " + seed;
     JunitReport.JunitCase result =

@@ -12,7 +12,6 @@ import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredRounds;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.workload.Workloads;
-import ariadne.command.BadInput;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
@@ -58,7 +57,7 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
     if (withEarlierRounds) {
       return replayCluster(stored, base, store);
     }
-    Optional<FaultSchedule> fewest = minimal.map(lines -> parse(lines, stored));
+    Optional<FaultSchedule> fewest = minimal.map(stored::parse);
     // In a replay other nodes lead, so faults at the stored times would miss the failovers.
     boolean isPaced = fewest.isEmpty() && base.pace() == FaultPace.FAILOVER;
     Path file = Files.createDirectories(store).resolve("schedule.txt").toAbsolutePath();
@@ -67,15 +66,16 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
     }
     List<String> nemeses = StoredSettings.read(round).nemeses();
     TestSpec test =
-        base.with(
-            it -> {
-              it.store = store;
-              it.nemeses = isPaced ? nemeses : List.of();
-              it.schedule = isPaced ? "" : file.toString();
-              it.sparesMajority &= isPaced;
-              it.timeLimitSeconds =
-                  fewest.map(schedule -> seconds(stored, schedule)).orElse(stored.seconds());
-            });
+        base.with(it -> {
+          it.store = store;
+          it.nemeses = isPaced ? nemeses : List.of();
+          it.schedule = isPaced ? "" : file.toString();
+          it.sparesMajority &= isPaced;
+          it.timeLimitSeconds =
+              fewest
+                  .map(schedule -> ShrunkTest.confirmedSeconds(stored, schedule))
+                  .orElse(stored.seconds());
+        });
     RunResult result = RunResult.read(starter.run(test).directory());
     return new RoundReplay(
         stored.result(),
@@ -84,12 +84,6 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
         isPaced,
         List.of(),
         changes(stored.options(), test.options()));
-  }
-
-  /** Without faults, the shrinker has seen the failure at one of two lengths. */
-  private static int seconds(StoredTest stored, FaultSchedule minimal) {
-    return Math.max(
-        ShrunkTest.seconds(stored, minimal), minimal.faults().isEmpty() ? stored.seconds() : 0);
   }
 
   /**
@@ -106,17 +100,16 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
             .toList();
     Files.createDirectories(store);
     TestSpec test =
-        base.with(
-            it -> {
-              it.store = store;
-              it.nemeses = nemeses;
-              it.seed = rounds.getFirst().number("seed");
-              it.rounds = workloads.size();
-              it.timeLimitSeconds = stored.seconds();
-              if (Set.copyOf(workloads).size() > 1) {
-                it.workload = Workloads.EACH + String.join(",", workloads);
-              }
-            });
+        base.with(it -> {
+          it.store = store;
+          it.nemeses = nemeses;
+          it.seed = rounds.getFirst().number("seed");
+          it.rounds = workloads.size();
+          it.timeLimitSeconds = stored.seconds();
+          if (Set.copyOf(workloads).size() > 1) {
+            it.workload = Workloads.EACH + String.join(",", workloads);
+          }
+        });
     RunResult result = RunResult.read(starter.run(test).directory());
     return new RoundReplay(
         stored.result(),
@@ -125,14 +118,6 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
         test.pacesFailovers(),
         rounds,
         changes(stored.options(), base.options()));
-  }
-
-  private static FaultSchedule parse(String lines, StoredTest stored) {
-    try {
-      return FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + lines, stored.seconds() * 1000L);
-    } catch (IllegalArgumentException e) {
-      throw new BadInput("the minimized schedule can't be read: " + e.getMessage());
-    }
   }
 
   /** A forgotten option can look like a fix, so the report names each difference. */

@@ -4,16 +4,14 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import ariadne.chaos.cli.TestProcess.TestResult;
-import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.replay.RegressionShrinker;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.shrink.FaultReducer;
 import ariadne.chaos.shrink.MinimalFaults;
-import ariadne.chaos.shrink.PaceReducer;
 import ariadne.chaos.shrink.ParallelTests;
 import ariadne.chaos.shrink.ShrinkGoal;
 import ariadne.chaos.targets.DatabaseCache;
@@ -22,7 +20,6 @@ import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
-import ariadne.faults.ScheduledFault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -53,13 +50,10 @@ final class ShrunkTest {
   private static final int SERVED_REST_OPERATIONS = 20;
 
   /** Some databases fail without any fault, but not within the first seconds. */
-  private static final long LEAST_MILLIS = 10_000;
+  static final long LEAST_MILLIS = 10_000;
 
   /** The confirmation of a long schedule gets fewer tests, so that it takes about this long. */
   private static final int CONFIRMATION_SECONDS = 300;
-
-  /** A shorter test at the failover pace spends much of its time in its one long cut. */
-  private static final int PACED_SECONDS = 30;
 
   private final StoredTest test;
   private final TestSpec spec;
@@ -69,11 +63,8 @@ final class ShrunkTest {
   private final ShrinkGoal goal;
   private long deadlineNanos;
 
-  /** The part of the budget that is kept for new seeds; 0 if the search has only schedules. */
-  private long paceNanos;
-
   /** The faults of the first incident, once they have passed all their tries. */
-  private volatile List<ScheduledFault> passed = List.of();
+  private volatile String passed = "";
 
   private final AtomicInteger count = new AtomicInteger();
   private volatile String sentence = "";
@@ -117,16 +108,10 @@ final class ShrunkTest {
       TestListener listener,
       int finding) {
     this.test = test;
-    TestSpec parsed =
-        TestOptions.parse(ShellQuotes.split(test.options()))
-            .target(test.target())
-            .nemesis("none")
-            .requirements("none")
-            .seed(test.seed())
-            .store(test.result().directory().resolve("shrink-tests"))
-            .resolve()
+    this.spec =
+        test.spec()
+            .with(it -> it.store = test.result().directory().resolve("shrink-tests"))
             .with(it -> it.demands = TestDemands.ANY_FAULT);
-    this.spec = parsed.isHunted() && test.hasImpliedLevel() ? parsed.atHuntLevel() : parsed;
     this.output = output;
     this.starter = starter;
     this.listener = listener;
@@ -140,7 +125,7 @@ final class ShrunkTest {
     int seconds = incident.faults().isEmpty() ? test.seconds() : seconds(incident);
     int confirming =
         Math.ceilDiv(
-            2 * confirmations(effort, seconds) * (seconds + FixCheck.OVERHEAD_SECONDS)
+            2 * confirmations(effort, seconds) * (seconds + RegressionShrinker.OVERHEAD_SECONDS)
                 + test.seconds(),
             60);
     List<String> lines = new ArrayList<>();
@@ -173,8 +158,7 @@ final class ShrunkTest {
         found.isOriginal()
             ? "Interrupted before any replay had failed, so the schedule is unchanged."
             : "Interrupted. A replay failed with %d of %d faults; this is not confirmed."
-                .formatted(found.schedule().faults().size(), test.schedule().faults().size());
-    Files.createDirectories(output);
+                .formatted(found.schedule().size(), test.schedule().size());
     write(found.schedule(), found.seconds(), counts);
     listener.found("");
     if (!found.isOriginal()) {
@@ -185,12 +169,12 @@ final class ShrunkTest {
 
   /** Looks for the fewest faults, and writes them. */
   MinimalFaults shrink(Effort effort) throws IOException, InterruptedException {
-    deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(effort.minutes()) - paceNanos;
+    deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(effort.minutes());
     FaultSchedule none = new FaultSchedule(List.of());
     FaultReducer reducer = new FaultReducer(this::fails, effort.tries(), effort.parallel());
     FaultSchedule incident = goal.incidentFaults(test.schedule());
     boolean incidentFails = reducer.failsOnce(incident);
-    passed = incidentFails ? List.of() : incident.faults();
+    passed = incidentFails ? "" : text(incident);
     // A suspected failure may have come from the machine.
     if (goal.isSuspected() && !incidentFails && !repeats(effort.tries())) {
       return write(test.schedule(), test.seconds(), 0, 0, effort.tries(), Optional.empty());
@@ -202,82 +186,15 @@ final class ShrunkTest {
     }
     deadlineNanos += System.nanoTime() - controlStart; // It must not use up a small budget.
 
-    if (paceNanos > 0 && !incidentFails) {
-      FaultSchedule before =
-          new FaultSchedule(
-              test.schedule().faults().stream()
-                  .filter(it -> it.startMillis() <= goal.failedMillis())
-                  .toList());
-      int failed = 0;
-      for (int i = 0; i < effort.tries(); i++) {
-        failed += runTest(before, seconds(before)) ? 1 : 0;
-      }
-      if (2 * failed <= effort.tries()) {
-        return writeUnreliable(before, failed, effort.tries());
-      }
+    if (incidentFails && incident.hasSteps()) {
+      return confirm(reducer.reduceSteps(test.lines(incident), seconds(incident) * 1000L), effort);
+    } else if (test.schedule().hasSteps() && !incidentFails) {
+      // Fewer steps would fail even less often.
+      return confirm(incident.size() > 0 ? incident : test.schedule(), effort);
     }
-    FaultSchedule fewest =
-        incidentFails
-            ? reducer.reduceFailing(incident.faults())
-            : spec.pace().isReactive()
-                ? reducer.reduceBefore(test.schedule(), goal.failedMillis())
-                : reducer.reduce(test.schedule());
-    return confirm(fewest, effort);
-  }
-
-  /**
-   * As {@link #shrink}, but if the failover pace drew the faults and at most half of the replays
-   * fail, it continues with new seeds.
-   *
-   * @return whether the failure was reproduced
-   */
-  boolean shrinkOrRepeat(Effort effort, StoredSettings settings)
-      throws IOException, InterruptedException {
-    long failedSeconds = Math.ceilDiv(goal.failedMillis() + REST_MILLIS, 1000);
-    TestSpec paced =
-        spec.with(
-            it -> {
-              it.nemeses = settings.nemeses();
-              it.sparesMajority = settings.sparesMajority();
-              it.stopGoal = goal.stopGoal();
-              it.timeLimitSeconds =
-                  (int) Math.min(test.seconds(), Math.max(PACED_SECONDS, failedSeconds));
-            });
-    paceNanos = paced.pacesFailovers() ? TimeUnit.MINUTES.toNanos(effort.minutes()) * 2 / 3 : 0;
-    long lastStartNanos =
-        System.nanoTime()
-            + TimeUnit.SECONDS.toNanos(
-                60L * effort.minutes() - paced.timeLimitSeconds() - FixCheck.OVERHEAD_SECONDS);
-    MinimalFaults found = shrink(effort);
-    if (paceNanos == 0 || 2 * found.with() > found.of() || found.without() > 0) {
-      return found.with() > 0;
-    }
-    listener.found("Too few replays failed, so the search continues with new seeds.");
-    PaceReducer.PaceResult result =
-        new PaceReducer(this::failsWithNewSeed, () -> System.nanoTime() - lastStartNanos < 0)
-            .reduce(paced);
-    String command =
-        new FixCheck(result.best().test().with(it -> it.store = TestSpec.DEFAULT_STORE)).once();
-    Files.writeString(output.resolve("pace.txt"), comment(result.sentence()) + command + "\n");
-    listener.found("");
-    listener.found(result.sentence());
-    if (result.best().failed() > 0) {
-      listener.found("new seeds    " + command);
-    }
-    return found.with() + result.best().failed() > 0;
-  }
-
-  private boolean failsWithNewSeed(TestSpec paced) throws InterruptedException {
-    int number = count.incrementAndGet();
-    listener.begins(number, paced.timeLimitSeconds(), PaceReducer.kinds(paced));
-    try {
-      Path directory = starter.run(paced.withSeed(TestOptions.newSeed())).directory();
-      boolean failed = goal.isMetBy(RunResult.read(directory), paced.faultKinds());
-      listener.ends(number, PaceReducer.kinds(paced), failed);
-      return failed;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return confirm(
+        incidentFails ? reducer.reduceFailing(incident.faults()) : reducer.reduce(test.schedule()),
+        effort);
   }
 
   /** Runs a schedule several times, and the same test without faults, and writes the result. */
@@ -290,11 +207,10 @@ final class ShrunkTest {
     Optional<Integer> withKills = Optional.empty();
     try (ParallelTests tests = new ParallelTests(effort.parallel())) {
       with = tests.count(confirmations, i -> runTest(fewest, seconds(fewest)));
-      if (2 * with <= confirmations && paceNanos > 0) {
-        return writeUnreliable(fewest, with, confirmations);
-      } else if (with == 0
+      if (with == 0
           && spec.pace().isReactive()
-          && fewest.faults().size() < test.schedule().faults().size()) {
+          && !fewest.hasSteps()
+          && fewest.size() < test.schedule().size()) {
         // Other nodes lead in each replay, so a few cuts may have failed only by luck.
         listener.found("These faults fail too rarely, so the whole schedule is confirmed instead.");
         return confirm(test.schedule(), effort);
@@ -328,7 +244,7 @@ final class ShrunkTest {
   /** One test of the search. After the budget no further one is run. */
   private boolean fails(FaultSchedule schedule) throws InterruptedException {
     return System.nanoTime() - deadlineNanos < 0
-        && !text(schedule).equals(text(new FaultSchedule(passed)))
+        && !text(schedule).equals(passed)
         && runTest(schedule, seconds(schedule));
   }
 
@@ -349,11 +265,10 @@ final class ShrunkTest {
       listener.ends(number, summary(schedule), failed);
       if (failed) {
         sentence = result.sentence();
-        best.updateAndGet(
-            old ->
-                old.isOriginal() || schedule.faults().size() < old.schedule().faults().size()
-                    ? new FailedTry(schedule, seconds, false)
-                    : old);
+        best.updateAndGet(old ->
+            old.isOriginal() || schedule.size() < old.schedule().size()
+                ? new FailedTry(schedule, seconds, false)
+                : old);
       }
       return failed;
     } catch (IOException e) {
@@ -367,8 +282,19 @@ final class ShrunkTest {
     return seconds(test, schedule);
   }
 
+  /** Without faults, the search has seen the failure at one of two lengths. */
+  static int confirmedSeconds(StoredTest test, FaultSchedule minimal) {
+    return Math.max(seconds(test, minimal), minimal.size() == 0 ? test.seconds() : 0);
+  }
+
   /** The time limit of a test that runs a part of the stored schedule. */
   static int seconds(StoredTest test, FaultSchedule schedule) {
+    if (schedule.steps().isRecorded()) {
+      return test.seconds();
+    } else if (schedule.hasSteps()) {
+      return RegressionSource.seconds(
+          new ShrinkGoal(test.result(), 0, schedule.kinds()).incidentSteps(test.schedule()));
+    }
     long latencyMillis = test.latencyNanos() / 1_000_000;
     long restMillis =
         test.asksForServed()
@@ -391,6 +317,9 @@ final class ShrunkTest {
   }
 
   private String summary(FaultSchedule schedule) {
+    if (schedule.hasSteps()) {
+      return ReplayProcess.size(schedule);
+    }
     return switch (schedule.faults().size()) {
       case 0 -> "no faults";
       case 1 -> schedule.faults().getFirst().text(test.nodes(), List.of());
@@ -402,32 +331,17 @@ final class ShrunkTest {
       FaultSchedule faults, int seconds, int with, int without, int of, Optional<Integer> withKills)
       throws IOException {
     List<String> kinds = faults.kinds().stream().map(FaultKind::label).toList();
-    String lines = text(faults).replaceFirst(".*\n", "");
-    MinimalFaults found = new MinimalFaults(kinds, lines, with, without, of, withKills);
+    MinimalFaults found =
+        new MinimalFaults(kinds, test.lines(faults), with, without, of, withKills);
     write(faults, seconds, found.sentence());
     isWritten = true;
     listener.found(found.sentence());
     return found;
   }
 
-  /** Writes a schedule that is not worth more tests, or the whole one if this never failed. */
-  private MinimalFaults writeUnreliable(FaultSchedule tried, int failed, int of)
-      throws IOException {
-    String counts =
-        "%d of %s of %s failed."
-            .formatted(failed, ReportFormatter.counted(of, "replay"), summary(tried));
-    write(
-        failed == 0 ? test.schedule() : tried,
-        failed == 0 ? test.seconds() : seconds(tried),
-        counts);
-    isWritten = true;
-    listener.found("");
-    listener.found(counts);
-    return new MinimalFaults(List.of(), "", failed, 0, of, Optional.empty());
-  }
-
   /** Writes a folder that repeats the test wherever it lies. */
-  private void write(FaultSchedule fewest, int seconds, String counts) throws IOException {
+  void write(FaultSchedule fewest, int seconds, String counts) throws IOException {
+    Files.createDirectories(output);
     Files.writeString(output.resolve("schedule.txt"), text(fewest));
     String folder = test.target();
     boolean ownFolder = !folder.isEmpty() && Files.isDirectory(Path.of(folder));

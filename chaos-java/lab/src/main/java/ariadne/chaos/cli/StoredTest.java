@@ -1,6 +1,7 @@
 package ariadne.chaos.cli;
 
 import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
@@ -58,5 +59,36 @@ record StoredTest(
     } catch (ArithmeticException | IllegalArgumentException e) {
       throw new BadInput("the files in " + directory + " can't be read: " + e.getMessage());
     }
+  }
+
+  /** The test without faults and requirements. Reads the target's folder. */
+  TestSpec spec() {
+    TestSpec parsed =
+        TestOptions.parse(ShellQuotes.split(options))
+            .target(target)
+            .nemesis("none")
+            .requirements("none")
+            .seed(seed)
+            .resolve();
+    return parsed.isHunted() && hasImpliedLevel ? parsed.atHuntLevel() : parsed;
+  }
+
+  /**
+   * The inverse of {@link #lines}.
+   *
+   * @throws BadInput if they are malformed
+   */
+  FaultSchedule parse(String lines) {
+    try {
+      String text = FaultSchedule.FIRST_LINE + "\n" + lines;
+      return FaultSchedule.parse(text, Math.max(seconds, ShrunkTest.LEAST_MILLIS / 1000) * 1000L);
+    } catch (IllegalArgumentException e) {
+      throw new BadInput("the minimized schedule can't be read: " + e.getMessage());
+    }
+  }
+
+  /** The lines of a schedule file for its nodes, without the first line. */
+  String lines(FaultSchedule faults) {
+    return faults.text(nodes, List.of()).substring(FaultSchedule.FIRST_LINE.length() + 1);
   }
 }

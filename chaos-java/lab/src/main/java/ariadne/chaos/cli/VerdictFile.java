@@ -24,8 +24,8 @@ final class VerdictFile {
     return FILE != null;
   }
 
-  static void write(Path directory) throws IOException {
-    RunResult result = RunResult.read(directory);
+  static void write(RunResult result) throws IOException {
+    Path directory = result.directory();
     boolean hasSeed = Files.exists(directory.resolve(StoredSettings.FILE));
     String next = result.next().isEmpty() ? "" : "next: " + result.next();
     Properties verdict = new Properties();

@@ -29,11 +29,6 @@ public final class HuntRecheck {
   /** The directory of the latest recheck, in that of the hunt. */
   public static final String FOLDER = "recheck";
 
-  private static final int DEFAULT_TRIES = 5;
-
-  /** The accepted probability that all tries miss a failure whose rate was measured. */
-  private static final double MISS_PROBABILITY = 0.05;
-
   private final Path hunt;
   private final Path folder;
   private final ReplayLab lab;
@@ -91,7 +86,8 @@ public final class HuntRecheck {
     List<RecheckedCause> results = new ArrayList<>();
     for (HuntCause cause : journal.record().causes()) {
       if (cause.failsTest()) {
-        results.add(recheck(cause, results.size() + 1, tries.orElse(defaultTries(cause))));
+        int needed = tries.orElse(journal.record().failureRate(cause).passesNeeded());
+        results.add(recheck(cause, results.size() + 1, needed));
       }
     }
     RunResult result =
@@ -107,11 +103,6 @@ public final class HuntRecheck {
       }
     }
     return result;
-  }
-
-  private static int defaultTries(HuntCause cause) {
-    double rate = cause.reproducer().map(it -> (double) it.with() / it.of()).orElse(1.0);
-    return Math.max(DEFAULT_TRIES, (int) Math.ceil(Math.log(MISS_PROBABILITY) / Math.log1p(-rate)));
   }
 
   /** Inconclusive replays are repeated, until there are more of them than tries. */

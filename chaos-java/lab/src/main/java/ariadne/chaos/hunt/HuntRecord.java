@@ -4,6 +4,7 @@ import ariadne.chaos.analysis.EffectRule;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.FaultDemand;
+import ariadne.chaos.replay.FailureRate;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.EventCoverage;
 import ariadne.chaos.results.FindingStatus;
@@ -221,6 +222,15 @@ public final class HuntRecord {
   }
 
   /** Null until the failure is minimized. */
+  /** How often a cause showed in the replays of its minimized schedule, or else in the rounds. */
+  FailureRate failureRate(HuntCause cause) {
+    int rounds = (int) cause.failures().stream().map(HuntFailure::directory).distinct().count();
+    return cause
+        .reproducer()
+        .map(it -> new FailureRate(it.with(), it.of()))
+        .orElseGet(() -> new FailureRate(rounds, (int) Math.max(rounds, numbers().rounds())));
+  }
+
   private ShrunkFailure shrunk(HuntFailure failure) {
     return shrunk.get(Map.entry(failure.directory(), failure.finding()));
   }
@@ -255,14 +265,12 @@ public final class HuntRecord {
     for (HuntFailure failure : failures) {
       known.stream()
           .filter(cause -> cause.explains(failure))
-          .filter(
-              cause ->
-                  shrunk(failure) == null || cause.canComeFrom(shrunk(failure).faults().kinds()))
+          .filter(cause ->
+              shrunk(failure) == null || cause.canComeFrom(shrunk(failure).faults().kinds()))
           .findFirst()
-          .orElseGet(
-              () ->
-                  causes.computeIfAbsent(
-                      failure.group(), name -> new HuntCause(failure, null, new ArrayList<>())))
+          .orElseGet(() ->
+              causes.computeIfAbsent(
+                  failure.group(), name -> new HuntCause(failure, null, new ArrayList<>())))
           .failures()
           .add(failure);
     }

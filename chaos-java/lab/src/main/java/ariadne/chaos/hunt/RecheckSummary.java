@@ -57,7 +57,7 @@ record RecheckSummary(
                 : "The hunt has judged no round; run it again without --recheck."
             : "%d failing, %d not reproduced, %d inconclusive."
                 .formatted(failing, passing, causes.size() - failing - passing);
-    boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(this::wasReproduced);
+    boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(this::isFixShown);
     String headline =
         switch (validity) {
           case VALID -> "No cause reproduced";
@@ -133,10 +133,19 @@ record RecheckSummary(
                 .map(it -> " and in " + it.with() + " of " + counted(it.of(), "replay"))
                 .orElse(""),
             rechecks == 0 ? "" : " and in " + counted(rechecks, "recheck"),
-            result.affectsVerdict() || wasReproduced(result)
-                ? ""
-                : " No replay has ever reproduced it, so this is weak evidence:"
-                    + " recheck the unfixed program too.");
+            result.affectsVerdict() ? "" : proof(result));
+  }
+
+  private String proof(RecheckedCause result) {
+    return " "
+        + record.failureRate(result.cause()).proof(result.tries())
+        + (wasReproduced(result)
+            ? ""
+            : " No replay has ever reproduced it, so recheck the unfixed program too.");
+  }
+
+  private boolean isFixShown(RecheckedCause result) {
+    return wasReproduced(result) && record.failureRate(result.cause()).isFixShownBy(result.tries());
   }
 
   private boolean wasReproduced(RecheckedCause result) {

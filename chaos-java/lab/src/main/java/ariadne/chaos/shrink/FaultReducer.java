@@ -1,14 +1,12 @@
 package ariadne.chaos.shrink;
 
-import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.Reduction;
+import ariadne.faults.ScheduleReducer;
 import ariadne.faults.ScheduledFault;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -24,9 +22,6 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
 
   /** The longest time without a fault that is kept. */
   private static final long LONGEST_REST_MILLIS = 2_000;
-
-  /** The first part of a long schedule that is tried. It fits into the shortest test. */
-  private static final long FIRST_WINDOW_MILLIS = 6_000;
 
   /** One test with these faults. */
   @FunctionalInterface
@@ -56,36 +51,6 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
     return timed.apply(Reduction.reduce(all.faults(), part -> failsOnce(timed.apply(part))));
   }
 
-  /**
-   * The same for the failover pace, whose faults are too many to try each alone. Tries ever longer
-   * windows before the failure, first only their partitions, and reduces the first that fails.
-   *
-   * @param failedMillis when clients saw the failure; any later time if that is unknown
-   */
-  public FaultSchedule reduceBefore(FaultSchedule all, long failedMillis)
-      throws InterruptedException {
-    long endMillis = Math.min(failedMillis, all.endMillis());
-    Set<List<ScheduledFault>> windows = new LinkedHashSet<>();
-    long fromMillis = endMillis;
-    for (long length = FIRST_WINDOW_MILLIS; fromMillis > 0; length *= 2) {
-      long from = endMillis - length;
-      List<ScheduledFault> window =
-          all.faults().stream()
-              .filter(it -> it.endMillis() > from && it.startMillis() <= endMillis)
-              .toList();
-      windows.add(window.stream().filter(it -> it.kind() == FaultKind.PARTITION).toList());
-      windows.add(window);
-      fromMillis = from;
-    }
-    windows.add(all.faults()); // Other nodes lead in a replay, so later faults may be the ones.
-    for (List<ScheduledFault> window : windows) {
-      if (failsOnce(compact(window))) {
-        return reduceFailing(window);
-      }
-    }
-    return all;
-  }
-
   private Optional<FaultSchedule> firstFailing(List<FaultSchedule> schedules)
       throws InterruptedException {
     try (ParallelTests tests = new ParallelTests(parallel)) {
@@ -99,9 +64,16 @@ public record FaultReducer(TestWithFaults test, int tries, int parallel) {
     return compact(Reduction.reduce(faults, part -> failsOnce(compact(part))));
   }
 
+  /** The same for a schedule with steps. */
+  public FaultSchedule reduceSteps(String lines, long millis) throws InterruptedException {
+    Function<String, FaultSchedule> parse =
+        it -> FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + it, millis);
+    return parse.apply(ScheduleReducer.reduce(lines, it -> failsOnce(parse.apply(it))));
+  }
+
   /** Whether one of the tries fails. An empty schedule is not tried. */
   public boolean failsOnce(FaultSchedule schedule) throws InterruptedException {
-    for (int i = 0; i < tries && !schedule.faults().isEmpty(); i++) {
+    for (int i = 0; i < tries && schedule.size() > 0; i++) {
       if (test.fails(schedule)) {
         return true;
       }

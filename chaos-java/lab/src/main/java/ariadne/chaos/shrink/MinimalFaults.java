@@ -34,8 +34,9 @@ public record MinimalFaults(
       return "The test fails without any fault, in the same or a similar way."
           + " A second bug that needs faults can hide behind that failure.";
     }
-    long count = schedule.lines().count();
-    String faults = count == 1 ? "this fault" : "these " + count + " faults";
+    long count = schedule.lines().filter(line -> !line.equals("loop")).count();
+    String noun = count < schedule.lines().count() ? "step" : "fault";
+    String faults = count == 1 ? "this " + noun : "these " + count + " " + noun + "s";
     return "%d of %d tests failed with %s, %d of %d without."
             .formatted(with, of, faults, without, of)
         + (without > 0 ? " The test also fails without faults." : "")

@@ -9,6 +9,7 @@ import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.StepExcerpt;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 public final class ShrinkGoal {
+  /** The end of an incident's span, which follows its last observation and so has no cause. */
+  private static final long AFTERMATH_MILLIS = 1_000;
+
   /** Empty for a test of a release that stored no findings. */
   private final Optional<StoredFinding> wanted;
 
@@ -52,18 +56,36 @@ public final class ShrinkGoal {
         / 1_000_000;
   }
 
-  /** The faults around the first incident, without the time before them; none if it is unknown. */
+  /**
+   * The faults around the first incident, without the time before them, and with its steps in a
+   * loop. It has no timed faults if the incident is unknown.
+   */
   public FaultSchedule incidentFaults(FaultSchedule all) {
-    return FaultReducer.compact(
-        wanted.flatMap(StoredFinding::incident).stream()
-            .flatMap(
-                span ->
+    FaultSchedule timed =
+        FaultReducer.compact(
+            wanted.flatMap(StoredFinding::incident).stream()
+                .flatMap(span ->
                     all.faults().stream()
-                        .filter(
-                            it ->
-                                it.endMillis() >= span.startNanos() / 1_000_000
-                                    && it.startMillis() <= span.endNanos() / 1_000_000))
-            .toList());
+                        .filter(it ->
+                            it.endMillis() >= span.startNanos() / 1_000_000
+                                && it.startMillis() <= span.endNanos() / 1_000_000))
+                .toList());
+    return new FaultSchedule(timed.faults(), incidentSteps(all).script(), List.of(), List.of());
+  }
+
+  /** The steps that led to the first incident; all steps before the failure if that is unknown. */
+  public StepExcerpt incidentSteps(FaultSchedule all) {
+    if (!all.steps().isRecorded()) {
+      return new StepExcerpt(all.steps(), 0);
+    }
+    return wanted
+        .flatMap(StoredFinding::incident)
+        .map(span ->
+            StepExcerpt.of(
+                all.steps(),
+                span.startNanos() / 1_000_000,
+                span.endNanos() / 1_000_000 - AFTERMATH_MILLIS))
+        .orElseGet(() -> StepExcerpt.of(all.steps(), 0, failedMillis()));
   }
 
   /** Only final reads prove a lost write, so a test that looks for one never stops early. */

@@ -82,6 +82,9 @@ final class BadInputTest {
           crash-test                         | which database?
           try redis more                     | one argument too many: more (./ariadne try --help
           test a                             | one argument too many: a (./ariadne test --help
+          replay nowhere                     | there is no test or regression file at nowhere
+          replay --times 0                   | --times 0: at least 1
+          replay one two                     | replay takes one file or directory
           hunt --tries 3                     | --tries belongs to --recheck
           hunt --recheck --tries 0           | at least 1
           hunt --recheck --merge a           | --merge accepts no other option

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.plan.FaultDemand;
-import ariadne.chaos.plan.FixCheck;
 import ariadne.chaos.plan.Requirement;
 import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
@@ -55,7 +54,6 @@ final class DemandOptionsTest {
 
     assertThat(test.demands().faults()).isEqualTo(expected);
     assertThat(demandsOf(test.command())).isEqualTo(test.demands());
-    assertThat(demandsOf(new FixCheck(test).once())).isEqualTo(test.demands());
   }
 
   @Test

@@ -184,7 +184,7 @@ final class HuntRecheckTest {
     assertThat(result.findings().getFirst().sentence())
         .startsWith(outcome)
         .doesNotContain("..", "0 rechecks");
-    assertThat(result.findings().getFirst().sentence().contains("weak evidence"))
+    assertThat(result.findings().getFirst().sentence().contains("No replay has ever"))
         .isEqualTo(script.equals("pass"));
     assertThat(page()).contains("standing " + standing + "\">", "<dd>new schedules");
   }
@@ -277,13 +277,13 @@ final class HuntRecheckTest {
     assertThat(recheck(1, "one-cut").validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(recheck(1, "two-cuts").findings().getFirst().sentence())
         .contains("Not reproduced in 1 try.", "5 of 5 replays")
-        .doesNotContain("weak evidence");
+        .doesNotContain("No replay has ever");
     assertThat(page()).contains("1.000 cut n1-n2");
     assertThat(Path.of(tests.getFirst().schedule())).content().contains("1.000 cut n1-n2");
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 5", "1, 14", "0, 5"})
+  @CsvSource({"5, 3", "3, 8", "1, 60", "0, 60"})
   void aRareFailureGetsMoreTries(int failures, int tries) throws Exception {
     minimized(0, failures);
     recheck(null, "pass");
@@ -346,12 +346,21 @@ final class HuntRecheckTest {
 
   @Test
   void aPassIsWeakEvidenceUntilAReplayHasFailed() throws Exception {
-    assertThat(recheck(1, "pass").findings().getFirst().sentence()).contains("weak evidence");
+    assertThat(recheck(1, "pass").findings().getFirst().sentence()).contains("No replay has ever");
     assertThat(page()).contains(PARTIAL);
     recheck(1, "stale");
     assertThat(recheck(1, "pass").findings().getFirst().sentence())
         .contains("in 1 recheck")
-        .doesNotContain("weak evidence");
+        .doesNotContain("No replay has ever");
+  }
+
+  @Test
+  void tooFewTriesAreWeakEvidence() throws Exception {
+    minimized(0, 5);
+    assertThat(recheck(1, "pass").findings().getFirst().sentence())
+        .contains("5 of 5 before, 0 of 1 after", "at most 16.7 %, so this is weak evidence");
+    assertThat(page()).contains(PARTIAL);
+    recheck(null, "pass");
     assertThat(page()).doesNotContain(PARTIAL);
   }
 
@@ -380,16 +389,15 @@ final class HuntRecheckTest {
 
   private static void assertKeeps(Object actual, Object recorded) {
     ((Map<?, ?>) recorded)
-        .forEach(
-            (key, value) -> {
-              Object now = ((Map<?, ?>) actual).get(key);
-              switch (key.toString()) {
-                case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
-                case "findings" ->
-                    assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
-                default -> assertThat(now).as("%s", key).isEqualTo(value);
-              }
-            });
+        .forEach((key, value) -> {
+          Object now = ((Map<?, ?>) actual).get(key);
+          switch (key.toString()) {
+            case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
+            case "findings" ->
+                assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
+            default -> assertThat(now).as("%s", key).isEqualTo(value);
+          }
+        });
   }
 
   @Test

@@ -173,8 +173,9 @@ final class LabTruthTest {
             .filter(it -> it.number("start-nanos") < checkNanos)
             .sorted(Comparator.comparingLong(it -> it.number("start-nanos")))
             .toList();
-    List<ScheduledFault> lines =
-        FaultSchedule.parse(Files.readString(test.resolve("schedule.txt")), 600_000).faults();
+    // The faults of steps are comments.
+    String schedule = Files.readString(test.resolve("schedule.txt")).replaceAll("# (?=\\d)", "");
+    List<ScheduledFault> lines = FaultSchedule.parse(schedule, 600_000).faults();
     assertThat(recorded).isNotEmpty().hasSameSizeAs(lines);
     boolean talks = !journal.between("heard", 0, Long.MAX_VALUE).isEmpty();
     int counted = 0;

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.results.StoredSettings;
+import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.command.Secrets;
-import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -226,48 +225,35 @@ final class ShrunkTestTest {
     assertThat(lines.getLast()).startsWith("3 of 3 tests failed with these 2 faults");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "KILL  | partition,kill       | without kill, 0 of 5",
-        "CLOCK | partition,clock:jump | without clock, 0 of 5",
-        "LOSS  |                      | 0 of 5 runs failed"
-      })
-  void newSeedsRemoveKindsOfFaultsIfNoReplayFails(
-      FaultKind needed, String nemesis, String counts, @TempDir Path directory) throws Exception {
-    Files.writeString(directory.resolve("schedule.txt"), "ariadne schedule 1\n1 kill n1 for 1\n");
+  @Test
+  void theStepsOfTheIncidentAreReducedAsALoop(@TempDir Path directory) throws Exception {
+    Files.writeString(
+        directory.resolve("schedule.txt"),
+        """
+        ariadne schedule 1
+        1 step isolate leader until write
+        2 step isolate follower1, clock follower1 -10s until write
+        3 step isolate leader, pause leader until write + 0.3
+        loop
+        """);
     Files.writeString(
         directory.resolve("test.edn"),
-        """
-        {:options " --pace failover" :time-limit 60 :nodes ["n1" "n2" "n3"]
-         :nemesis ["partition" "kill" "pause" "clock:jump" "delay:slight"]}
-        """);
+        "{:options \" --pace failover\" :time-limit 60 :nodes [\"n1\" \"n2\" \"n3\"]}");
     StoredTest test = StoredTest.read(results(directory, true, "wanted"));
-    List<Long> seeds = new ArrayList<>();
     TestProcess.TestStarter starter =
         spec -> {
-          assertThat(spec.arguments()).contains("--stop-at=wanted");
-          boolean fails =
-              spec.pacesFailovers()
-                  && seeds.add(spec.seed())
-                  && spec.faultKinds().containsAll(List.of(FaultKind.PARTITION, needed));
+          boolean fails = Files.readString(Path.of(spec.schedule())).contains("pause");
           return new TestProcess.TestResult(
               1, "", 0, results(directory, true, fails ? "wanted" : "another bug"));
         };
-    List<String> lines = new ArrayList<>();
-    Path output = directory.resolve("shrunk");
 
-    boolean isReproduced =
-        new ShrunkTest(test, output, starter, listener(lines), 0)
-            .shrinkOrRepeat(new ShrunkTest.Effort(9, 2, 4, 1), StoredSettings.read(directory));
+    MinimalFaults found =
+        new ShrunkTest(test, directory.resolve("shrunk"), starter, listener(new ArrayList<>()), 0)
+            .shrink(new ShrunkTest.Effort(9, 2, 4, 1));
 
-    assertThat(isReproduced).isEqualTo(nemesis != null);
-    assertThat(lines).anyMatch(it -> it.contains(counts));
-    assertThat(
-            lines.getLast().endsWith("--nemesis " + nemesis + " --require-faults any --fail-fast"))
-        .isEqualTo(isReproduced);
-    assertThat(seeds).doesNotHaveDuplicates();
-    assertThat(output.resolve("run")).isExecutable();
+    assertThat(found.schedule())
+        .isEqualTo("step isolate leader, pause leader until write + 0.3\nloop\n");
+    assertThat(found.kinds()).containsExactly("partition", "pause");
+    assertThat(found.sentence()).isEqualTo("4 of 4 tests failed with this step, 0 of 4 without.");
   }
 }

@@ -46,19 +46,6 @@ final class FaultReducerTest {
   }
 
   @Test
-  void aLongScheduleIsSearchedBackwardsFromItsFailure() throws Exception {
-    List<String> lines = new ArrayList<>(List.of("31 kill n2 for 0.1", "32 cut n2-n3 for 1"));
-    for (int i = 0; i < 110; i++) {
-      lines.add(i / 2.0 + " cut n1-n2 for 0.5");
-    }
-    FaultSchedule all = schedule(lines.toArray(String[]::new));
-    assertThat(broken(0, 1, "kill n2", "cut n2-n3").reduceBefore(all, 40_000).faults()).hasSize(2);
-    assertThat(tried).hasSizeLessThan(25);
-    assertThat(broken(0, 1, "kill n2").reduceBefore(all, Long.MAX_VALUE).faults()).hasSize(1);
-    assertThat(broken(0, 1, "kill n3").reduceBefore(all, 40_000)).isEqualTo(all);
-  }
-
-  @Test
   void itIsTriedAgainWhenItDoesNotFailAtOnce() throws Exception {
     assertThat(text(broken(4, 2, "cut n1-n2").reduce(ALL)))
         .isEqualTo("[2.000 cut n1-n2 for 3.000]");
