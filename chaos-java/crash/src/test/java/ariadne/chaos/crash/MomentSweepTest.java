@@ -46,7 +46,8 @@ final class MomentSweepTest {
   @CsvSource({"KILL, 3, 10", "KILL, 120, 10", "UNSYNCED_LOST, 3, 6", "UNSYNCED_LOST, 0, 10"})
   void mayLoseExcusesAPowerLossButNoKill(CrashKind kind, String mayLose, int mustSurvive) {
     RecordedRun run = tenWrites();
-    WriteLedger ledger = MomentSweep.ledger(run, run.endOf(10), kind, LossAllowance.parse(mayLose));
+    WriteLedger ledger =
+        MomentSweep.ledger(run, run.endOf(10), kind, LossAllowance.parse("may-lose", mayLose));
     assertThat(ledger.lastAcknowledged()).isEqualTo(mustSurvive);
   }
 }

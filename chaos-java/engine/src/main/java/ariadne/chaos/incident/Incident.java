@@ -107,8 +107,4 @@ public record Incident(
     times.accept(onset.endNanos());
     return new TimeSpan(times.getMin() - LEAD_NANOS, times.getMax() + TAIL_NANOS);
   }
-
-  public boolean includes(long nanos) {
-    return onset.startNanos() <= nanos && nanos <= onset.endNanos();
-  }
 }

@@ -9,7 +9,6 @@ import ariadne.chaos.report.TimelineEvent;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.Secrets;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +22,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /** Reads one log in a single pass, for its stack traces and the lines of the timeline. */
-final class LogDigest implements AutoCloseable {
+final class LogDigest {
   static final int MAX_CHARS = 400;
   private static final int TIMESTAMP_BYTES = 80;
   private static final int MAX_TRACE_CHARS = 2_000;
@@ -33,7 +32,6 @@ final class LogDigest implements AutoCloseable {
   private static final int MAX_MESSAGES_PER_SOURCE = 8;
 
   private final TimedLog log;
-  private final FileChannel file;
   private final int pageBytes;
   private final LogSampler sampler;
   private final long incidentNanos;
@@ -51,36 +49,51 @@ final class LogDigest implements AutoCloseable {
   /** A kept line with its text, and its raw beginning, which may have a timestamp. */
   record ScannedLine(SampledLine sample, String text, String beginning) {}
 
-  /** The first occurrence of a trace, as printable text. */
-  record TraceSummary(String message, String source, boolean isOfConnection) {}
-
-  /** The traces from one source whose messages differ only in their numbers. */
+  /**
+   * The traces from one source whose messages differ only in their numbers. The final fields
+   * describe the first occurrence, as printable text.
+   */
   static final class TraceTally {
-    TraceSummary trace;
-    String node;
-    String text;
-    long shape;
-    long nanos;
+    final String node;
+    final String message;
+    final String source;
+    final String text;
+    final boolean isOfConnection;
+    final long shape;
+    final long nanos;
     long count;
     long lastNanos;
 
     /** The occurrences that no fault explains. */
     long calmCount;
+
+    TraceTally(String node, LogTrace first, long shape, long nanos) {
+      this.node = node;
+      this.shape = shape;
+      this.nanos = nanos;
+      message = OwnTimestamp.removedFrom(plain(first.message()));
+      source = plain(first.source());
+      isOfConnection = first.isOfConnection();
+      text =
+          shortened(
+              first.lines().stream()
+                  .map(it -> (it.startsWith(" ") || it.startsWith("\t") ? "  " : "") + plain(it))
+                  .collect(Collectors.joining("\n")),
+              MAX_TRACE_CHARS);
+    }
   }
 
   /**
    * @param pageBytes how much of the page its lines may take
    * @param isCalm whether no fault disturbed the nodes at a time
    */
-  LogDigest(TimedLog log, List<Incident> incidents, int pageBytes, LongPredicate isCalm)
-      throws IOException {
+  LogDigest(TimedLog log, List<Incident> incidents, int pageBytes, LongPredicate isCalm) {
     this.isCalm = isCalm;
     this.log = log;
     this.pageBytes = pageBytes;
     incidentNanos = incidents.isEmpty() ? 0 : incidents.getFirst().window().startNanos();
     mark = log.times().at(0);
     sampler = new LogSampler(incidents, Math.max(1, pageBytes / TimelineEvent.pageBytes("")));
-    file = FileChannel.open(log.file());
   }
 
   /** Reads the log, and returns the kept lines in their order. */
@@ -91,10 +104,10 @@ final class LogDigest implements AutoCloseable {
       while (line.next() && line.offset() < log.times().size()) {
         reader.accept(line.offset(), line.text());
       }
-      reader.finish();
-      return load();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
+    }
+    reader.finish();
+    try (FileChannel file = FileChannel.open(log.file())) {
+      return load(file);
     }
   }
 
@@ -123,39 +136,21 @@ final class LogDigest implements AutoCloseable {
       unreadTraces++;
       return;
     }
-    TraceTally tally = traces.computeIfAbsent(shape, it -> tally(trace, shape, nanos));
+    TraceTally tally =
+        traces.computeIfAbsent(shape, it -> new TraceTally(log.node(), trace, shape, nanos));
     tally.count++;
     tally.lastNanos = nanos;
     tally.calmCount += isCalm.test(nanos) ? 1 : 0;
   }
 
-  private TraceTally tally(LogTrace trace, long shape, long nanos) {
-    TraceTally tally = new TraceTally();
-    tally.trace =
-        new TraceSummary(
-            OwnTimestamp.removedFrom(plain(trace.message())),
-            plain(trace.source()),
-            trace.isOfConnection());
-    tally.node = log.node();
-    tally.shape = shape;
-    tally.nanos = nanos;
-    tally.text =
-        shortened(
-            trace.lines().stream()
-                .map(it -> (it.startsWith(" ") || it.startsWith("\t") ? "  " : "") + plain(it))
-                .collect(Collectors.joining("\n")),
-            MAX_TRACE_CHARS);
-    return tally;
-  }
-
-  private List<ScannedLine> load() {
+  private List<ScannedLine> load(FileChannel file) throws IOException {
     Map<Long, ScannedLine> byOffset = new TreeMap<>();
     int bytes = 0;
     int kept = 0;
     for (SampledLine line : sampler.chosen()) {
       String text =
           line.trace == null
-              ? lineAt(line.offset)
+              ? lineAt(file, line.offset)
               : OwnTimestamp.removedFrom(FindingText.plain(line.trace));
       bytes += TimelineEvent.pageBytes(text);
       if (bytes > pageBytes) {
@@ -163,25 +158,22 @@ final class LogDigest implements AutoCloseable {
       }
       kept++;
       longLines += text.endsWith("…") ? 1 : 0;
-      byOffset.put(line.offset, new ScannedLine(line, text, bytesAt(line.offset, TIMESTAMP_BYTES)));
+      byOffset.put(
+          line.offset, new ScannedLine(line, text, bytesAt(file, line.offset, TIMESTAMP_BYTES)));
     }
     sampler.keepFirst(kept);
     return List.copyOf(byOffset.values());
   }
 
-  private String lineAt(long offset) {
-    String text = bytesAt(offset, 4 * MAX_CHARS + 1);
+  private static String lineAt(FileChannel file, long offset) throws IOException {
+    String text = bytesAt(file, offset, 4 * MAX_CHARS + 1);
     int end = text.indexOf('\n');
     return OwnTimestamp.removedFrom(plain(end < 0 ? text : text.substring(0, end)));
   }
 
-  private String bytesAt(long offset, int length) {
+  private static String bytesAt(FileChannel file, long offset, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
-    try {
-      file.read(bytes, offset);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    file.read(bytes, offset);
     return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
   }
 
@@ -208,10 +200,5 @@ final class LogDigest implements AutoCloseable {
 
   long unreadTraces() {
     return unreadTraces;
-  }
-
-  @Override
-  public void close() throws IOException {
-    file.close();
   }
 }

@@ -2,7 +2,6 @@ package ariadne.chaos.incident;
 
 import ariadne.chaos.evidence.Evidence.LoggedCrash;
 import ariadne.chaos.logs.LogSection;
-import ariadne.chaos.logs.LogTimes;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.verdict.Contract;
 import ariadne.command.Secrets;
@@ -28,23 +27,12 @@ public final class LoggedCrashes {
               .crash()
               .flatMap(pattern -> LogSection.whole(log).firstMatch(pattern));
       if (line.isPresent()) {
-        crashes.add(
-            new LoggedCrash(
-                node,
-                Secrets.mask(line.orElseThrow()),
-                recordedTime(node, log, line.orElseThrow())));
+        // An estimate from timestamps is not good enough to rule out an excuse.
+        Optional<TimedLog> timed = TimedLog.recorded(node, log);
+        Optional<Long> nanos = timed.isEmpty() ? Optional.empty() : timed.get().timeOf(line.get());
+        crashes.add(new LoggedCrash(node, Secrets.mask(line.get()), nanos));
       }
     }
     return crashes;
-  }
-
-  /** An estimate from timestamps is not good enough to rule out an excuse. */
-  private static Optional<Long> recordedTime(String node, Path log, String line)
-      throws IOException {
-    Optional<LogTimes> times = LogTimes.read(log);
-    return times.isEmpty()
-        ? Optional.empty()
-        : new TimedLog(node, log, times.orElseThrow(), TimedLog.LogTimeSource.RECORDED)
-            .timeOf(line);
   }
 }

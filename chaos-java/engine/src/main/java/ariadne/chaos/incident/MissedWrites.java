@@ -189,11 +189,11 @@ final class MissedWrites {
         .map(
             write ->
                 StaleSequel.of(
-                        stale,
-                        reads.stream().filter(it -> it.start() > doneBy(write)).toList(),
-                        it -> age(it, write, stale),
-                        isMissedByAll(write, stale, nodes))
-                    .with(Optional.of(write).filter(it -> sightings(it).isEmpty())));
+                    stale,
+                    reads.stream().filter(it -> it.start() > doneBy(write)).toList(),
+                    it -> age(it, write, stale),
+                    isMissedByAll(write, stale, nodes),
+                    Optional.of(write).filter(it -> sightings(it).isEmpty())));
   }
 
   /** Whether each node's last read began after the last overwrite, and still missed the write. */

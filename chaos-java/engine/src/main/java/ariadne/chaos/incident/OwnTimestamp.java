@@ -2,9 +2,13 @@ package ariadne.chaos.incident;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,14 +16,16 @@ import java.util.regex.Pattern;
 
 /** The date and time that a program printed near the beginning of a log line. */
 public final class OwnTimestamp {
-  private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("[uuuu-MM-dd][dd MMM uuuu]", Locale.US)
+          .withResolverStyle(ResolverStyle.STRICT);
 
   /** After a few characters: {@code 2026-12-21 10:00:01.5}, or {@code 21 Dec 2026 10:00:01.5}. */
   private static final Pattern TIME =
       Pattern.compile(
-          "(?<prefix>.{0,30}?)(?<!\\d)(?:(?<year>\\d{4})[-/](?<month>\\d\\d)[-/](?<day>\\d\\d)"
-              + "|(?<day2>\\d\\d) (?<name>[A-Z][a-z]{2}) (?<year2>\\d{4}))"
-              + "[T ](?<clock>\\d\\d:\\d\\d:\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?"
+          "(?<prefix>.{0,30}?)(?<!\\d)"
+              + "(?<date>\\d{4}[-/]\\d\\d[-/]\\d\\d|\\d\\d [A-Z][a-z]{2} \\d{4})"
+              + "[T ](?<clock>\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9})?)"
               + "(?: ?(?<zone>Z|UTC|[+-]\\d\\d:?\\d\\d)\\b)?");
 
   /** After words, a date may be part of the message. */
@@ -50,17 +56,9 @@ public final class OwnTimestamp {
       return Optional.empty();
     }
     try {
-      String date =
-          time.group("year") != null
-              ? time.group("year") + "-" + time.group("month") + "-" + time.group("day")
-              : String.format(
-                  Locale.ROOT,
-                  "%s-%02d-%s",
-                  time.group("year2"),
-                  MONTHS.indexOf(time.group("name")) / 3 + 1,
-                  time.group("day2"));
-      String fraction = time.group("fraction") == null ? "0" : time.group("fraction");
-      LocalDateTime local = LocalDateTime.parse(date + "T" + time.group("clock") + "." + fraction);
+      LocalDateTime local =
+          LocalDate.parse(time.group("date").replace('/', '-'), DATE)
+              .atTime(LocalTime.parse(time.group("clock").replace(',', '.')));
       return Optional.of(instant(local, time.group("zone"), near));
     } catch (DateTimeException e) {
       return Optional.empty(); // Only digits that look like a time.

@@ -25,14 +25,6 @@ import java.util.stream.Stream;
  */
 public record StaleSequel(
     Optional<StaleOutcome> outcome, Call read, boolean isOverwritten, Optional<Call> unseenWrite) {
-  private StaleSequel(Optional<StaleOutcome> outcome, Call read, boolean isOverwritten) {
-    this(outcome, read, isOverwritten, Optional.empty());
-  }
-
-  StaleSequel with(Optional<Call> unseen) {
-    return new StaleSequel(outcome, read, isOverwritten, unseen);
-  }
-
   /** The relation of a read's result to the missed write. */
   enum ReadAge {
     OLDER,
@@ -45,7 +37,11 @@ public record StaleSequel(
    * @param isMissedByAll whether every node missed the write after the key's last overwrite
    */
   static StaleSequel of(
-      Call stale, List<Call> reads, Function<Call, ReadAge> age, boolean isMissedByAll) {
+      Call stale,
+      List<Call> reads,
+      Function<Call, ReadAge> age,
+      boolean isMissedByAll,
+      Optional<Call> unseen) {
     List<Call> own = new ArrayList<>(List.of(stale));
     boolean survived = false;
     for (Call read : reads) {
@@ -56,21 +52,21 @@ public record StaleSequel(
       }
     }
     if (own.size() == 1 && !stale.isLastRead()) {
-      return new StaleSequel(Optional.empty(), stale, false);
+      return new StaleSequel(Optional.empty(), stale, false, unseen);
     }
     if (!survived && isMissedByAll) {
-      return new StaleSequel(Optional.of(StaleOutcome.WRITE_GONE), stale, false);
+      return new StaleSequel(Optional.of(StaleOutcome.WRITE_GONE), stale, false, unseen);
     }
     List<Call> correct =
         own.reversed().stream().takeWhile(it -> age.apply(it) != ReadAge.OLDER).toList();
     if (correct.isEmpty()) {
-      return new StaleSequel(Optional.of(StaleOutcome.STAYED_WRONG), own.getLast(), false);
+      return new StaleSequel(Optional.of(StaleOutcome.STAYED_WRONG), own.getLast(), false, unseen);
     }
     Call first = correct.getLast();
     return survived
         ? new StaleSequel(
-            Optional.of(StaleOutcome.CAUGHT_UP), first, age.apply(first) == ReadAge.NEWER)
-        : new StaleSequel(Optional.empty(), stale, true);
+            Optional.of(StaleOutcome.CAUGHT_UP), first, age.apply(first) == ReadAge.NEWER, unseen)
+        : new StaleSequel(Optional.empty(), stale, true, unseen);
   }
 
   /** Empty unless the counterexample is a read of a register or a set that missed a write. */

@@ -29,14 +29,19 @@ record TimedLog(String node, Path file, LogTimes times, LogTimeSource source) {
     POSITION
   }
 
+  /** Empty unless the lab recorded the times of this log. */
+  static Optional<TimedLog> recorded(String node, Path file) throws IOException {
+    return LogTimes.read(file).map(it -> new TimedLog(node, file, it, LogTimeSource.RECORDED));
+  }
+
   /**
    * @param clock readings of this node's clock, in the order of time
    */
   static TimedLog of(String node, Path file, TestRecord test, List<MeasuredOffset> clock)
       throws IOException {
-    Optional<LogTimes> recorded = LogTimes.read(file);
+    Optional<TimedLog> recorded = recorded(node, file);
     if (recorded.isPresent()) {
-      return new TimedLog(node, file, recorded.get(), LogTimeSource.RECORDED);
+      return recorded.get();
     }
     LogTimes times = fromTimestamps(file, test.start(), clock);
     if (times.size() > 0) {

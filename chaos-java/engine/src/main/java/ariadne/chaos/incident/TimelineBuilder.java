@@ -5,7 +5,7 @@ import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
 import ariadne.chaos.incident.LogDigest.TraceTally;
 import ariadne.chaos.incident.TimedLog.LogTimeSource;
-import ariadne.chaos.logs.LogCopier;
+import ariadne.chaos.logs.LogSection;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.IncidentTimeline;
@@ -75,9 +75,7 @@ public final class TimelineBuilder {
               .toList();
       offsets.put(node, clock);
       try {
-        List<Path> files = new ArrayList<>(LogCopier.copies(directory.resolve(node)));
-        files.addFirst(NodeLog.of(directory, node).file());
-        for (Path file : files) {
+        for (Path file : LogSection.whole(NodeLog.of(directory, node).file()).files()) {
           if (file.toFile().length() > 0) {
             logs.add(TimedLog.of(node, file, test, clock));
           }
@@ -112,11 +110,6 @@ public final class TimelineBuilder {
         nanos.isPresent()
             ? "this line fails the test"
             : "the workload ends; the time of that report is unknown");
-  }
-
-  /** Builds the timeline of a verdict that names no fault. */
-  public IncidentTimeline build(TestIncidents all) {
-    return build(all, List.of());
   }
 
   /**
@@ -190,24 +183,15 @@ public final class TimelineBuilder {
     List<String> node = List.of(process.node());
     series.add(
         EventRole.PROCESS, node, process.startNanos(), process.startNanos(), "process starts");
-    process
-        .endNanos()
-        .ifPresent(
-            end -> {
-              boolean isOfFault =
-                  test.faults().stream()
-                      .anyMatch(
-                          it ->
-                              it.nodes().contains(process.node())
-                                  && it.startNanos() <= end
-                                  && end <= it.endNanos());
-              series.add(
-                  isOfFault ? EventRole.DETAIL : EventRole.PROCESS,
-                  node,
-                  end,
-                  end,
-                  process.ending());
-            });
+    if (process.endNanos().isPresent()) {
+      long end = process.endNanos().orElseThrow();
+      boolean isOfFault =
+          test.faults().stream()
+              .filter(it -> it.nodes().contains(process.node()))
+              .anyMatch(it -> it.startNanos() <= end && end <= it.endNanos());
+      series.add(
+          isOfFault ? EventRole.DETAIL : EventRole.PROCESS, node, end, end, process.ending());
+    }
   }
 
   private void addLog(TimedLog log, List<Incident> incidents) {
@@ -216,8 +200,8 @@ public final class TimelineBuilder {
             .filter(it -> it.node().equals(log.node()))
             .map(ProcessRow::startNanos)
             .collect(Collectors.toCollection(TreeSet::new));
-    try (LogDigest scan =
-        new LogDigest(log, incidents, LOG_PAGE_BYTES / logs.size(), this::isCalm)) {
+    LogDigest scan = new LogDigest(log, incidents, LOG_PAGE_BYTES / logs.size(), this::isCalm);
+    try {
       List<LogDigest.ScannedLine> lines = scan.read();
       if (log.source() == LogTimeSource.RECORDED) {
         List<FaultRecord> skews =
@@ -250,14 +234,7 @@ public final class TimelineBuilder {
       boolean isNew = !incidents.isEmpty() && isNew(it, first, incidents.getFirst());
       all.add(
           new LoggedTrace(
-              it.node,
-              it.trace.message(),
-              it.trace.source(),
-              it.count,
-              it.nanos,
-              it.text,
-              isNew,
-              recurs(it)));
+              it.node, it.message, it.source, it.count, it.nanos, it.text, isNew, recurs(it)));
     }
     // New traces come first, ordered by their distance from the crash or wrong response.
     all.sort(
@@ -283,7 +260,7 @@ public final class TimelineBuilder {
   private boolean recurs(TraceTally tally) {
     long meanGap = (tally.lastNanos - tally.nanos) / Math.max(1, tally.count - 1);
     return tally.calmCount >= MIN_RECURRENCES
-        && !tally.trace.isOfConnection()
+        && !tally.isOfConnection
         && test.workedNanos() - tally.lastNanos <= Math.max(SETTLING_NANOS, 2 * meanGap);
   }
 
@@ -297,7 +274,7 @@ public final class TimelineBuilder {
     return isFatal
         || (firstOnAnyNode >= Math.max(0, window.startNanos())
             && tally.nanos <= window.endNanos()
-            && !tally.trace.isOfConnection());
+            && !tally.isOfConnection);
   }
 
   private void addNotes() {

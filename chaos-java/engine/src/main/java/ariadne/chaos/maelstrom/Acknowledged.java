@@ -13,7 +13,7 @@ import java.util.Set;
 /** What each node has to know in the end, where nodes may learn of it late. */
 final class Acknowledged {
   /** The function that reads what was changed; empty if the workload needs no such end. */
-  private String read = "";
+  private volatile String read = "";
 
   private final Set<Object> elements = new HashSet<>();
 
@@ -72,10 +72,7 @@ final class Acknowledged {
    * @return the number of elements, or the count; -1 without an answer, and null if it has all
    */
   Long incomplete(Database client) throws InterruptedException {
-    String function;
-    synchronized (this) {
-      function = read;
-    }
+    String function = read;
     if (function.isEmpty()) {
       return null;
     }

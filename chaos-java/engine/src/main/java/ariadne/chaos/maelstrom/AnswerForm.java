@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -85,9 +86,14 @@ enum AnswerForm {
   /**
    * Checks the answer to a request.
    *
+   * @param problems gets a sentence if it can be read, but Maelstrom would not take it
    * @throws BadAnswer if it can't be read, with the form that it should have
    */
-  void check(String node, Map<String, Object> request, Map<String, Object> answer) {
+  void check(
+      String node,
+      Map<String, Object> request,
+      Map<String, Object> answer,
+      Consumer<String> problems) {
     if ("error".equals(answer.get("type"))) {
       if (answer.get("code") == null) {
         throw wrong(
@@ -103,6 +109,18 @@ enum AnswerForm {
       throw wrong(
           node, request, answer, "%s of %s must be %s%s".formatted(field, type, kind, right));
     }
+    Set<String> unknown = new TreeSet<>(answer.keySet());
+    unknown.removeAll(COMMON);
+    unknown.remove(field);
+    String refusal =
+        "Maelstrom refuses answers to " + request.get("type") + " %s: " + node + " sent %s";
+    if (!type.equals(answer.get("type"))) {
+      problems.accept(
+          refusal.formatted("of another type than " + type, JsonValues.print(answer.get("type"))));
+    } else if (!unknown.isEmpty()) {
+      problems.accept(
+          refusal.formatted("with other fields than it knows", String.join(", ", unknown)));
+    }
   }
 
   /** The answer can't be read, for a reason. */
@@ -111,22 +129,5 @@ enum AnswerForm {
     return new BadAnswer(
         "%s answered %s to %s; %s"
             .formatted(node, JsonValues.print(answer), JsonValues.print(request), reason));
-  }
-
-  /**
-   * What Maelstrom would not take in an answer that can be read, as a sentence; empty if nothing.
-   */
-  String complaint(String node, String request, Map<String, Object> answer) {
-    Set<String> unknown = new TreeSet<>(answer.keySet());
-    unknown.removeAll(COMMON);
-    unknown.remove(field);
-    String refusal = "Maelstrom refuses answers to " + request + " %s: " + node + " sent %s";
-    if (!(request + "_ok").equals(answer.get("type"))) {
-      return refusal.formatted(
-          "of another type than " + request + "_ok", JsonValues.print(answer.get("type")));
-    }
-    return unknown.isEmpty()
-        ? ""
-        : refusal.formatted("with other fields than it knows", String.join(", ", unknown));
   }
 }

@@ -31,13 +31,8 @@ final class CommittedOffsets {
     if (offset instanceof Long number && number > (most == null ? 0 : most)) {
       problems.accept(
           "Whoever reads on from the committed offset of a node misses elements: "
-              + node
-              + " listed "
-              + number
-              + " for log "
-              + log
-              + ", and clients had committed "
-              + (most == null ? "nothing" : "at most " + most));
+              + "%s listed %s for log %s, and clients had committed %s"
+                  .formatted(node, number, log, most == null ? "nothing" : "at most " + most));
     }
   }
 }

@@ -1,48 +1,28 @@
 package ariadne.chaos.maelstrom;
 
 import ariadne.command.BadInput;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.random.RandomGenerator;
 
-/**
- * How long a message between nodes takes.
- *
- * @param millis on average
- */
-record Latency(double millis, Distribution distribution) {
-  /** None. */
-  static final Latency NONE = new Latency(0, Distribution.CONSTANT);
-
-  /** How the times differ. */
-  enum Distribution {
-    CONSTANT,
-    /** Between none and twice the average. */
-    UNIFORM,
-    EXPONENTIAL;
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-
-    static Distribution of(String label) {
-      List<String> labels = Arrays.stream(values()).map(Distribution::label).toList();
-      if (!labels.contains(label)) {
-        throw BadInput.unknown("latency distribution", label, labels);
-      }
-      return values()[labels.indexOf(label)];
-    }
-  }
-
+/** How long a message between nodes takes. */
+@FunctionalInterface
+interface Latency {
   /** The time of one message. */
-  long nanos(RandomGenerator random) {
-    double factor =
-        switch (distribution) {
-          case CONSTANT -> 1;
-          case UNIFORM -> 2 * random.nextDouble();
-          case EXPONENTIAL -> -Math.log(1 - random.nextDouble());
-        };
-    return (long) (millis * factor * 1e6);
+  long nanos(RandomGenerator random);
+
+  /**
+   * The latency with this mean. A uniform one is between none and twice the mean.
+   *
+   * @throws BadInput if no distribution has that name
+   */
+  static Latency of(double millis, String distribution) {
+    return switch (distribution) {
+      case "constant" -> random -> (long) (millis * 1e6);
+      case "uniform" -> random -> (long) (millis * 2 * random.nextDouble() * 1e6);
+      case "exponential" -> random -> (long) (millis * -Math.log(1 - random.nextDouble()) * 1e6);
+      default ->
+          throw BadInput.unknown(
+              "latency distribution", distribution, List.of("constant", "uniform", "exponential"));
+    };
   }
 }

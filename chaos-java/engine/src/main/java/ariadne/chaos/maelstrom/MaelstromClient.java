@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Speaks to one node, in the messages of Maelstrom's workloads. */
 final class MaelstromClient implements Database {
@@ -66,11 +67,7 @@ final class MaelstromClient implements Database {
                 ? "no answer within " + answerMillis + " ms"
                 : JsonValues.print(answer.body()));
     if (answer.body() != null) {
-      form.check(node, request, answer.body());
-    }
-    String complaint = answer.isOk() ? form.complaint(node, type, answer.body()) : "";
-    if (!complaint.isEmpty()) {
-      problems.accept(complaint);
+      form.check(node, request, answer.body(), problems);
     }
     return answer;
   }
@@ -104,9 +101,7 @@ final class MaelstromClient implements Database {
     if (answer.hasCode(MessageService.NO_SUCH_KEY)) {
       return new Reply(ReplyStatus.OK, null, "");
     }
-    return answer.isOk()
-        ? new Reply(ReplyStatus.OK, stored(answer.body().get("value")), "")
-        : answer.failed();
+    return answer.reply(body -> stored(body.get("value")));
   }
 
   @Override
@@ -116,7 +111,7 @@ final class MaelstromClient implements Database {
     if (answer.isOk()) {
       acknowledged.addKey(number(key));
     }
-    return answer.isOk() ? new Reply(ReplyStatus.OK, null, "") : answer.failed();
+    return answer.reply(body -> null);
   }
 
   /** {@inheritDoc} Maelstrom asks for none if the key is absent. */
@@ -133,7 +128,7 @@ final class MaelstromClient implements Database {
     } else if (answer.hasCode(MessageService.NO_SUCH_KEY)) {
       return new Reply(ReplyStatus.MISMATCH, null, answer.reason());
     }
-    return answer.isOk() ? new Reply(ReplyStatus.OK, null, "") : answer.failed();
+    return answer.reply(body -> null);
   }
 
   @Override
@@ -152,8 +147,10 @@ final class MaelstromClient implements Database {
           case "send" -> request("send", "key", log(key), "msg", argument);
           default -> request("read");
         };
-    NodeAnswer answer = ask(form(function), request);
-    Reply reply = answer.isOk() ? answered(function, answer.body()) : answer.failed();
+    AnswerForm form = form(function);
+    NodeAnswer answer = ask(form, request);
+    Function<Object, String> printer = form == AnswerForm.ID ? MaelstromClient::id : Edn::print;
+    Reply reply = answer.reply(body -> printer.apply(form.valueIn(body)));
     acknowledged.add(function, argument, reply);
     if (answer.isOk() && function.equals("send")) {
       acknowledged.addKey(number(key));
@@ -212,12 +209,6 @@ final class MaelstromClient implements Database {
     return fields instanceof Map<?, ?> map ? map.get(name) : null;
   }
 
-  private static Reply answered(String function, Map<String, Object> body) {
-    Object result = form(function).valueIn(body);
-    return new Reply(
-        ReplyStatus.OK, function.equals("generate") ? id(result) : Edn.print(result), "");
-  }
-
   /** The text of an id without quotes, unless it could be taken for another value then. */
   private static String id(Object id) {
     return id instanceof String text && text.matches("(?!(true|false|null)$)[A-Za-z][\\w-]*")
@@ -241,9 +232,7 @@ final class MaelstromClient implements Database {
         acknowledged.addKey(key);
       }
     }
-    return answer.isOk()
-        ? new Reply(ReplyStatus.OK, Edn.print(steps.reads(request, answer.body())), "")
-        : answer.failed();
+    return answer.reply(body -> Edn.print(steps.reads(request, body)));
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,9 +70,7 @@ final class MaelstromLab implements Lab, FaultWitness {
     starter = new MessageClient(network, MessageClient.STARTER);
     for (String name : names) {
       nodes.put(
-          name,
-          new PipedNode(
-              name, command, directory.resolve(name), scope.family(name), network, this::problem));
+          name, new PipedNode(name, command, directory.resolve(name), scope.family(name), network));
     }
     for (String name : MessageService.NAMES) {
       MessageService service = MessageService.create(name, random);
@@ -178,11 +177,10 @@ final class MaelstromLab implements Lab, FaultWitness {
       if (!node.isRunning()) {
         throw new LabException(node.whyDown());
       }
-      node.missingNewline(System.nanoTime())
-          .ifPresent(
-              sentence -> {
-                throw new LabException(sentence);
-              });
+      Optional<String> openLine = node.missingNewline(System.nanoTime());
+      if (openLine.isPresent()) {
+        throw new LabException(openLine.get());
+      }
       if (refusals.containsKey(name)) {
         throw new LabException(refusals.get(name) + ", see " + node.log());
       }

@@ -20,8 +20,7 @@ public record MaelstromProgram(MaelstromTarget target) {
    * @param workload as the command line has it
    */
   public LabFactory lab(String workload, long seed) {
-    Latency latency =
-        new Latency(target.latencyMillis(), Latency.Distribution.of(target.latencyDistribution()));
+    Latency latency = Latency.of(target.latencyMillis(), target.latencyDistribution());
     boolean hasTopology = workload.equals(MaelstromWorkload.BROADCAST.workload());
     return new LabFactory(
         "maelstrom",

@@ -4,11 +4,10 @@ import ariadne.chaos.workload.BadAnswer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A client on the network: it sends requests, and waits for their answers. */
@@ -21,8 +20,7 @@ final class MessageClient implements AutoCloseable {
   private final MessageNetwork network;
   private final String name;
   private final AtomicLong ids = new AtomicLong();
-  private final Map<Object, CompletableFuture<Map<String, Object>>> open =
-      new ConcurrentHashMap<>();
+  private final Map<Object, BlockingQueue<Map<String, Object>>> open = new ConcurrentHashMap<>();
 
   /** Requests whose answers did not come in time. */
   private final Set<Object> unanswered = ConcurrentHashMap.newKeySet();
@@ -42,14 +40,14 @@ final class MessageClient implements AutoCloseable {
   private String receive(MaelstromMessage message) {
     Map<String, Object> body = message.body();
     Object id = body.get("in_reply_to");
-    CompletableFuture<Map<String, Object>> request = id == null ? null : open.remove(id);
+    BlockingQueue<Map<String, Object>> request = id == null ? null : open.remove(id);
     if (request == null) { // It comes too late, or twice.
       if (id == null || !unanswered.remove(id)) {
         stray = body;
       }
       return "nobody waited for it";
     }
-    request.complete(body);
+    request.add(body);
     return "";
   }
 
@@ -62,23 +60,22 @@ final class MessageClient implements AutoCloseable {
   Map<String, Object> ask(String node, Map<String, Object> request, long millis)
       throws InterruptedException {
     Long id = ids.incrementAndGet();
-    CompletableFuture<Map<String, Object>> answer = new CompletableFuture<>();
+    BlockingQueue<Map<String, Object>> answer = new ArrayBlockingQueue<>(1);
     open.put(id, answer);
     stray = null;
     Map<String, Object> body = new LinkedHashMap<>(request);
     body.put("msg_id", id);
     network.send(MaelstromMessage.of(name, node, body));
     try {
-      return answer.get(millis, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      unanswered.add(id);
-      Map<String, Object> other = stray;
-      if (other != null) {
-        requireRepeated(AnswerForm.wrong(node, body, other, OTHER_REQUEST + id), other);
+      Map<String, Object> reply = answer.poll(millis, TimeUnit.MILLISECONDS);
+      if (reply == null) {
+        unanswered.add(id);
+        Map<String, Object> other = stray;
+        if (other != null) {
+          requireRepeated(AnswerForm.wrong(node, body, other, OTHER_REQUEST + id), other);
+        }
       }
-      return null;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e); // Nobody completes it so.
+      return reply;
     } finally {
       open.remove(id);
     }

@@ -1,6 +1,7 @@
 package ariadne.chaos.maelstrom;
 
 import ariadne.chaos.json.JsonValues;
+import ariadne.chaos.maelstrom.MessageJournal.JournaledMessage;
 import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.report.DrawnMessage;
 import ariadne.chaos.report.MessageDrawing;
@@ -54,10 +55,10 @@ record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long>
     long first = operations.stream().mapToLong(DrawnOperation::invokeNanos).min().orElseThrow();
     long last = operations.stream().mapToLong(DrawnOperation::lastNanos).max().orElseThrow();
     Pattern named = named(values);
-    List<MessageJournal.JournaledMessage> entries = journal.entries();
-    Map<MessageKind, DrawnMessage> found = new LinkedHashMap<>();
+    List<JournaledMessage> entries = journal.entries();
+    Map<MessageKind, List<JournaledMessage>> found = new LinkedHashMap<>();
     Map<DrawnOperation, Integer> requests = new LinkedHashMap<>();
-    for (MessageJournal.JournaledMessage entry : entries) {
+    for (JournaledMessage entry : entries) {
       long sent = entry.sentNanos() - startNanos;
       if (sent < first - AROUND_NANOS || sent > last + AROUND_NANOS) {
         continue;
@@ -66,11 +67,9 @@ record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long>
           named.matcher(entry.json()).find() && named.matcher(text(entry.json())).find();
       Reason reason = reason(entry, sent, operations, requests, namesValue);
       if (reason != Reason.NONE) {
-        String text = text(entry.json());
-        found.merge(
-            new MessageKind(reason, entry.from(), entry.to(), text, entry.lost()),
-            drawn(entry, sent, text),
-            MessageExcerpt::repeated);
+        MessageKind kind =
+            new MessageKind(reason, entry.from(), entry.to(), text(entry.json()), entry.lost());
+        found.computeIfAbsent(kind, it -> new ArrayList<>()).add(entry);
       }
     }
     String note =
@@ -88,19 +87,17 @@ record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long>
             : note + (found.size() - MOST_MESSAGES) + " more are not shown.");
   }
 
-  private static List<DrawnMessage> mostTelling(Map<MessageKind, DrawnMessage> found) {
-    return found.entrySet().stream()
-        .sorted(
-            Comparator.comparing((Map.Entry<MessageKind, DrawnMessage> e) -> e.getKey().reason())
-                .thenComparing(e -> e.getKey().lost().isEmpty()))
+  private List<DrawnMessage> mostTelling(Map<MessageKind, List<JournaledMessage>> found) {
+    return found.keySet().stream()
+        .sorted(Comparator.comparing(MessageKind::reason).thenComparing(it -> it.lost().isEmpty()))
         .limit(MOST_MESSAGES)
-        .map(Map.Entry::getValue)
+        .map(kind -> drawn(kind, found.get(kind)))
         .sorted(Comparator.comparingLong(DrawnMessage::sentNanos))
         .toList();
   }
 
   private Reason reason(
-      MessageJournal.JournaledMessage entry,
+      JournaledMessage entry,
       long sent,
       List<DrawnOperation> operations,
       Map<DrawnOperation, Integer> requests,
@@ -121,32 +118,21 @@ record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long>
     return namesValue && !isOfClient ? Reason.VALUE : Reason.NONE;
   }
 
-  private DrawnMessage drawn(MessageJournal.JournaledMessage entry, long sent, String text) {
+  private DrawnMessage drawn(MessageKind kind, List<JournaledMessage> repeats) {
     return new DrawnMessage(
-        name(entry.from()),
-        name(entry.to()),
-        Secrets.mask(text),
-        sent,
-        entry.endNanos() - startNanos,
-        entry.lost(),
-        1);
+        name(kind.from()),
+        name(kind.to()),
+        Secrets.mask(kind.text()),
+        repeats.getFirst().sentNanos() - startNanos,
+        repeats.getFirst().endNanos() - startNanos,
+        kind.lost(),
+        repeats.size());
   }
 
   /** As the verdict calls it. */
   private String name(String name) {
     Long process = processes.get(name);
     return process == null ? name : "process " + process;
-  }
-
-  private static DrawnMessage repeated(DrawnMessage first, DrawnMessage next) {
-    return new DrawnMessage(
-        first.from(),
-        first.to(),
-        first.text(),
-        first.sentNanos(),
-        first.arrivedNanos(),
-        first.lost(),
-        first.times() + 1);
   }
 
   /** Finds any of the values, but not as a part of a longer one. */

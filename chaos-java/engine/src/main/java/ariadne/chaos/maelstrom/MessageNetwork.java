@@ -68,12 +68,10 @@ final class MessageNetwork implements AutoCloseable {
       requests.increment();
     }
     MessageJournal.JournaledMessage entry = journal.add(message);
-    if (message.isOfClient()) {
-      deliver(message, entry);
-      return;
+    if (!message.isOfClient()) {
+      sentBetweenNodes.increment();
     }
-    sentBetweenNodes.increment();
-    if (message.sender().equals(message.dest())) {
+    if (message.isOfClient() || message.sender().equals(message.dest())) {
       deliver(message, entry);
       return;
     }
@@ -95,14 +93,10 @@ final class MessageNetwork implements AutoCloseable {
     return cuts.contains(link);
   }
 
-  private boolean isCut(MaelstromMessage message) {
-    return !cuts.isEmpty()
-        && !message.sender().equals(message.dest())
-        && isCut(new DirectedLink(message.sender(), message.dest()));
-  }
-
   private void deliver(MaelstromMessage message, MessageJournal.JournaledMessage entry) {
-    if (isCut(message)) {
+    if (!cuts.isEmpty()
+        && !message.sender().equals(message.dest())
+        && isCut(new DirectedLink(message.sender(), message.dest()))) {
       entry.end("the link was cut");
       return;
     }

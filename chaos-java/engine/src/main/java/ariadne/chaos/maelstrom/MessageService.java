@@ -1,13 +1,13 @@
 package ariadne.chaos.maelstrom;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** A service that nodes can use, as Maelstrom has them: three stores and a source of times. */
@@ -44,47 +44,36 @@ interface MessageService {
   }
 
   /**
-   * What a request to a store does.
+   * Answers a request to a store from a state, which it only reads.
    *
-   * @param writes whether it changes the key
-   * @param value the new one
+   * @param changes gets the key and its new value, if the request changes it
    */
-  record StoreOutcome(Map<String, Object> answer, boolean writes, Object value) {
-    private static StoreOutcome of(Map<String, Object> answer) {
-      return new StoreOutcome(answer, false, null);
+  private static Map<String, Object> execute(
+      Map<Object, Object> state, Map<String, Object> request, BiConsumer<Object, Object> changes) {
+    Object key = request.get("key");
+    String type = String.valueOf(request.get("type"));
+    boolean exists = state.containsKey(key);
+    Object now = state.get(key);
+    if (!Set.of("read", "write", "cas").contains(type)) {
+      return error(NOT_SUPPORTED, "a store has read, write and cas, not " + type);
     }
-
-    private static StoreOutcome written(
-        Map<Object, Object> state, Object key, String type, Object to) {
-      boolean changes = !state.containsKey(key) || !Objects.equals(state.get(key), to);
-      return new StoreOutcome(Map.of("type", type), changes, to);
+    boolean creates =
+        type.equals("write") || Boolean.TRUE.equals(request.get("create_if_not_exists"));
+    if (!exists && !creates) {
+      return error(NO_SUCH_KEY, "key does not exist");
+    } else if (type.equals("read")) {
+      Map<String, Object> answer = new LinkedHashMap<>();
+      answer.put("type", "read_ok");
+      answer.put("value", now); // It may be null.
+      return answer;
+    } else if (type.equals("cas") && exists && !Objects.equals(now, request.get("from"))) {
+      return error(OTHER_VALUE, "current value " + now + " is not " + request.get("from"));
     }
-
-    /** In a state, which stays as it is. */
-    static StoreOutcome of(Map<Object, Object> state, Map<String, Object> request) {
-      Object key = request.get("key");
-      String type = String.valueOf(request.get("type"));
-      if (type.equals("write")) {
-        return written(state, key, "write_ok", request.get("value"));
-      }
-      if (!type.equals("read") && !type.equals("cas")) {
-        return of(error(NOT_SUPPORTED, "a store has read, write and cas, not " + type));
-      }
-      boolean creates = Boolean.TRUE.equals(request.get("create_if_not_exists"));
-      if (!state.containsKey(key) && !creates) {
-        return of(error(NO_SUCH_KEY, "key does not exist"));
-      }
-      Object now = state.get(key);
-      if (type.equals("read")) {
-        Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("type", "read_ok");
-        answer.put("value", now); // It may be null.
-        return of(answer);
-      }
-      return state.containsKey(key) && !Objects.equals(now, request.get("from"))
-          ? of(error(OTHER_VALUE, "current value " + now + " is not " + request.get("from")))
-          : written(state, key, "cas_ok", request.get("to"));
+    Object next = request.get(type.equals("cas") ? "to" : "value");
+    if (!exists || !Objects.equals(now, next)) {
+      changes.accept(key, next);
     }
+    return Map.of("type", type + "_ok");
   }
 
   /** Each request sees all that were answered before it. */
@@ -93,11 +82,7 @@ interface MessageService {
 
     @Override
     public synchronized Map<String, Object> answer(String src, Map<String, Object> request) {
-      StoreOutcome outcome = StoreOutcome.of(state, request);
-      if (outcome.writes()) {
-        state.put(request.get("key"), outcome.value());
-      }
-      return outcome.answer();
+      return execute(state, request, state::put);
     }
   }
 
@@ -109,7 +94,7 @@ interface MessageService {
     private static final int STATES = 32;
 
     private final RandomGenerator random;
-    private final Deque<Map<Object, Object>> states = new ArrayDeque<>(List.of(Map.of()));
+    private final List<Map<Object, Object>> states = new ArrayList<>(List.of(new HashMap<>()));
 
     /** The number of the newest state. */
     private long newest;
@@ -124,38 +109,40 @@ interface MessageService {
     public synchronized Map<String, Object> answer(String src, Map<String, Object> request) {
       long oldest = Math.max(seen.getOrDefault(src, 0L), newest - states.size() + 1);
       long chosen = oldest + random.nextLong(newest - oldest + 1);
-      StoreOutcome outcome = StoreOutcome.of(state(chosen), request);
-      if (outcome.writes()) {
+      Map<Object, Object> state = states.reversed().get((int) (newest - chosen));
+      Map<Object, Object> changes = new HashMap<>();
+      Map<String, Object> answer = execute(state, request, changes::put);
+      if (!changes.isEmpty()) { // Only the newest state may change.
+        answer = execute(states.getLast(), request, this::addState);
         chosen = newest;
-        outcome = StoreOutcome.of(states.getLast(), request);
-      }
-      if (outcome.writes()) {
-        Map<Object, Object> next = new HashMap<>(states.getLast());
-        next.put(request.get("key"), outcome.value());
-        states.add(next);
-        chosen = ++newest;
-        if (states.size() > STATES) {
-          states.removeFirst();
-        }
       }
       seen.put(src, chosen);
-      return outcome.answer();
+      return answer;
     }
 
-    private Map<Object, Object> state(long number) {
-      return states.stream().skip(states.size() - 1 - (newest - number)).findFirst().orElseThrow();
+    private void addState(Object key, Object value) {
+      states.add(new HashMap<>(states.getLast()));
+      states.getLast().put(key, value);
+      newest++;
+      if (states.size() > STATES) {
+        states.removeFirst();
+      }
     }
   }
 
   /** Two copies. Each request asks one of them, and now and then they take the later writes. */
   final class MergingStore implements MessageService {
     private record Copy(Map<Object, Object> values, Map<Object, Long> times) {
+      private void put(Object key, Object value, long time) {
+        values.put(key, value);
+        times.put(key, time);
+      }
+
       private void takeFrom(Copy other) {
         other.times.forEach(
             (key, time) -> {
               if (time > times.getOrDefault(key, 0L)) {
-                times.put(key, time);
-                values.put(key, other.values.get(key));
+                put(key, other.values.get(key), time);
               }
             });
       }
@@ -179,12 +166,7 @@ interface MessageService {
       if (random.nextBoolean()) {
         copy.takeFrom(copies.get(1 - chosen));
       }
-      StoreOutcome outcome = StoreOutcome.of(copy.values(), request);
-      if (outcome.writes()) {
-        copy.values().put(request.get("key"), outcome.value());
-        copy.times().put(request.get("key"), ++time);
-      }
-      return outcome.answer();
+      return execute(copy.values(), request, (key, value) -> copy.put(key, value, ++time));
     }
   }
 

@@ -5,6 +5,7 @@ import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * What a node answered to a request.
@@ -31,6 +32,11 @@ record NodeAnswer(String request, Map<String, Object> body) {
     return body == null
         ? "no answer to " + request
         : "error " + body.get("code") + ": " + body.get("text");
+  }
+
+  /** The reply, whose value is taken from the body if the request succeeded. */
+  Reply reply(Function<Map<String, Object>, String> value) {
+    return isOk() ? new Reply(ReplyStatus.OK, value.apply(body), "") : failed();
   }
 
   /** The reply to a request that did not succeed. */

@@ -15,11 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
 
 /** A node: a program that reads and prints messages. */
 final class PipedNode {
@@ -29,15 +27,11 @@ final class PipedNode {
   /** With more of them, nodes that answer each message by several would use up the memory. */
   private static final int MOST_WAITING = 100_000;
 
-  /** Put into the queue of a process that has ended. */
-  private static final MaelstromMessage END = MaelstromMessage.of("", "", Map.of());
-
   private final String name;
   private final List<String> command;
   private final Path directory;
   private final ProcessFamily family;
   private final MessageNetwork network;
-  private final Consumer<String> problems;
   private final RunLog runs;
 
   /** Came before the first start, or before {@code init} was answered then. */
@@ -72,21 +66,18 @@ final class PipedNode {
 
   /**
    * @param directory in which it runs
-   * @param problems gets a sentence for each mistake of the program
    */
   PipedNode(
       String name,
       List<String> command,
       Path directory,
       ProcessFamily family,
-      MessageNetwork network,
-      Consumer<String> problems) {
+      MessageNetwork network) {
     this.name = name;
     this.command = command;
     this.directory = directory;
     this.family = family;
     this.network = network;
-    this.problems = problems;
     this.runs = new RunLog(name, log(), pid -> false);
     try {
       Files.createDirectories(directory);
@@ -146,8 +137,8 @@ final class PipedNode {
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()));
     PipedProcess started = new PipedProcess(runs.start(() -> family.start(builder)));
     run = started;
-    var unused = started.process.onExit().thenRun(() -> started.input.add(END));
-    Thread.ofPlatform().daemon().name(name + " in").start(() -> write(started));
+    Thread writer = Thread.ofPlatform().daemon().name(name + " in").start(() -> write(started));
+    var unused = started.process.onExit().thenRun(writer::interrupt);
     Thread.ofPlatform().daemon().name(name + " out").start(() -> read(started));
     return true;
   }
@@ -221,7 +212,7 @@ final class PipedNode {
   private String refuse() {
     if (!run.isTooSlow) {
       run.isTooSlow = true;
-      problems.accept(
+      network.tell(
           String.format(
               Locale.ROOT,
               "%s reads too slowly: %,d messages wait for it, and further ones are lost",
@@ -235,20 +226,16 @@ final class PipedNode {
     List<MaelstromMessage> batch = new ArrayList<>();
     StringBuilder lines = new StringBuilder();
     try (Writer writer = to.process.outputWriter(StandardCharsets.UTF_8)) {
-      while (!batch.contains(END)) {
-        for (MaelstromMessage message : batch) {
-          message.printTo(lines, network.nextId());
-        }
+      while (true) {
+        batch.add(to.input.take());
+        to.input.drainTo(batch);
+        batch.forEach(message -> message.printTo(lines, network.nextId()));
         writer.append(lines).flush();
         lines.setLength(0);
         batch.clear();
-        batch.add(to.input.take());
-        to.input.drainTo(batch);
       }
-    } catch (IOException e) {
-      // It has ended.
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    } catch (IOException | InterruptedException e) {
+      // The process has exited.
     }
   }
 
@@ -286,7 +273,7 @@ final class PipedNode {
           MaelstromMessage.read(
               name,
               line,
-              surplus -> problems.accept(name + " printed " + surplus + ": " + shortened(line)));
+              surplus -> network.tell(name + " printed " + surplus + ": " + shortened(line)));
       if (message != null) {
         network.send(message);
         return;
@@ -294,7 +281,7 @@ final class PipedNode {
     } catch (IOException e) {
       // Told below.
     }
-    problems.accept(
+    network.tell(
         name
             + " printed a line to stdout that is not a message; logs belong on stderr: "
             + shortened(line));

@@ -9,18 +9,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 
 /**
  * How long it took until a message was in each read, as Maelstrom's {@code :stable-latencies}: from
  * its acknowledgement, or the first read that has it, to the last read without it.
  */
 public final class StableLatencies {
-  private static final double[] QUANTILES = {0, 0.5, 0.95, 0.99, 1};
+  private static final List<String> QUANTILES = List.of("0", "0.5", "0.95", "0.99", "1");
 
   private StableLatencies() {}
 
@@ -80,14 +78,12 @@ public final class StableLatencies {
     List<Long> sorted = millis(history);
     return sorted.isEmpty()
         ? ""
-        : DoubleStream.of(QUANTILES)
-            .mapToObj(
-                quantile ->
-                    String.format(
-                        Locale.ROOT,
-                        "%s %d",
-                        quantile == Math.rint(quantile) ? (long) quantile + "" : quantile + "",
-                        sorted.get((int) Math.min(sorted.size() - 1, sorted.size() * quantile))))
+        : QUANTILES.stream()
+            .map(it -> it + " " + quantile(sorted, Double.parseDouble(it)))
             .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static long quantile(List<Long> sorted, double share) {
+    return sorted.get((int) Math.min(sorted.size() - 1, sorted.size() * share));
   }
 }

@@ -87,7 +87,10 @@ final class TestIncidentsTest {
             .ok(21, "n1", "read", 1, "2")
             .ok(22, "n2", "read", 1, "1");
 
-    assertThat(of(run).all()).singleElement().matches(it -> it.includes(13 * SECOND));
+    assertThat(of(run).all())
+        .singleElement()
+        .extracting(Incident::onset)
+        .matches(it -> it.startNanos() <= 13 * SECOND && 13 * SECOND <= it.endNanos());
     assertThat(run.result(Path.of("store")).passesWithLag()).isFalse();
   }
 

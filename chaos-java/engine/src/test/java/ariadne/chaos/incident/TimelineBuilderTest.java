@@ -224,7 +224,7 @@ final class TimelineBuilderTest {
       logs.log(20 + i / 50.0, "n2", "installs snapshot 7");
     }
     JudgedTest valid = TestFixture.valid().thatWasSilent(0.5).result(directory);
-    IncidentTimeline timeline = logs.builder().build(valid.incidents());
+    IncidentTimeline timeline = logs.builder().build(valid.incidents(), List.of());
 
     assertThat(valid.validity()).isEqualTo(Validity.VALID);
     assertThat(rows(timeline))

@@ -53,7 +53,7 @@ final class TimelineFixture {
 
   IncidentTimeline build(MeasuredOffset... clocks) throws IOException {
     Incident incident = Incident.ofNode("n3", 10 * TestFixture.SECOND, "It failed.", "fails");
-    return builder(clocks).build(TestIncidents.NONE.plus(List.of(incident)));
+    return builder(clocks).build(TestIncidents.NONE.plus(List.of(incident)), List.of());
   }
 
   /** The folded rows that come from logs. */

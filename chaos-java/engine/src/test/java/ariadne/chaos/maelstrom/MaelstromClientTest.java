@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MaelstromClientTest {
   private final List<String> problems = new ArrayList<>();
   private final MessageNetwork network =
-      new MessageNetwork(Latency.NONE, new Random(1), problems::add);
+      new MessageNetwork(random -> 0, new Random(1), problems::add);
   private final List<Map<String, Object>> requests = new ArrayList<>();
   private final MaelstromClient client =
       new MaelstromClient(

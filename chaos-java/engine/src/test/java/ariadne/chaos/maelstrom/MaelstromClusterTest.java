@@ -32,7 +32,7 @@ final class MaelstromClusterTest {
   void inTheEndAProgramIsAskedWhatItsWorkloadAsks(MaelstromWorkload workload) throws Exception {
     List<Map<String, Object>> asked = new ArrayList<>();
     try (MaelstromLab lab =
-        new MaelstromLab(List.of("n1"), List.of("true"), directory, Latency.NONE, Map.of(), 1)) {
+        new MaelstromLab(List.of("n1"), List.of("true"), directory, random -> 0, Map.of(), 1)) {
       lab.network()
           .connect(
               "n1",
@@ -110,7 +110,7 @@ final class MaelstromClusterTest {
             nodes,
             List.of("sh", "-c", "echo up >&2; exec sleep 600"),
             place,
-            Latency.NONE,
+            random -> 0,
             Map.of(),
             1)) {
       lab.start("n1");

@@ -15,7 +15,7 @@ class MessageNetworkTest {
   /** A node may pass on the request of a client as it is: the client is its {@code src}. */
   @Test
   void faultsMeetWhatANodePassesOn() {
-    try (MessageNetwork network = new MessageNetwork(Latency.NONE, new Random(1), text -> {})) {
+    try (MessageNetwork network = new MessageNetwork(random -> 0, new Random(1), text -> {})) {
       network.connect(
           "n2",
           message -> {

@@ -22,10 +22,9 @@ final class PipedNodeTest {
   void aNodeThatReadsNothingDoesNotUseUpTheMemory() {
     List<String> problems = new ArrayList<>();
     try (ProcessScope scope = new ProcessScope(true, "");
-        MessageNetwork network = new MessageNetwork(Latency.NONE, new Random(1), problems::add)) {
+        MessageNetwork network = new MessageNetwork(random -> 0, new Random(1), problems::add)) {
       PipedNode node =
-          new PipedNode(
-              "n1", List.of("sleep", "60"), directory, scope.family("n1"), network, problems::add);
+          new PipedNode("n1", List.of("sleep", "60"), directory, scope.family("n1"), network);
       node.start();
       node.ready();
       for (int i = 0; i < 250_000; i++) {
@@ -43,11 +42,10 @@ final class PipedNodeTest {
   void quotesAMessageThatGetsNoNewline() {
     List<String> problems = new CopyOnWriteArrayList<>();
     try (ProcessScope scope = new ProcessScope(true, "");
-        MessageNetwork network = new MessageNetwork(Latency.NONE, new Random(1), problems::add)) {
+        MessageNetwork network = new MessageNetwork(random -> 0, new Random(1), problems::add)) {
       List<String> command =
           List.of("sh", "-c", "printf 'a%9000s\\r\\n\\nb\\n{}' .; exec sleep 60");
-      PipedNode node =
-          new PipedNode("n1", command, directory, scope.family("n1"), network, problems::add);
+      PipedNode node = new PipedNode("n1", command, directory, scope.family("n1"), network);
       long start = System.nanoTime();
       long later = start + TimeUnit.HOURS.toNanos(1);
       node.start();

@@ -29,31 +29,6 @@ public record CrashEvidence(
     String folder,
     int states,
     Optional<CrashExplanation> explanation) {
-  public CrashEvidence(
-      RunStage stage,
-      CrashKind crash,
-      List<String> nodes,
-      Optional<FailedCall> fault,
-      List<String> files,
-      CrashSymptom symptom,
-      Confirmation confirmation,
-      List<TracedCall> lastCalls,
-      String folder,
-      int states) {
-    this(
-        stage,
-        crash,
-        nodes,
-        fault,
-        files,
-        symptom,
-        confirmation,
-        lastCalls,
-        folder,
-        states,
-        Optional.empty());
-  }
-
   /**
    * A call that was made to fail.
    *
@@ -101,41 +76,28 @@ public record CrashEvidence(
 
   /** The same state after another look at it. */
   public CrashEvidence judgedAgain(CrashSymptom seen, Confirmation result, String keptIn) {
-    return new CrashEvidence(
-        stage, crash, nodes, fault, files, seen, result, lastCalls, keptIn, states, explanation);
+    return copy(seen, result, keptIn, states, explanation);
   }
 
   public CrashEvidence withStates(int count) {
-    return new CrashEvidence(
-        stage,
-        crash,
-        nodes,
-        fault,
-        files,
-        symptom,
-        confirmation,
-        lastCalls,
-        folder,
-        count,
-        explanation);
+    return copy(symptom, confirmation, folder, count, explanation);
   }
 
   public CrashEvidence inFolder(String keptIn) {
-    return judgedAgain(symptom, confirmation, keptIn);
+    return copy(symptom, confirmation, keptIn, states, explanation);
   }
 
   public CrashEvidence explainedBy(CrashExplanation facts) {
+    return copy(symptom, confirmation, folder, states, Optional.of(facts));
+  }
+
+  private CrashEvidence copy(
+      CrashSymptom seen,
+      Confirmation result,
+      String keptIn,
+      int count,
+      Optional<CrashExplanation> facts) {
     return new CrashEvidence(
-        stage,
-        crash,
-        nodes,
-        fault,
-        files,
-        symptom,
-        confirmation,
-        lastCalls,
-        folder,
-        states,
-        Optional.of(facts));
+        stage, crash, nodes, fault, files, seen, result, lastCalls, keptIn, count, facts);
   }
 }

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param scope the power cuts for which that is declared
  */
 public record LossAllowance(double seconds, CutScope scope) {
+  private static final LossAllowance UNDECLARED = new LossAllowance(-1, CutScope.ANY);
   private static final Pattern FORMAT =
       Pattern.compile("(all|\\d{1,4}(?:[.]\\d{1,3})?)(?: (alone|majority|together))?");
 
@@ -51,22 +52,15 @@ public record LossAllowance(double seconds, CutScope scope) {
   }
 
   /**
-   * Parses the value.
-   *
-   * @throws IllegalArgumentException if it is malformed
-   */
-  public static LossAllowance parse(String text) {
-    return parse(Contract.ContractKey.MAY_LOSE.label(), text);
-  }
-
-  /**
    * Parses the value of a key such as {@code may-lose.cache}, which an error then names. An empty
    * text means that the key is not declared.
+   *
+   * @throws IllegalArgumentException if the value is malformed
    */
   public static LossAllowance parse(String label, String text) {
     Matcher words = FORMAT.matcher(text);
     if (text.isEmpty()) {
-      return new LossAllowance(-1, CutScope.ANY);
+      return UNDECLARED;
     } else if (!words.matches()) {
       throw new IllegalArgumentException(
           label
@@ -108,7 +102,7 @@ public record LossAllowance(double seconds, CutScope scope) {
           case MAJORITY -> nodes / 2 + 1;
           case TOGETHER -> nodes;
         };
-    return withoutPower >= needed ? this : parse("");
+    return withoutPower >= needed ? this : UNDECLARED;
   }
 
   private static long nodesWithoutPower(long nanos, List<InjectedFault> cuts, List<String> nodes) {

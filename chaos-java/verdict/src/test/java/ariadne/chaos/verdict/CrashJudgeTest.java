@@ -40,7 +40,8 @@ class CrashJudgeTest {
         Confirmation.CONFIRMED,
         List.of(),
         "",
-        1);
+        1,
+        Optional.empty());
   }
 
   private static CrashEvidence crash(String file, CrashSymptom symptom) {
@@ -60,7 +61,8 @@ class CrashJudgeTest {
         Confirmation.CONFIRMED,
         List.of(),
         "",
-        1);
+        1,
+        Optional.empty());
   }
 
   private static List<CrashFinding> judged(CrashEvidence... evidence) {
@@ -199,7 +201,8 @@ class CrashJudgeTest {
         Confirmation.CONFIRMED,
         List.of(),
         "",
-        1);
+        1,
+        Optional.empty());
   }
 
   /** As in HSQLDB, where one handler swallows them all. */
@@ -233,23 +236,23 @@ class CrashJudgeTest {
   @CsvSource(
       textBlock =
           """
-    LOST_WRITES,   ,    may-exit,      kill,  PROVED
-    LOST_WRITES,   ,    may-lose,      all,   PROVED
-    FOREIGN_VALUE, ,    may-exit,      '',    PROVED
-    EXITS,         139, may-exit,      kill,  PROVED
-    READ_FAILS,    139, may-exit,      '',    PROVED
-    EXITS,         134, may-exit,      disk,  PROVED
-    EXITS,         134, may-exit,      kill,  ALLOWED
-    EXITS,         0,   may-exit,      never, PROVED
-    EXITS,         1,   needs-restart, never, SUSPECTED
-    EXITS,         137, may-exit,      never, SUSPECTED
-    EXITS,         ,    may-exit,      never, SUSPECTED
-    CHECK_FAILS,   ,    may-exit,      kill,  SUSPECTED
-    STALLS,        ,    needs-restart, never, PROVED
-    STALLS,        ,    needs-restart, kill,  ALLOWED
-    STALLS,        ,    needs-restart, disk,  SUSPECTED
-    STALLS,        ,    may-exit,      never, SUSPECTED
-    """)
+          LOST_WRITES,   ,    may-exit,      kill,  PROVED
+          LOST_WRITES,   ,    may-lose,      all,   PROVED
+          FOREIGN_VALUE, ,    may-exit,      '',    PROVED
+          EXITS,         139, may-exit,      kill,  PROVED
+          READ_FAILS,    139, may-exit,      '',    PROVED
+          EXITS,         134, may-exit,      disk,  PROVED
+          EXITS,         134, may-exit,      kill,  ALLOWED
+          EXITS,         0,   may-exit,      never, PROVED
+          EXITS,         1,   needs-restart, never, SUSPECTED
+          EXITS,         137, may-exit,      never, SUSPECTED
+          EXITS,         ,    may-exit,      never, SUSPECTED
+          CHECK_FAILS,   ,    may-exit,      kill,  SUSPECTED
+          STALLS,        ,    needs-restart, never, PROVED
+          STALLS,        ,    needs-restart, kill,  ALLOWED
+          STALLS,        ,    needs-restart, disk,  SUSPECTED
+          STALLS,        ,    may-exit,      never, SUSPECTED
+          """)
   void aFailureThatWasSeenOnceIsJudgedByTheContract(
       SymptomKind kind, Integer exitCode, String key, String value, Standing standing) {
     CrashSymptom symptom = new CrashSymptom(kind, "", 1, Optional.ofNullable(exitCode));

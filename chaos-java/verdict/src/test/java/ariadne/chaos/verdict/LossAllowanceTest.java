@@ -129,7 +129,7 @@ final class LossAllowanceTest {
   @ParameterizedTest
   @CsvSource({"'', 0.9, true", "'', 1, false", "3, 3, true", "3, 3.1, false"})
   void aFileMayStayUnsyncedForTheWindowOrASecond(String mayLose, double seconds, boolean allowed) {
-    assertThat(LossAllowance.parse(mayLose).allowsUnsynced(seconds)).isEqualTo(allowed);
+    assertThat(LossAllowance.parse("may-lose", mayLose).allowsUnsynced(seconds)).isEqualTo(allowed);
   }
 
   @ParameterizedTest
@@ -143,7 +143,7 @@ final class LossAllowanceTest {
 
   @Test
   void aloneCoversASingleNode() {
-    LossAllowance alone = LossAllowance.parse("all alone");
+    LossAllowance alone = LossAllowance.parse("may-lose", "all alone");
     assertThat(alone.forCut(1, 1)).isEqualTo(alone);
     assertThat(alone.givesUpEverything()).isTrue();
   }
