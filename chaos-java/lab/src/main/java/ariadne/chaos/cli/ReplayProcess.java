@@ -9,11 +9,13 @@ import ariadne.chaos.replay.ReplaySeries.ReplayOutcome;
 import ariadne.chaos.replay.ReplayStarter;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultSchedule;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,22 +38,27 @@ final class ReplayProcess implements ReplayStarter {
     require(
         Files.isDirectory(file.directory()),
         "the directory " + file.directory() + " of the regression file does not exist");
-    Path schedule = Files.createTempFile(Files.createDirectories(store), "schedule", ".txt");
-    try {
-      Files.writeString(schedule, file.scheduleText());
-      TestSpec test = spec(file, schedule).with(it -> it.stopGoal = goal);
-      for (int i = 0; i < count; i++) {
-        test = test.next();
-      }
-      System.out.printf("%4d  %s ...", ++count, size(file.schedule()));
-      System.out.flush();
-      TestProcess.TestResult ended = run(test, file.directory());
-      RunResult result = RunResult.read(ShrinkCommand.shown(ended.directory()));
-      System.out.printf(" %s (%d s)%n", ReplayOutcome.of(file, result).phrase, ended.seconds());
-      return result;
-    } finally {
-      Files.delete(schedule);
+    TestSpec test = spec(file, schedule(file)).with(it -> it.stopGoal = goal);
+    // Among several workloads, the seed picks the one that failed.
+    for (int i = 0; i < count && !Workloads.areSeveral(test.workload()); i++) {
+      test = test.next();
     }
+    System.out.printf("%4d  %s ...", ++count, size(file.schedule()));
+    System.out.flush();
+    TestProcess.TestResult ended = run(test, file.directory());
+    RunResult result = RunResult.read(ShrinkCommand.shown(ended.directory()));
+    System.out.printf(" %s (%d s)%n", ReplayOutcome.of(file, result).phrase, ended.seconds());
+    return result;
+  }
+
+  /** The file stays in the store, because the command of each stored test names it. */
+  private Path schedule(RegressionFile file) throws IOException {
+    String text = file.scheduleText();
+    Path draft = Files.createTempFile(Files.createDirectories(store), "schedule", ".txt");
+    return Files.move(
+        Files.writeString(draft, text),
+        store.resolve("schedule-%08x.txt".formatted(text.hashCode())),
+        StandardCopyOption.ATOMIC_MOVE);
   }
 
   static String size(FaultSchedule faults) {

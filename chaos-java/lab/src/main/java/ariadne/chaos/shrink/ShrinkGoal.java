@@ -9,6 +9,7 @@ import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultSchedule;
+import ariadne.faults.ScheduledFault;
 import ariadne.faults.StepExcerpt;
 import java.util.List;
 import java.util.Optional;
@@ -61,19 +62,27 @@ public final class ShrinkGoal {
    * loop. It has no timed faults if the incident is unknown.
    */
   public FaultSchedule incidentFaults(FaultSchedule all) {
-    FaultSchedule timed =
-        FaultReducer.compact(
-            wanted.flatMap(StoredFinding::incident).stream()
-                .flatMap(span ->
-                    all.faults().stream()
-                        .filter(it ->
-                            it.endMillis() >= span.startNanos() / 1_000_000
-                                && it.startMillis() <= span.endNanos() / 1_000_000))
-                .toList());
-    return new FaultSchedule(timed.faults(), incidentSteps(all).script(), List.of(), List.of());
+    return new FaultSchedule(
+        FaultReducer.compact(timedFaults(all)).faults(),
+        incidentSteps(all).script(),
+        List.of(),
+        List.of());
   }
 
-  /** The steps that led to the first incident; all steps before the failure if that is unknown. */
+  private List<ScheduledFault> timedFaults(FaultSchedule all) {
+    return wanted.flatMap(StoredFinding::incident).stream()
+        .flatMap(span ->
+            all.faults().stream()
+                .filter(it ->
+                    it.endMillis() >= span.startNanos() / 1_000_000
+                        && it.startMillis() <= span.endNanos() / 1_000_000))
+        .toList();
+  }
+
+  /**
+   * The steps that led to the first incident. If it is unknown, or no fault was near it, any step
+   * before the failure may be the cause.
+   */
   public StepExcerpt incidentSteps(FaultSchedule all) {
     if (!all.steps().isRecorded()) {
       return new StepExcerpt(all.steps(), 0);
@@ -85,6 +94,7 @@ public final class ShrinkGoal {
                 all.steps(),
                 span.startNanos() / 1_000_000,
                 span.endNanos() / 1_000_000 - AFTERMATH_MILLIS))
+        .filter(it -> !it.script().scenarios().isEmpty() || !timedFaults(all).isEmpty())
         .orElseGet(() -> StepExcerpt.of(all.steps(), 0, failedMillis()));
   }
 

@@ -1,0 +1,69 @@
+package ariadne.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ariadne.chaos.replay.RegressionFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RegressionSourceTest {
+  private static final String STEPS =
+      """
+      0 step heal until write + 1
+      1 step isolate follower1 until write + 4
+      5 step isolate leader, clock leader -10s until write + 0.304
+      7 step isolate leader until write + 1
+      9 step heal for 30
+      loop
+      """;
+
+  @TempDir Path directory;
+
+  /** A stored test of 60 s in which only partitions took effect, and its incident in seconds. */
+  private RegressionFile file(String faults, int from, int to) throws IOException {
+    Files.writeString(directory.resolve("schedule.txt"), "ariadne schedule 1\n" + faults);
+    Files.writeString(
+        directory.resolve("test.edn"),
+        """
+        {:target "etcd" :options " --pace failover" :time-limit 60 :seed 7 :level "serializable"
+         :nodes ["n1" "n2" "n3"]}
+        """);
+    Files.writeString(
+        directory.resolve("results.edn"),
+        """
+        {:valid? false :nemesis [{:kind :partition}]
+         :findings [{:standing :proved :group "bug" :title "stale read"
+                     :incident {:start-nanos %d000000000 :end-nanos %d000000000}}]}
+        """
+            .formatted(from, to));
+    return RegressionSource.read(directory);
+  }
+
+  @Test
+  void theStepsUpToTheIncidentsLastObservationLoop() throws IOException {
+    RegressionFile file = file(STEPS, 5, 7);
+
+    assertThat(file.faults())
+        .isEqualTo("step isolate leader, clock leader -10s until write + 0.31\nloop\n");
+    assertThat(file.finding()).isEqualTo("bug");
+    assertThat(String.join(" ", file.options().words()))
+        .isEqualTo("--target etcd --pace failover --time-limit 20 --seed 7 --require-faults any");
+  }
+
+  @Test
+  void anIncidentLongAfterTheLastFaultGetsAllSteps() throws IOException {
+    assertThat(file(STEPS, 20, 24).schedule().size()).isEqualTo(3);
+  }
+
+  @Test
+  void theTimedFaultsOfEarlierReleasesKeepTheirTimes() throws IOException {
+    RegressionFile file = file("2 cut n1-n2 for 1\n20 cut n1-n3 for 1\n40 kill n1 for 1", 18, 22);
+
+    assertThat(file.faults()).isEqualTo("2.000 cut n1-n2 for 1.000\n20.000 cut n1-n3 for 1.000\n");
+    assertThat(file.seconds()).isEqualTo(44);
+    assertThat(file.options().value("--require-faults")).isEmpty();
+  }
+}
