@@ -26,12 +26,32 @@ public final class ChaosLab {
   private final Map<String, Object> settings = new LinkedHashMap<>();
   private Path store = Path.of("target", "chaos");
   private String options = "";
+  private List<String> testCommand = List.of("test");
 
   private ChaosLab() {}
 
   /** Tests a store in Java. */
   public static ChaosLab of(Class<? extends TestedStore> store) {
     return new ChaosLab().set("--target", store.getName());
+  }
+
+  /**
+   * Makes {@link #run} replay a regression file, as {@code ./ariadne replay} does. The file has the
+   * faults, and other settings replace its options.
+   */
+  public ChaosLab replay(Path file) {
+    testCommand = List.of("replay", file.toString());
+    return this;
+  }
+
+  /** The same as {@link #replay(Path)}. */
+  public ChaosLab replay(String file) {
+    return replay(Path.of(file));
+  }
+
+  /** Runs exactly so many replays, instead of as many as the file's failure rate calls for. */
+  public ChaosLab times(int count) {
+    return set("--times", count);
   }
 
   /** Sets the number of nodes, up to 9. */
@@ -90,7 +110,8 @@ public final class ChaosLab {
   }
 
   /**
-   * Runs the test, and prints its progress and its verdict. Blocks until it has ended.
+   * Runs the test or the replays, and prints its progress and its verdict. Blocks until it has
+   * ended.
    *
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
@@ -115,7 +136,7 @@ public final class ChaosLab {
     Map<String, Object> chosen = new LinkedHashMap<>(settings);
     chosen.remove("--min-coverage");
     chosen.put("--verbose", true); // A log has room for all notes.
-    return arguments(List.of("test"), chosen);
+    return arguments(testCommand, chosen);
   }
 
   private List<String> arguments(List<String> command, Map<String, Object> chosen) {
@@ -134,7 +155,7 @@ public final class ChaosLab {
   }
 
   /**
-   * The verdict of a command. If it ran several tests, the details are those of the last.
+   * The verdict of a command. If it ran several tests, the files are those of the one that decided.
    *
    * @param exitCode 0 valid, 1 invalid, 2 unknown
    * @param sentence what was found, and how available the store was

@@ -69,10 +69,11 @@ final class RepeatedTest {
     CompletableFuture<Void> written = new CompletableFuture<>();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(() ->
-                written
-                    .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
-                    .join()));
+            new Thread(
+                () ->
+                    written
+                        .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
+                        .join()));
     long startNanos = System.nanoTime();
     long seed = plan.seed();
     try {
@@ -101,7 +102,7 @@ final class RepeatedTest {
   }
 
   /** Prints the verdict of the last test. A pass speaks for all tests; warnings always do. */
-  private void printResult(JunitReport report) {
+  private void printResult(JunitReport report) throws IOException {
     if (last.isEmpty()) {
       printWarnings();
       return;
@@ -119,6 +120,9 @@ final class RepeatedTest {
                     notes.notes().stream().filter(isMerged))
                 .toList());
     report.show(merged);
+    if (VerdictFile.isWanted()) {
+      VerdictFile.write(merged);
+    }
     printer.print(merged);
   }
 

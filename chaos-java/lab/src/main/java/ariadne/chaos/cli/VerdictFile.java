@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Hands a verdict to {@code api.ChaosLab}, which can't read the stored files because it has only
- * the JDK. The tests of one command inherit the file, so the last of them counts.
+ * the JDK. The tests of a command inherit the file, and the command then writes its own result.
  */
 final class VerdictFile {
   private static final String FILE = System.getenv("ARIADNE_VERDICT");

@@ -141,6 +141,18 @@ public final class JavaStoreTest {
   }
 
   @Test
+  void aRegressionFileFailsWithTheResultOfAllReplays() throws Exception {
+    Path file =
+        Files.writeString(
+            temp.resolve("restart.txt"),
+            "ariadne replay 1\n--target com.example.Renamed --time-limit 5\n1 kill n1 for 0.2\n");
+
+    assertThatThrownBy(lab().replay(file).times(2).run()::assertValid)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("Not linearizable", "Failed 2 of 2");
+  }
+
+  @Test
   void aWrongOptionIsNoVerdict() {
     assertThatThrownBy(lab().options("--no-such-option")::run)
         .isInstanceOf(IllegalArgumentException.class)
