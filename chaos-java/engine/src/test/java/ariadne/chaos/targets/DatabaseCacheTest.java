@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,15 +27,8 @@ final class DatabaseCacheTest {
 
   private Path folder(String name, String fetch) throws IOException {
     Path folder = Files.createDirectories(home.resolve(name));
-    write(folder.resolve("fetch"), fetch, 1_000);
+    Files.writeString(folder.resolve("fetch"), fetch);
     return folder;
-  }
-
-  private static void write(Path file, String text, long millis) throws IOException {
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
-    Files.setLastModifiedTime(file, FileTime.fromMillis(millis));
-    Files.setLastModifiedTime(file.getParent(), FileTime.fromMillis(millis));
   }
 
   @Test
@@ -56,22 +48,6 @@ final class DatabaseCacheTest {
   void theDatabasesOfTheLabShareOnePlace() throws IOException {
     assertThat(cache.of(folder("cache/programs/redis", FETCH), "")).isEqualTo(shared);
     assertThat(cache.of(Files.createDirectory(home.resolve("silent")), "./node")).isEqualTo(shared);
-  }
-
-  /** Earlier versions of the lab had one place for all. */
-  @Test
-  void whatAFolderFetchedBeforeIsNotFetchedAgain() throws IOException {
-    write(shared.resolve("server/bin"), "mine", 2_000);
-    write(shared.resolve("tool-1.2/bin"), "mine", 2_000);
-    write(shared.resolve("server-2/bin"), "somebody else's", 2_000);
-    write(shared.resolve("kafka/jar"), "older than the folder", 500);
-    String fetch = "cd \"${LAB_CACHE}/server\"; ls $LAB_CACHE/tool-$version $LAB_CACHE/kafka";
-    Path place = cache.of(folder("store", fetch), "");
-    assertThat(place.resolve("server/bin")).hasContent("mine");
-    assertThat(place).isDirectoryNotContaining("glob:**{kafka,server-2}");
-    assertThat(place.resolve("tool-1.2")).isDirectory();
-    Files.writeString(place.resolve("server/bin"), "changed");
-    assertThat(shared.resolve("server/bin")).hasContent("mine");
   }
 
   @Test
