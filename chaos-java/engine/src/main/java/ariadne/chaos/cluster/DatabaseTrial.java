@@ -41,6 +41,8 @@ public final class DatabaseTrial {
   private final LabFactory labs;
   private final Path directory;
   private final TestOutput output;
+  private final long mayLagSeconds;
+  private final Integer startSeconds;
 
   /** What was served, and answered as it should be. */
   private final Set<TrialOperation> usable = new HashSet<>();
@@ -50,8 +52,6 @@ public final class DatabaseTrial {
   /** The errors that were printed while the nodes were starting, without their numbers. */
   private final Set<String> startErrors = new HashSet<>();
 
-  private long mayLagSeconds;
-  private Integer startSeconds;
   private int problems;
   private String lastLine = "";
   private long deadlineNanos;
@@ -60,24 +60,22 @@ public final class DatabaseTrial {
 
   /**
    * @param directory gets the logs and data of the nodes
+   * @param mayLagSeconds gives the nodes so much longer to show a write
+   * @param startSeconds the time limit for a node to listen. With null, a wrong address fails early
    */
-  public DatabaseTrial(TestedProgram program, LabFactory labs, Path directory, TestOutput output) {
+  public DatabaseTrial(
+      TestedProgram program,
+      LabFactory labs,
+      Path directory,
+      TestOutput output,
+      long mayLagSeconds,
+      Integer startSeconds) {
     this.program = program;
     this.labs = labs;
     this.directory = directory;
     this.output = output;
-  }
-
-  /** Gives the nodes so much longer to show a write. */
-  public DatabaseTrial allowingLag(long seconds) {
-    mayLagSeconds = seconds;
-    return this;
-  }
-
-  /** Sets the time limit for a node to listen. With null, a wrong address fails early. */
-  public DatabaseTrial startingWithin(Integer seconds) {
-    startSeconds = seconds;
-    return this;
+    this.mayLagSeconds = mayLagSeconds;
+    this.startSeconds = startSeconds;
   }
 
   /**
@@ -88,14 +86,9 @@ public final class DatabaseTrial {
    * @throws BadInput if the nodes don't serve
    */
   public boolean run(Integer nodes) throws InterruptedException {
-    output
-        .out()
-        .println(
-            nodes == null || nodes == 1 ? "starting one node" : "starting " + nodes + " nodes");
     String reason = nodes == null ? askNodes(1, ALONE) : askNodes(nodes, TOGETHER);
     if (!reason.isEmpty() && nodes == null) {
       output.print("", "one node alone is not available, and may need a quorum: " + reason);
-      output.out().println("starting " + CLUSTER_NODES + " nodes");
       reason = askNodes(CLUSTER_NODES, TOGETHER);
     }
     if (!reason.isEmpty()) {
@@ -108,12 +101,10 @@ public final class DatabaseTrial {
     return isRight;
   }
 
-  private int startSeconds(Patience patience) {
-    return startSeconds == null ? patience.listenSeconds() : startSeconds;
-  }
-
   /** Returns why the nodes don't serve; empty if they do. */
   private String askNodes(int nodes, Patience patience) throws InterruptedException {
+    output.out().println(nodes == 1 ? "starting one node" : "starting " + nodes + " nodes");
+    int seconds = startSeconds == null ? patience.listenSeconds() : startSeconds;
     startErrors.clear();
     try (Lab lab =
             labs.opener()
@@ -123,8 +114,8 @@ public final class DatabaseTrial {
           .filter(it -> !program.io().logFiles().isEmpty())
           .forEach(it -> lab.followLogs(it, program.io().logFiles()).skipExisting());
       cluster.calibrateFailures();
-      start(lab, patience);
-      cluster.startingWithin(startSeconds(patience));
+      start(lab, seconds);
+      cluster.startingWithin(seconds);
       cluster.setUp(patience.setUpSeconds());
       deadlineNanos = System.nanoTime() + patience.answerSeconds() * 1_000_000_000L;
       return askOperations(lab, cluster, patience);
@@ -197,12 +188,11 @@ public final class DatabaseTrial {
     TimeUnit.MILLISECONDS.sleep(POLL_MILLIS + backlogNanos / 1_000_000);
   }
 
-  private void start(Lab lab, Patience patience) {
+  private void start(Lab lab, int seconds) {
     if (lab instanceof SetupAdvisor advisor) {
       advisor.adviseEarly(text -> output.print("waiting", text));
     }
     StartAdvice advice = new StartAdvice(lab, program);
-    int seconds = startSeconds(patience);
     try {
       lab.startAll(seconds * 1000L, program.startOrder());
     } catch (LabException e) {

@@ -1,5 +1,7 @@
 package ariadne.chaos.targets;
 
+import static ariadne.command.BadInput.require;
+
 import ariadne.chaos.plan.Target;
 import ariadne.chaos.plan.Target.MaelstromTarget;
 import ariadne.chaos.plan.TestedProgram;
@@ -77,18 +79,13 @@ public final class MaelstromOptions {
 
   /** Checks the options. */
   Target target(TestedProgram tested, Contract contract, List<String> arguments) {
-    if (!Files.exists(program)) {
-      throw new BadInput("there is no program " + program);
-    } else if (Files.isDirectory(program)) {
-      throw new BadInput(program + " is a folder, not a program");
-    } else if (!Files.isExecutable(program)) {
-      throw new BadInput(
-          program + " can't be executed: chmod +x " + ShellQuotes.quote(program.toString()));
-    } else if (firstNode != 0 && firstNode != 1) {
-      throw new BadInput("--first-node " + firstNode + ": 0 or 1");
-    } else if (!(latency >= 0 && latency <= 60_000)) {
-      throw new BadInput("--latency " + latency + ": 0 to 60000");
-    }
+    require(Files.exists(program), "there is no program " + program);
+    require(!Files.isDirectory(program), program + " is a folder, not a program");
+    require(
+        Files.isExecutable(program),
+        program + " can't be executed: chmod +x " + ShellQuotes.quote(program.toString()));
+    require(firstNode == 0 || firstNode == 1, "--first-node " + firstNode + ": 0 or 1");
+    require(latency >= 0 && latency <= 60_000, "--latency " + latency + ": 0 to 60000");
     List<String> command = new ArrayList<>();
     try {
       command.add(program.toRealPath().toString()); // Each node has its own current folder.

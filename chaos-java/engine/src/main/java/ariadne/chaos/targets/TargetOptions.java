@@ -51,6 +51,12 @@ public final class TargetOptions {
   private static final String PYTHONPATH = "PYTHONPATH";
   private static final Pattern FILE_NAME = Pattern.compile("(?:\\S*/)?([\\w.-]+)");
 
+  private static final List<String> OF_NODES =
+      List.of(
+          ("--port --ports --keep-stdin --client --answer-seconds --fault-seconds --ready"
+                  + " --start-order --log-file --upgrade --upgrade-image")
+              .split(" "));
+
   /** A command may resolve its target several times. */
   private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
@@ -401,20 +407,7 @@ public final class TargetOptions {
 
   /** Refuses the options that describe a node or its client. */
   public void refuseOptionsOfNodes() {
-    List<String> options =
-        new ArrayList<>(
-            List.of(
-                "--port",
-                "--ports",
-                "--keep-stdin",
-                "--client",
-                "--answer-seconds",
-                "--fault-seconds",
-                "--ready",
-                "--start-order",
-                "--log-file",
-                "--upgrade",
-                "--upgrade-image"));
+    List<String> options = new ArrayList<>(OF_NODES);
     options.addAll(optionsOf(http));
     for (String option : options) {
       require(!isGiven(option), option + " belongs to --start COMMAND or --target DIR");
@@ -479,18 +472,17 @@ public final class TargetOptions {
             KnownTargets.cache(),
             variables,
             folder::file);
-    return kinds.stream()
-        .filter(kind -> kind.isNamedBy(named))
-        .findFirst()
-        .map(kind -> kind.factory(named, context))
-        .orElseGet(
-            () ->
-                javaStore != null
-                    ? ClientFactory.ofJava(javaStore)
-                    : named.equals("redis")
-                        ? ClientFactory.ofRedis()
-                        : ClientFactory.ofProgram(
-                            Secrets.reveal("client", named), clientVariables()));
+    for (ClientKind kind : kinds) {
+      if (kind.isNamedBy(named)) {
+        return kind.factory(named, context);
+      }
+    }
+    if (javaStore != null) {
+      return ClientFactory.ofJava(javaStore);
+    }
+    return named.equals("redis")
+        ? ClientFactory.ofRedis()
+        : ClientFactory.ofProgram(Secrets.reveal("client", named), clientVariables());
   }
 
   private long answerMillis(long usualMillis) {

@@ -62,7 +62,7 @@ final class DatabaseTrialTest {
     LabFactory labs =
         new LabFactory("recording", "", (names, id, path, n) -> new RecordingLab(names.size()));
     TestOutput output = TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    return new DatabaseTrial(program, labs, Path.of("logs"), output).run(nodes);
+    return new DatabaseTrial(program, labs, Path.of("logs"), output, 0, null).run(nodes);
   }
 
   @Test

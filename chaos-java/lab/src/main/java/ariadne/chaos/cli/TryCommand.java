@@ -113,10 +113,9 @@ public final class TryCommand implements Subcommand {
       if (labs.name().equals("proxy")) { // A fixed port fails there; the reason has the remedy.
         output.print("lab", labs.name() + ": " + labs.reason());
       }
+      long lagSeconds = tried.contract().mayLagSeconds();
       boolean works =
-          new DatabaseTrial(tried.program(), labs, directory, output)
-              .allowingLag(tried.contract().mayLagSeconds())
-              .startingWithin(startSeconds)
+          new DatabaseTrial(tried.program(), labs, directory, output, lagSeconds, startSeconds)
               .run(nodes);
       if (works) {
         FileTrees.delete(directory);
