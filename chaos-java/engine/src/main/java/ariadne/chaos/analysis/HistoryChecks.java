@@ -12,13 +12,8 @@ import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
-import ariadne.checker.CheckBudget;
-import ariadne.checker.CheckOptions;
-import ariadne.checker.Checker;
 import ariadne.checker.CheckerReport;
-import ariadne.checker.KeyFailure;
 import ariadne.checker.checks.FeedCheck;
-import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.transactions.IsolationLevel;
@@ -28,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * The checks of a test's history.
@@ -65,9 +61,7 @@ record HistoryChecks(
         return all;
       }
       CheckedHistory clear =
-          new CheckedHistory(
-              TestAnalyzer.analyze(Doubts.asIndeterminate(ops), model, List.of(), List.of(), level),
-              model);
+          new CheckedHistory(analyze(Doubts.asIndeterminate(ops), model, level), model);
       return clear.anomaly().isPresent()
           ? clear
           : new CheckedHistory(analysis, all.incidents, doubt);
@@ -98,21 +92,18 @@ record HistoryChecks(
               : List.of());
     }
     List<Op> relaxed = LosableOperations.asIndeterminate(whole.history().ops(), windows, model);
-    return new HistoryChecks(
-        all,
-        Optional.of(
-            CheckedHistory.of(
-                TestAnalyzer.analyze(relaxed, model, List.of(), List.of(), level), model, level)),
-        List.of());
+    CheckedHistory withoutLosable = CheckedHistory.of(analyze(relaxed, model, level), model, level);
+    return new HistoryChecks(all, Optional.of(withoutLosable), List.of());
+  }
+
+  private static TestAnalyzer.Analysis analyze(
+      List<Op> ops, SequentialModel model, IsolationLevel level) {
+    return TestAnalyzer.analyze(ops, model, List.of(), List.of(), level);
   }
 
   HistoryEvidence evidence(FinalReadPhase finalReads, Optional<String> alarm) {
     List<String> invariants = new ArrayList<>();
-    whole()
-        .report()
-        .counterexample()
-        .filter(HistoryChecks::isOfChains)
-        .ifPresent(found -> invariants.add(found.sentence()));
+    ofChains().ifPresent(found -> invariants.add(found.sentence()));
     invariants.addAll(whole().anomalies());
     alarm.ifPresent(invariants::add);
     List<Op> ops =
@@ -137,12 +128,12 @@ record HistoryChecks(
     }
     return finding.type() == FindingType.BROKEN_INVARIANT
             && finding.basis() instanceof QuoteBasis quote
-        ? whole()
-            .report()
-            .counterexample()
-            .filter(HistoryChecks::isOfChains)
-            .or(() -> Optional.of(Counterexample.ofNodes(quote.text())))
+        ? ofChains().or(() -> Optional.of(Counterexample.ofNodes(quote.text())))
         : Optional.empty();
+  }
+
+  private Optional<Counterexample> ofChains() {
+    return whole().report().counterexample().filter(HistoryChecks::isOfChains);
   }
 
   /** The incidents of the history. Allowed losses are omitted if the test found anything worse. */
@@ -171,21 +162,16 @@ record HistoryChecks(
       return Optional.empty();
     }
     TestAnalyzer.Analysis analysis = historyOf((HistoryBasis) finding.basis()).analysis();
-    List<KeyFailure> failures = new ArrayList<>();
+    List<CheckerReport> reports = new ArrayList<>();
     if (StaleReads.areExcusedIn(model)) {
-      History reduced =
-          History.of(StaleReads.excused(analysis.history().ops(), model, finalReadsNanos));
-      CheckBudget budget = CheckBudget.ofSeconds(LOSS_PROOF_SECONDS);
-      failures.addAll(Checker.check(reduced, model, budget, CheckOptions.standard()).failures());
+      reports.add(
+          StaleReads.check(analysis.history().ops(), model, finalReadsNanos, LOSS_PROOF_SECONDS));
     }
-    failures.addAll(analysis.report().failures());
+    reports.add(analysis.report());
     TreeMap<Long, Counterexample> byTime = new TreeMap<>();
-    for (KeyFailure failure : failures) {
-      if (failure.verdict() instanceof Verdict.Invalid invalid) {
-        LostWrites.shownBy(invalid.counterexample(), lost)
-            .ifPresent(
-                write -> byTime.putIfAbsent(write.returnedNanos(), invalid.counterexample()));
-      }
+    for (Counterexample found : reports.stream().flatMap(TestAnalyzer::counterexamples).toList()) {
+      LostWrites.shownBy(found, lost)
+          .ifPresent(it -> byTime.putIfAbsent(it.returnedNanos(), found));
     }
     return byTime.values().stream().findFirst();
   }
@@ -195,19 +181,12 @@ record HistoryChecks(
     if (report.verdict() instanceof Verdict.Unknown unknown) {
       return new HistoryCheck(Validity.UNKNOWN, "", unknown.reason(), 0);
     }
-    return history
-        .anomaly()
-        .map(
-            found ->
-                invalid(
-                    found,
-                    history
-                        .incidents()
-                        .proofsLike(found)
-                        .mapToLong(HistoryChecks::failedNanos)
-                        .reduce(failedNanos(found), Math::min),
-                    history.doubt()))
-        .orElse(new HistoryCheck(Validity.VALID, "", "", 0));
+    if (history.anomaly().isEmpty()) {
+      return new HistoryCheck(Validity.VALID, "", "", 0);
+    }
+    Counterexample found = history.anomaly().orElseThrow();
+    LongStream proofs = history.incidents().proofsLike(found).mapToLong(HistoryChecks::failedNanos);
+    return invalid(found, proofs.reduce(failedNanos(found), Math::min), history.doubt());
   }
 
   private static boolean isOfChains(Counterexample found) {

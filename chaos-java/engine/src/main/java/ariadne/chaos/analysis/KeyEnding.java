@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Describes how a key ended, which tells a lost write from one that only some nodes lack. */
 public final class KeyEnding {
@@ -51,16 +50,12 @@ public final class KeyEnding {
                 + time;
       }
     }
-    return reads.isEmpty()
-        ? List.of()
-        : List.of(
-            "last acknowledged write: " + write,
-            nodes.stream()
-                .map(node -> node + " " + reads.getOrDefault(node, "none"))
-                .collect(
-                    Collectors.joining(
-                        "; ",
-                        hasFinalRead ? "final reads: " : "last reads during the workload: ",
-                        "")));
+    if (reads.isEmpty()) {
+      return List.of();
+    }
+    List<String> byNode =
+        nodes.stream().map(node -> node + " " + reads.getOrDefault(node, "none")).toList();
+    String label = hasFinalRead ? "final reads: " : "last reads during the workload: ";
+    return List.of("last acknowledged write: " + write, label + String.join("; ", byNode));
   }
 }

@@ -7,6 +7,7 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.Grudge;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The observed traffic, which shows whether partitions, delays and losses affected the nodes.
@@ -28,10 +29,14 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
    * The messages that a fault {@code late} kept on one of these links, and delivered at its end.
    */
   List<LateMessage> lateMessages(Grudge links, long startNanos, long endNanos) {
-    return lateMessages().stream()
+    return lateMessages(startNanos, endNanos)
         .filter(it -> links.cuts().contains(it.link()))
-        .filter(it -> startNanos <= it.deliveredNanos() && it.keptNanos() <= endNanos)
         .toList();
+  }
+
+  Stream<LateMessage> lateMessages(long startNanos, long endNanos) {
+    return lateMessages().stream()
+        .filter(it -> startNanos <= it.deliveredNanos() && it.keptNanos() <= endNanos);
   }
 
   /** Why no fault of links counts; empty if all of the nodes' traffic used the links. */
@@ -40,10 +45,8 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
         traffic.isSilent()
             ? "the lab saw no traffic between the nodes"
             : "the nodes' traffic bypassed the proxies";
-    return Optional.of(
-            kind.label()
-                + (traffic.usesLinks() ? " may have leaked: " : " had no effect: ")
-                + reason)
+    String effect = traffic.usesLinks() ? " may have leaked: " : " had no effect: ";
+    return Optional.of(kind.label() + effect + reason)
         .filter(it -> !traffic.usesLinks() || isBypassed());
   }
 
@@ -57,13 +60,10 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
 
   /** Why the test cannot pass: traffic bypassed its partitions. */
   public Optional<String> leakingCuts(List<InjectedFault> faults) {
+    String effect =
+        traffic.usesLinks() ? "every partition may have leaked" : "the partitions had no effect";
     return isBypassed() && faults.stream().anyMatch(it -> it.kind() == FaultKind.PARTITION)
-        ? Optional.of(
-            (traffic.usesLinks()
-                    ? "every partition may have leaked"
-                    : "the partitions had no effect")
-                + ", because "
-                + bypass())
+        ? Optional.of(effect + ", because " + bypass())
         : Optional.empty();
   }
 
@@ -74,16 +74,12 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
           "the lab saw no traffic between the nodes, so faults of their links had no effect"
               + (hasProxies ? "; if they do talk to each other, " + REMEDY : ""));
     }
-    if (!traffic.usesLinks() || !traffic.directLinks().isEmpty()) {
+    if (isBypassed()) {
       return Optional.of(bypass());
     }
-    return sidePort("UDP")
-        .map(
-            it ->
-                it.node()
-                    + " has UDP port "
-                    + it.port()
-                    + ", which no proxy cuts; if the nodes talk by UDP, use --lab namespaces");
+    String text =
+        "%s has UDP port %s, which no proxy cuts; if the nodes talk by UDP, use --lab namespaces";
+    return sidePort("UDP").map(it -> text.formatted(it.node(), it.port()));
   }
 
   private Optional<PeerTraffic.SidePort> sidePort(String protocol) {
@@ -91,28 +87,14 @@ public record LinkEffects(PeerTraffic traffic, boolean hasProxies) {
   }
 
   private String bypass() {
-    String evidence =
-        traffic.directLinks().stream()
-            .findFirst()
-            .map(link -> link.from() + " and " + link.to() + " connected directly")
-            .orElseGet(
-                () -> {
-                  PeerTraffic.SidePort port =
-                      sidePort("UDP")
-                          .filter(it -> !traffic.isUdpIdle())
-                          .or(() -> sidePort("TCP"))
-                          .orElseThrow();
-                  return "none used them, and "
-                      + port.node()
-                      + " used "
-                      + port.protocol()
-                      + " port "
-                      + port.port();
-                });
-    return (traffic.directLinks().isEmpty() ? "the nodes apparently" : "the nodes")
-        + " bypassed the proxies ("
-        + evidence
-        + "); "
-        + REMEDY;
+    if (!traffic.directLinks().isEmpty()) {
+      var link = traffic.directLinks().iterator().next();
+      return "the nodes bypassed the proxies (%s and %s connected directly); %s"
+          .formatted(link.from(), link.to(), REMEDY);
+    }
+    PeerTraffic.SidePort port =
+        sidePort("UDP").filter(it -> !traffic.isUdpIdle()).or(() -> sidePort("TCP")).orElseThrow();
+    return "the nodes apparently bypassed the proxies (none used them, and %s used %s port %s); %s"
+        .formatted(port.node(), port.protocol(), port.port(), REMEDY);
   }
 }

@@ -1,6 +1,7 @@
 package ariadne.chaos.analysis;
 
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
+import ariadne.chaos.workload.AnswerRules;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
@@ -34,27 +35,19 @@ final class LosableOperations {
 
   static List<Op> asIndeterminate(List<Op> ops, List<LossWindow> windows, SequentialModel model) {
     LosableOperations all = new LosableOperations(windows, model);
-    Map<Object, Op> open = new HashMap<>();
-    List<Op> invocations = new ArrayList<>(ops.size());
-    for (Op op : ops) {
-      Op invocation = op.type() == OpType.INVOKE ? null : open.remove(op.process());
-      invocations.add(invocation);
-      if (op.type() == OpType.INVOKE) {
-        open.put(op.process(), op);
-      } else if (invocation != null && op.type() != OpType.FAIL) {
-        all.noteUpdate(invocation, op);
+    List<AnsweredCall> calls = AnsweredCall.of(ops, AnswerRules.NONE);
+    for (AnsweredCall call : calls) {
+      if (call.completion().type() != OpType.FAIL) {
+        all.noteUpdate(call.invocation(), call.completion());
       }
     }
-    List<Op> relaxed = new ArrayList<>(ops.size());
-    for (Op op : ops) {
-      Op invocation = invocations.get(relaxed.size());
-      relaxed.add(
-          invocation != null && all.isLosable(invocation, op)
-              ? invocation
-                  .info("may be lost", op.timeNanos())
-                  .withIndex(op.index())
-                  .withNode(op.responder())
-              : op);
+    List<Op> relaxed = new ArrayList<>(ops);
+    for (AnsweredCall call : calls) {
+      Op op = call.completion();
+      if (all.isLosable(call.invocation(), op)) {
+        Op unclear = call.invocation().info("may be lost", op.timeNanos());
+        relaxed.set(call.place(), unclear.withIndex(op.index()).withNode(op.responder()));
+      }
     }
     return relaxed;
   }

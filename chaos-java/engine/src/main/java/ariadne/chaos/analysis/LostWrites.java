@@ -111,7 +111,7 @@ public record LostWrites(
       }
       if (read.f().equals("dequeue")) {
         unansweredDequeues += read.type() == OpType.INFO ? 1 : 0;
-        taken.addAll(isAnswered ? single(read.value()) : List.of());
+        Stream.ofNullable(isAnswered ? read.value() : null).forEach(taken::add);
         wasRead |= isFinal && isAnswered && read.value() == null; // The queue is empty.
       } else if (isFinal && isAnswered) {
         wasRead = true;
@@ -205,15 +205,9 @@ public record LostWrites(
     return value instanceof Collection<?> elements ? elements : Collections.singleton(value);
   }
 
-  private static List<Object> single(Object value) {
-    return value == null ? List.of() : List.of(value);
-  }
-
   /** The elements of {@code [[offset element] ...]}. */
-  private static List<Object> polled(Object value) {
-    List<Object> elements = new ArrayList<>();
-    ((Collection<?>) value).forEach(pair -> elements.add(((List<?>) pair).getLast()));
-    return elements;
+  private static List<?> polled(Object value) {
+    return ((Collection<?>) value).stream().map(pair -> ((List<?>) pair).getLast()).toList();
   }
 
   private static LostWrites of(Collection<KeyWrites> keys) {

@@ -3,6 +3,7 @@ package ariadne.chaos.analysis;
 import ariadne.checker.CheckBudget;
 import ariadne.checker.CheckOptions;
 import ariadne.checker.Checker;
+import ariadne.checker.CheckerReport;
 import ariadne.checker.checks.AppendOrder;
 import ariadne.checker.history.History;
 import ariadne.checker.history.Op;
@@ -54,30 +55,21 @@ public final class StaleReads {
             .filter(op -> op.byClient() && op.timeNanos() >= sinceNanos)
             .allMatch(op -> op.type() == OpType.INVOKE || op.type() == OpType.OK)
         && LostWrites.keysToReread(ops, sinceNanos).isEmpty()
-        && Checker.check(
-                    History.of(excused(ops, model, sinceNanos)),
-                    model,
-                    CheckBudget.ofSeconds(SEARCH_SECONDS),
-                    CheckOptions.standard())
-                .verdict()
-            instanceof Verdict.Valid;
+        && check(ops, model, sinceNanos, SEARCH_SECONDS).verdict() instanceof Verdict.Valid;
   }
 
   /** Whether a read has returned a value that no write can explain, however stale it may be. */
   public static boolean haveValueFromNowhere(List<Op> ops, SequentialModel model) {
     return model.hasRegistersOrSets()
-        && Checker.check(
-                History.of(excused(ops, model, Long.MAX_VALUE)),
-                model,
-                CheckBudget.ofSeconds(SEARCH_SECONDS),
-                CheckOptions.standard())
-            .failures()
-            .stream()
-            .anyMatch(
-                it ->
-                    it.verdict() instanceof Verdict.Invalid invalid
-                        && invalid.counterexample().kind() == AnomalyKind.VALUE_FROM_NOWHERE
-                        && invalid.counterexample().doubt().isEmpty());
+        && TestAnalyzer.counterexamples(check(ops, model, Long.MAX_VALUE, SEARCH_SECONDS))
+            .anyMatch(it -> it.kind() == AnomalyKind.VALUE_FROM_NOWHERE && it.doubt().isEmpty());
+  }
+
+  /** Checks the {@link #excused} history, and searches for at most this many seconds. */
+  static CheckerReport check(
+      List<Op> ops, SequentialModel model, long finalReadsNanos, long seconds) {
+    History history = History.of(excused(ops, model, finalReadsNanos));
+    return Checker.check(history, model, CheckBudget.ofSeconds(seconds), CheckOptions.standard());
   }
 
   /** The same history, in which those reads have failed. */
@@ -168,8 +160,7 @@ public final class StaleReads {
   /** The key and the value of an update. */
   private static Optional<List<Object>> written(Op op) {
     return switch (op.f()) {
-      case "write", "add" -> Optional.of(Arrays.asList(op.key(), op.value()));
-      case "cas" -> Optional.of(Arrays.asList(op.key(), ((List<?>) op.value()).get(1)));
+      case "write", "add", "cas" -> Optional.of(Arrays.asList(op.key(), LostWrites.written(op)));
       default -> Optional.empty();
     };
   }

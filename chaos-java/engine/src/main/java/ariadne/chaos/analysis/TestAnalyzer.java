@@ -20,10 +20,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks what a test recorded: its history, the chains and the samples of the nodes. */
 public final class TestAnalyzer {
@@ -117,13 +118,10 @@ public final class TestAnalyzer {
       } else {
         withPositions.add(op);
       }
-      if (op.type() == OpType.FAIL && op.error() != null && position != null) {
+      if (hasFailed(op) && position != null) {
         anomalies.add(
-            "Operation "
-                + op.id()
-                + " failed, so it must not take effect; yet it is in the chain at "
-                + position
-                + ".");
+            "Operation %s failed, so it must not take effect; yet it is in the chain at %s."
+                .formatted(op.id(), position));
       }
     }
     History history = found == 0 ? recorded : recorded.withOps(withPositions);
@@ -135,15 +133,20 @@ public final class TestAnalyzer {
     return new Analysis(history, report, anomalies, found);
   }
 
+  /** The counterexample of each invalid key. */
+  public static Stream<Counterexample> counterexamples(CheckerReport report) {
+    return report.failures().stream()
+        .filter(it -> it.verdict() instanceof Verdict.Invalid)
+        .map(it -> ((Verdict.Invalid) it.verdict()).counterexample());
+  }
+
   /** The positions in the chain of operations that failed or are indeterminate. */
   private static Map<OpId, ChainPosition> positions(List<Op> ops, List<NodeChain> chains) {
-    Set<OpId> wanted = new HashSet<>();
-    for (Op op : ops) {
-      boolean failed = op.type() == OpType.FAIL && op.error() != null;
-      if (op.id() != null && (op.type() == OpType.INFO || failed)) {
-        wanted.add(op.id());
-      }
-    }
+    Set<OpId> wanted =
+        ops.stream()
+            .filter(op -> op.id() != null && (op.type() == OpType.INFO || hasFailed(op)))
+            .map(Op::id)
+            .collect(Collectors.toSet());
     Map<OpId, ChainPosition> positions = new HashMap<>();
     if (wanted.isEmpty()) {
       return positions;
@@ -158,6 +161,11 @@ public final class TestAnalyzer {
       }
     }
     return positions;
+  }
+
+  /** A failure without an error is a mismatch, which was executed. */
+  private static boolean hasFailed(Op op) {
+    return op.type() == OpType.FAIL && op.error() != null;
   }
 
   /**

@@ -40,7 +40,7 @@ final class RoleKeys {
     require(
         declared != null || clients == null,
         "target.properties: clients names roles, so it needs roles=; did you mean client?");
-    List<String> names = declared == null ? List.of() : parse(declared, clients).names();
+    List<String> names = declared == null ? List.of() : roles(folder).names();
     for (String key : folder.properties().keySet()) {
       require(
           base(key).equals(key) || names.contains(key.substring(key.indexOf('.') + 1)),
@@ -62,7 +62,7 @@ final class RoleKeys {
     require(
         !folder.properties().containsKey("ports"),
         "target.properties: roles can't be combined with ports; use port.ROLE");
-    String count = Integer.toString(parse(declared, clients).nodes().size());
+    String count = Integer.toString(folder.roles().nodes().size());
     require(
         folder.property("nodes", count).equals(count),
         "target.properties: nodes differs from the " + count + " nodes of roles; leave it out");
@@ -75,9 +75,9 @@ final class RoleKeys {
             isListed ? clients : String.join(",", listening.isEmpty() ? names : listening));
   }
 
-  private static NodeRoles parse(String roles, String clients) {
+  private static NodeRoles roles(TargetFolder folder) {
     try {
-      return NodeRoles.parse(roles, clients == null ? "" : clients);
+      return folder.roles();
     } catch (IllegalArgumentException e) {
       throw new BadInput("target.properties: " + e.getMessage());
     }

@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /** The notes on answers that the lab has not understood, and the table of all answers. */
 record AnswerNotes(List<Op> ops, AnswerRules rules) {
@@ -34,16 +33,15 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
 
   List<RunNote> notes() {
     List<RunNote> notes = new ArrayList<>();
-    Stream.of(appliedRefusals().stream(), unfamiliar().stream(), rateLimit().stream())
-        .flatMap(Function.identity())
-        .forEach(it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it))));
+    Consumer<String> warn = it -> notes.add(NoteKind.WARNING.note(FindingText.plain(it)));
+    appliedRefusals().ifPresent(warn);
+    unfamiliar().forEach(warn);
+    rateLimit().ifPresent(warn);
+    String untested =
+        "mismatches, because the store refuses other requests with the same answer (%s)";
     rules.rows().stream()
         .filter(it -> it.meaning() == AnswerMeaning.MISMATCH && rules.errorLike(it).isPresent())
-        .map(
-            it ->
-                "mismatches, because the store refuses other requests with the same answer ("
-                    + FindingText.plain(it.example())
-                    + ")")
+        .map(it -> untested.formatted(FindingText.plain(it.example())))
         .forEach(it -> notes.add(NoteKind.NOT_TESTED.note(it).with(NotePriority.HIGH)));
     rules.rows().stream()
         .limit(MAX_ROWS)

@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.KeyEnding;
+import ariadne.chaos.analysis.TestAnalyzer;
 import ariadne.chaos.incident.HistoryIncidents;
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.IncidentTimeline;
@@ -10,13 +11,11 @@ import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
-import ariadne.checker.KeyFailure;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.Call;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
-import ariadne.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,55 +72,45 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
   }
 
   private List<RunNote> log() {
-    return result
-        .decisive()
-        .flatMap(
-            finding ->
-                result
-                    .text()
-                    .run(finding)
-                    .map(
-                        run ->
-                            notes(
-                                "log " + run.node(),
-                                result.text().log(finding, MAX_LOG_LINES),
-                                NotePriority.HIGH)))
+    Optional<TestFinding> finding = result.decisive();
+    return finding
+        .flatMap(result.text()::run)
+        .map(
+            run ->
+                notes(
+                    "log " + run.node(),
+                    result.text().log(finding.orElseThrow(), MAX_LOG_LINES),
+                    NotePriority.HIGH))
         .orElse(List.of());
   }
 
   /** Final reads add something if they disagree, and their values are short enough to compare. */
   private List<RunNote> keyNotes() {
     Object key = result.counterexample().map(Counterexample::key).orElse(null);
+    if (key == null) {
+      return List.of();
+    }
     long since = result.recorded().finalReads().startNanos();
-    boolean disagree =
-        key != null
-            && result.observed().ops().stream()
-                    .filter(
-                        op ->
-                            op.type() == OpType.OK
-                                && op.timeNanos() >= since
-                                && key.equals(op.key()))
-                    .filter(op -> op.f().equals("read"))
-                    .map(Op::value)
-                    .filter(value -> !(value instanceof Collection))
-                    .distinct()
-                    .count()
-                > 1;
-    return notes("key", keyEnding(), disagree ? NotePriority.HIGH : NotePriority.VERBOSE);
+    long values =
+        result.observed().ops().stream()
+            .filter(op -> key.equals(op.key()) && op.f().equals("read"))
+            .filter(op -> op.type() == OpType.OK && op.timeNanos() >= since)
+            .map(Op::value)
+            .filter(value -> !(value instanceof Collection))
+            .distinct()
+            .count();
+    return notes("key", keyEnding(), values > 1 ? NotePriority.HIGH : NotePriority.VERBOSE);
   }
 
   /** How the key of the counterexample ended. */
   List<String> keyEnding() {
-    return result.counterexample().map(Counterexample::key).stream()
-        .flatMap(
-            key ->
-                KeyEnding.lines(
-                        result.observed().ops(),
-                        key,
-                        result.test().nodes(),
-                        result.recorded().finalReads().startNanos())
-                    .stream()
-                    .map(line -> FindingText.plain(CallFormatter.value(key) + ", " + line)))
+    Object key = result.counterexample().map(Counterexample::key).orElse(null);
+    if (key == null) {
+      return List.of();
+    }
+    long since = result.recorded().finalReads().startNanos();
+    return KeyEnding.lines(result.observed().ops(), key, result.test().nodes(), since).stream()
+        .map(line -> FindingText.plain(CallFormatter.value(key) + ", " + line))
         .toList();
   }
 
@@ -150,12 +139,10 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
 
   /** The keys or the kinds of all anomalies, if the checker found more than one. */
   private Optional<String> extent() {
-    List<String> kinds = new ArrayList<>();
-    for (KeyFailure failure : result.analysis().report().failures()) {
-      if (failure.verdict() instanceof Verdict.Invalid invalid) {
-        kinds.add(invalid.counterexample().kind().label());
-      }
-    }
+    List<String> kinds =
+        TestAnalyzer.counterexamples(result.analysis().report())
+            .map(it -> it.kind().label())
+            .toList();
     if (kinds.size() < 2 || result.decisive().isEmpty()) {
       return Optional.empty();
     }

@@ -86,10 +86,9 @@ public final class TestOutput implements AutoCloseable {
    * the status line from now on.
    */
   public static TestOutput ofSystem() {
-    return isTerminal() ? ofSystemTerminal() : plain(System.out);
-  }
-
-  private static TestOutput ofSystemTerminal() {
+    if (!isTerminal()) {
+      return plain(System.out);
+    }
     String noColour = System.getenv("NO_COLOR");
     TestOutput output =
         terminal(System.out, noColour == null || noColour.isEmpty(), TestOutput::terminalColumns);
