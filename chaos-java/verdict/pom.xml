@@ -18,5 +18,6 @@
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-checker</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-faults</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-disk</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-report</artifactId></dependency>
   </dependencies>
 </project>

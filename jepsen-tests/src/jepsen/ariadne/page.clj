@@ -15,7 +15,8 @@
    [jepsen.ariadne.timeline :as timeline])
   (:import
    (ariadne.chaos.page CounterexampleOperations HistorySpans)
-   (ariadne.chaos.report Exercise FileLink NoteKind PhaseMark ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief TestFacts TestRecord TestTitle TimeSpan VerdictKind)
+   (ariadne.chaos.report Exercise FileLink NoteKind PhaseMark ReportData ReportPage ReportVerdict ReportVerdict$VerdictBrief TestFacts TestRecord TestTitle VerdictKind)
+   (ariadne.chaos.service Outages)
    (java.util Optional OptionalLong)))
 
 (defn- kind [valid?]
@@ -57,18 +58,15 @@
        (:time (first (filter :last-read? ops)) Long/MAX_VALUE)))
 
 (defn- longest-outage
-  "The longest time without a successful operation, from the first of `ops` to the last or `end`."
-  [ops end]
-  (let [times (map #(min end (:time % 0))
-                   (concat [(first ops)] (filter #(= :ok (:type %)) ops) [(last ops)]))
-        [from to] (apply max-key (fn [[from to]] (- to from)) (partition 2 1 times))]
-    (TimeSpan. from to)))
+  "The longest outage of the workload's `ops`, as the lab defines one."
+  [test ops end]
+  (Outages/longest (if (seq ops) (.ops (own-checker/history ops)) []) (vec (:nodes test)) end))
 
 (defn- test-record [directory test faults client-ops]
   (TestRecord. (timeline/origin directory test)
                (or (:end test) (long (* 1e9 (:time-limit test))))
                "Jepsen" (vec (:nodes test)) faults [] [] []
-               (longest-outage (remove :last-read? client-ops) (workload-end test client-ops))
+               (longest-outage test (remove :last-read? client-ops) (workload-end test client-ops))
                Exercise/NOT_MEASURED))
 
 (defn- phases [test ops]

@@ -3,9 +3,11 @@ package ariadne.chaos;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.command.BadInput;
 import ariadne.command.ChildJvm;
 import ariadne.command.FileTrees;
@@ -21,6 +23,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,9 +70,10 @@ final class DependencyRulesTest {
           entry("json", List.of(JSON)),
           entry("tested", List.of()),
           entry("evidence", List.of(EDN, HISTORY, FAULTS, DISK, "ariadne.command")),
-          entry("verdict", uses("evidence", CHECKER, FAULTS, DISK)),
+          entry("service", uses("evidence report", HISTORY, EDN, FAULTS)),
+          entry("verdict", uses("evidence service", CHECKER, FAULTS, DISK)),
           entry("logs", List.of(IO)),
-          entry("incident", uses("evidence logs page report verdict", CHECKER, FAULTS)),
+          entry("incident", uses("evidence logs page report service verdict", CHECKER, FAULTS)),
           entry("terminal", uses("evidence report", "org.jline.terminal..")),
           entry("shrink", uses("evidence plan report results verdict", FAULTS)),
           entry("replay", uses("evidence plan report results verdict", FAULTS, IO)),
@@ -92,7 +96,7 @@ final class DependencyRulesTest {
                   "javax.net..",
                   "org.apache.hc.core5..")),
           entry("jdbc", uses("clients workload", CHECKER, "picocli..")),
-          entry("plan", uses("clients evidence lab verdict workload", CHECKER, FAULTS)),
+          entry("plan", uses("clients evidence lab service verdict workload", CHECKER, FAULTS)),
           entry(
               "targets",
               uses(
@@ -103,21 +107,21 @@ final class DependencyRulesTest {
           entry(
               "cluster",
               uses(
-                  "clients evidence lab logs page plan report terminal verdict workload",
+                  "clients evidence lab logs page plan report service terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   LOG)),
           entry(
               "analysis",
               uses(
-                  "cluster evidence incident lab logs nemesis plan report verdict workload",
+                  "cluster evidence incident lab logs nemesis plan report service verdict workload",
                   CHECKER,
                   FAULTS)),
           entry(
               "results",
               uses(
-                  "analysis evidence incident json lab logs page plan report terminal verdict"
-                      + " workload",
+                  "analysis evidence incident json lab logs page plan report service terminal"
+                      + " verdict workload",
                   IO,
                   "ariadne.command",
                   CHECKER,
@@ -127,8 +131,7 @@ final class DependencyRulesTest {
               "runner",
               uses(
                   "analysis cluster evidence lab logs nemesis plan process report results targets"
-                      + " terminal"
-                      + " verdict workload",
+                      + " service terminal verdict workload",
                   CHECKER,
                   FAULTS,
                   DISK,
@@ -222,6 +225,27 @@ final class DependencyRulesTest {
             new ClassFileImporter()
                 .withImportOption(new DoNotIncludeTests())
                 .importPackages("ariadne.chaos.api", "ariadne.chaos.tested", "ariadne.command"));
+  }
+
+  /** The packages that judge and describe a test ask the model of service instead. */
+  @Test
+  void onlyTheModelOfServiceReadsAvailabilityFromOutcomes() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("..service", "..evidence", "..cluster", "..runner", "..analysis")
+        .should()
+        .callMethod(RecordedRequest.class, "isAnswered")
+        .orShould()
+        .callMethod(RecordedRequest.class, "isAnsweredBy", List.class)
+        .check(CLASSES);
+    classes()
+        .that()
+        .resideInAPackage("..analysis")
+        .and()
+        .doNotHaveSimpleName("Absences")
+        .should(
+            ArchConditions.never(ArchConditions.callMethod(RecordedRequest.class, "isAnswered")))
+        .check(CLASSES);
   }
 
   @Test

@@ -3,6 +3,7 @@ package ariadne.chaos.workload;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -293,10 +294,15 @@ final class RegisterWorkload implements Workload {
     String name = "r" + key;
     Supplier<String> fresh = () -> StoredValues.text(values.incrementAndGet());
     FreshWrite write = new FreshWrite(name, fresh);
-    return List.of(
-        TrialOperation.of("write", write),
-        TrialOperation.of("cas", client -> writeAndSwap(client, name, fresh.get(), fresh.get())),
-        TrialOperation.of("delete", client -> writeAndDelete(client, name, fresh.get())));
+    List<TrialOperation> probes = new ArrayList<>(List.of(TrialOperation.of("write", write)));
+    if (hasCas) {
+      probes.add(
+          TrialOperation.of("cas", client -> writeAndSwap(client, name, fresh.get(), fresh.get())));
+    }
+    if (deletes || deletesColdKeys) {
+      probes.add(TrialOperation.of("delete", client -> writeAndDelete(client, name, fresh.get())));
+    }
+    return probes;
   }
 
   /** The probe of a whole node. Trials write only single digits. */

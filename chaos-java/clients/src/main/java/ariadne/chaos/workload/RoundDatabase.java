@@ -17,10 +17,10 @@ public final class RoundDatabase extends ForwardingClient {
   private final String prefix;
   private final long firstNumber;
 
-  private RoundDatabase(Database client, int round) {
+  private RoundDatabase(Database client, int round, String prefix) {
     super(client);
     this.round = round;
-    this.prefix = "round" + round + "-";
+    this.prefix = prefix;
     this.firstNumber = round * NUMBERS_PER_ROUND;
   }
 
@@ -30,7 +30,12 @@ public final class RoundDatabase extends ForwardingClient {
    * @param round from 0; the first one has the keys of a test without rounds
    */
   public static Database of(Database client, int round) {
-    return round == 0 ? client : new RoundDatabase(client, round);
+    return round == 0 ? client : new RoundDatabase(client, round, "round" + round + "-");
+  }
+
+  /** A client whose named keys begin with this text. */
+  public static Database prefixed(Database client, String prefix) {
+    return new RoundDatabase(client, 0, prefix);
   }
 
   @Override
@@ -66,7 +71,7 @@ public final class RoundDatabase extends ForwardingClient {
 
   @Override
   public Optional<Database> localView() {
-    return client.localView().map(local -> new RoundDatabase(local, round));
+    return client.localView().map(local -> new RoundDatabase(local, round, prefix));
   }
 
   @Override

@@ -1,9 +1,9 @@
 package ariadne.chaos.analysis;
 
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.chaos.service.RequestLog;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class Absences {
     writeProbes =
         probes.stream()
             .filter(it -> it.purpose() == RequestPurpose.RECOVERY && it.key().isEmpty())
-            .filter(it -> !it.kind().equals(ProbeAnswer.READINESS) && RequestLog.isWrite(it))
+            .filter(it -> !it.isReadiness() && RequestLog.isWrite(it))
             .toList();
     finalReadsNanos =
         calls.stream()

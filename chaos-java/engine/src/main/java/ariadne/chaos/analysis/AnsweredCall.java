@@ -1,5 +1,6 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.service.RequestLog;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;

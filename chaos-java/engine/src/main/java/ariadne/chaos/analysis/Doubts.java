@@ -2,6 +2,7 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.service.RequestLog;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;

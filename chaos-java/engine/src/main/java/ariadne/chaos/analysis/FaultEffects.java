@@ -6,11 +6,12 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.nemesis.FaultLeak;
-import ariadne.chaos.nemesis.NemesisEvent;
+import ariadne.chaos.report.FaultLook;
+import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.faults.DirectedLink;
-import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
+import ariadne.faults.FaultTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +38,34 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
                     spans));
   }
 
+  /** The fault as the report has it. */
+  public FaultRecord listed(OccurredFault fault) {
+    Optional<InjectedFault> held = evidence(fault);
+    List<String> hit =
+        fault.targets().stream()
+            .filter(node -> held.map(it -> it.hits(node)).orElse(true))
+            .toList();
+    FaultTraits traits = fault.kind().traits();
+    return new FaultRecord(
+        fault.kind().label(),
+        fault.shape(),
+        fault.planned().description() + fault.roles(),
+        traits.stopsNodes() ? hit : List.of(),
+        fault.mechanism(),
+        fault.planned().startNanos(),
+        endNanos(fault),
+        notReal(fault),
+        new FaultLook(traits.letter(), traits.colour().label()),
+        measured(fault),
+        isOfLinks(fault) ? fault.links().isolated() : hit);
+  }
+
   /** Why the database gets no credit for surviving the fault; empty if it does. */
   public String notReal(OccurredFault fault) {
-    NemesisEvent event = fault.event();
-    FaultKind kind = event.fault().kind();
+    FaultKind kind = fault.kind();
     Optional<String> leak = leaks(fault).stream().findFirst().map(it -> it.sentence(kind));
-    if (!event.notReal().isEmpty()) {
-      return event.notReal();
+    if (!fault.idleBecause().isEmpty()) {
+      return fault.idleBecause();
     } else if (kind == FaultKind.LATE) {
       return LateText.whyIdle(lateMessages(fault));
     } else if (isOfLinks(fault)) {
@@ -55,24 +77,22 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
   }
 
   private List<LateMessage> lateMessages(OccurredFault fault) {
-    NemesisEvent event = fault.event();
-    return event.fault().kind() == FaultKind.LATE
+    return fault.kind() == FaultKind.LATE
         ? links.lateMessages(
-            event.fault().links(), event.startNanos(), event.endNanos().orElseThrow())
+            fault.links(), fault.planned().startNanos(), fault.planned().endNanos())
         : List.of();
   }
 
   /** When the fault ended. The effect of a late message must not precede that in a timeline. */
   public long endNanos(OccurredFault fault) {
-    NemesisEvent event = fault.event();
     return lateMessages(fault).stream()
         .mapToLong(LateMessage::deliveredNanos)
-        .reduce(event.endNanos().orElseThrow(), Math::min);
+        .reduce(fault.planned().endNanos(), Math::min);
   }
 
   /** The observed effect in words, where it adds to the plan; may be empty. */
   public String measured(OccurredFault fault) {
-    return fault.event().fault().kind() == FaultKind.LATE
+    return fault.kind() == FaultKind.LATE
         ? LateText.deliveries(lateMessages(fault))
         : exceptions(fault);
   }
@@ -81,7 +101,7 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
   String exceptions(OccurredFault fault) {
     List<String> clauses = new ArrayList<>();
     Optional<InjectedFault> held = evidence(fault).filter(it -> !isOfLinks(fault));
-    for (String node : held.isEmpty() ? List.<String>of() : fault.event().fault().nodes()) {
+    for (String node : held.isEmpty() ? List.<String>of() : fault.targets()) {
       InjectedFault all = held.orElseThrow();
       long endNanos = all.on(node).endNanos();
       if (!all.hits(node)) {
@@ -98,14 +118,14 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
     return fault.leaks().stream()
         .filter(
             leak ->
-                fault.event().fault().kind() != FaultKind.PAUSE
-                    || processEndNanos(leak.node(), fault.event().startNanos()) - KILL_NANOS
+                fault.kind() != FaultKind.PAUSE
+                    || processEndNanos(leak.node(), fault.planned().startNanos()) - KILL_NANOS
                         > leak.nanos())
         .toList();
   }
 
   private static boolean isOfLinks(OccurredFault fault) {
-    return !fault.event().fault().links().cuts().isEmpty();
+    return !fault.cuts().isEmpty();
   }
 
   private List<FaultSpan> spans(OccurredFault fault) {
@@ -115,7 +135,7 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
     InjectedFault injected = fault.injected().orElseThrow();
     List<FaultLeak> leaks = leaks(fault);
     if (isOfLinks(fault)) {
-      return fault.event().fault().links().cuts().stream()
+      return fault.cuts().stream()
           .filter(link -> links.traffic().usesLinks())
           .map(link -> onLink(link, injected, leaks))
           .toList();
@@ -123,7 +143,7 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
     return injected.nodes().stream()
         .filter(
             node -> leaks.stream().noneMatch(it -> it.peer().isEmpty() && it.node().equals(node)))
-        .map(node -> onNode(node, injected, fault.event().fault()))
+        .map(node -> onNode(node, injected, fault))
         .filter(span -> span.fromNanos() <= span.toNanos())
         .toList();
   }
@@ -137,7 +157,7 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
     return new FaultSpan(link.from(), peer, fault.activeNanos(), fault.endNanos(), hasLeaked);
   }
 
-  private FaultSpan onNode(String node, InjectedFault injected, Fault fault) {
+  private FaultSpan onNode(String node, InjectedFault injected, OccurredFault fault) {
     long fromNanos = Math.min(injected.activeNanos(), injected.endNanos());
     long toNanos = injected.endNanos();
     if (fault.kind() == FaultKind.PAUSE) {

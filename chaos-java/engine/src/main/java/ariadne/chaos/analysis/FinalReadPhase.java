@@ -6,31 +6,25 @@ package ariadne.chaos.analysis;
  * @param startNanos reads that began earlier are not final
  * @param reappeared acknowledged writes that were missing at first, and appeared later
  * @param extent how much of the phase took place
- * @param followsStop whether the workload had stopped at its first failure
  */
-public record FinalReadPhase(
-    long startNanos, long reappeared, ReadExtent extent, boolean followsStop) {
+public record FinalReadPhase(long startNanos, long reappeared, ReadExtent extent) {
   /** The test ended without final reads. */
   public static final FinalReadPhase NONE = new FinalReadPhase(Long.MAX_VALUE, 0);
 
   public static final FinalReadPhase SKIPPED =
-      new FinalReadPhase(Long.MAX_VALUE, 0, ReadExtent.SKIPPED, true);
+      new FinalReadPhase(Long.MAX_VALUE, 0, ReadExtent.SKIPPED);
 
   /** A test leaves out reads only if it has already proved a failure. */
   public enum ReadExtent {
     WHOLE,
     /** Missing writes were not read again, so they do not count as lost. */
     ONCE,
-    /** The test stopped at its first failure. */
+    /** The test stopped at its first failure, or was cut short. */
     SKIPPED
   }
 
   public FinalReadPhase(long startNanos, long reappeared) {
-    this(startNanos, reappeared, ReadExtent.WHOLE, false);
-  }
-
-  public FinalReadPhase afterStop() {
-    return new FinalReadPhase(startNanos, reappeared, extent, true);
+    this(startNanos, reappeared, ReadExtent.WHOLE);
   }
 
   boolean hasBegun() {

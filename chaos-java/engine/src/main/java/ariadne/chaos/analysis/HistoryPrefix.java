@@ -16,8 +16,22 @@ import java.util.Map;
  * an empty queue is wrong only if the elements never come out. A queue that delivers at least once
  * may hide elements at any time.
  */
-final class HistoryPrefix {
+public final class HistoryPrefix {
   private HistoryPrefix() {}
+
+  /** The same history, in which the operations that are still open are indeterminate. */
+  public static List<Op> completed(List<Op> prefix) {
+    List<Op> ops = new ArrayList<>(prefix);
+    Map<Object, Op> latest = new HashMap<>();
+    ops.forEach(op -> latest.put(op.process(), op));
+    for (Op op : latest.values()) {
+      if (op.type() == OpType.INVOKE) {
+        ops.add(
+            op.info("still open", ops.getLast().timeNanos()).withIndex(ops.getLast().index() + 1));
+      }
+    }
+    return ops;
+  }
 
   /** The same history, in which the answers that a later operation could justify have failed. */
   static List<Op> settled(List<Op> ops, SequentialModel model) {

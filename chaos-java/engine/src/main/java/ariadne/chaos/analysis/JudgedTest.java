@@ -1,9 +1,11 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.analysis.JournalEntries.LabMessages;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.Availability;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
+import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.incident.LoggedCrashes;
@@ -14,6 +16,7 @@ import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.service.RecoveryModel;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.ExcusedCuts;
 import ariadne.chaos.verdict.FindingText;
@@ -66,7 +69,7 @@ public record JudgedTest(
     HistoryChecks checks =
         HistoryChecks.of(
             TestAnalyzer.analyze(
-                checkedOps(plan, recorded, workload.model()),
+                checkedOps(plan, recorded, workload),
                 workload.model(),
                 recorded.chains(),
                 recorded.test().samples(),
@@ -83,11 +86,12 @@ public record JudgedTest(
             LoggedCrashes.find(plan.contract(), recorded.test().nodes(), directory),
             recorded.recovery(),
             checks.evidence(recorded.finalReads(), recorded.replicas().alarm()),
-            recorded.unsynced(),
+            recorded.journal().all(UnsyncedFile.class),
             plan.rate() == 0 ? Availability.UNMEASURED : availability(recorded),
             recorded.host(),
             Optional.of(obstacles(plan, recorded, checks.whole().report())),
-            Optional.of(QuorumWrites.trials(recorded)));
+            Optional.of(RecoveryModel.trials(recorded.journal())),
+            Optional.of(recorded.start().followsFaults()));
     List<TestFinding> findings = new ArrayList<>(Judge.findings(evidence, plan.contract()));
     Optional<TestFinding> first = findings.stream().findFirst();
     long finalReadsNanos = recorded.finalReads().startNanos();
@@ -118,7 +122,12 @@ public record JudgedTest(
   /** A wrong answer that may be missing from the history prevents a pass. */
   private static List<Obstacle> obstacles(
       TestSpec plan, RecordedTest recorded, CheckerReport report) {
-    List<Obstacle> all = new ArrayList<>();
+    List<Obstacle> all = new ArrayList<>(recorded.journal().all(Obstacle.class));
+    recorded
+        .links()
+        .leakingCuts(recorded.faults())
+        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.LEAKING_CUTS, it)));
+
     if (plan.rate() == 0) {
       all.add(
           new Obstacle(
@@ -157,7 +166,7 @@ public record JudgedTest(
   }
 
   private static Availability availability(RecordedTest recorded) {
-    if (recorded.stoppedEarly()) {
+    if (recorded.stoppedEarly() || !recorded.isFinished()) {
       return Availability.UNMEASURED;
     }
     Exercise exercise = recorded.test().exercise();
@@ -175,10 +184,6 @@ public record JudgedTest(
       FindingText text,
       RecordedTest recorded) {
     Exercise exercise = recorded.test().exercise();
-    List<Op> writes =
-        recorded.ops().stream()
-            .filter(op -> op.byClient() && op.isServed() && RequestLog.isWrite(op))
-            .toList();
     List<Incident> others = new ArrayList<>(NodeIncidents.outages(exercise));
     if (others.isEmpty()
         && (exercise.tooLittle()
@@ -187,7 +192,7 @@ public record JudgedTest(
     }
     findings.stream()
         .filter(TestFinding::affectsVerdict)
-        .forEach(finding -> NodeIncidents.of(finding, text, writes).ifPresent(others::add));
+        .forEach(finding -> NodeIncidents.of(finding, text, recorded.ops()).ifPresent(others::add));
     TestIncidents all = ofHistory.plus(others);
     return findings.isEmpty() ? all : all.ledBy(findings.getFirst());
   }
@@ -196,17 +201,16 @@ public record JudgedTest(
     return recorded.test();
   }
 
-  /** Where {@code --log-file} missed lines, or could not assign them to one node. */
-  public List<String> logWarnings() {
-    return recorded.logWarnings();
-  }
-
   public Validity validity() {
     return Judge.validity(evidence, findings);
   }
 
   /** The history in which the responses that prove nothing have failed. */
-  private static List<Op> checkedOps(TestSpec plan, RecordedTest recorded, SequentialModel model) {
+  private static List<Op> checkedOps(TestSpec plan, RecordedTest recorded, Workload workload) {
+    SequentialModel model = workload.model();
+    if (!recorded.isFinished() && !recorded.finalReads().hasBegun() && workload.needsFinalReads()) {
+      return List.of();
+    }
     List<Op> ops =
         plan.contract().mayLagSeconds() == 0
             ? recorded.ops()
@@ -308,11 +312,18 @@ public record JudgedTest(
   /** The messages around the counterexample, if the lab has carried them. */
   public MessageDrawing messages() {
     return counterexample
-        .map(
+        .flatMap(
             found ->
                 recorded
-                    .messages()
-                    .explaining(new Verdict.Invalid(found), analysis.history(), workload.model()))
+                    .journal()
+                    .last(LabMessages.class)
+                    .map(
+                        it ->
+                            it.messages()
+                                .explaining(
+                                    new Verdict.Invalid(found),
+                                    analysis.history(),
+                                    workload.model())))
         .orElse(MessageDrawing.NONE);
   }
 }

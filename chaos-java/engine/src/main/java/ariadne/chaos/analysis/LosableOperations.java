@@ -1,5 +1,6 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.service.RequestLog;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.checker.edn.Keyword;

@@ -35,12 +35,13 @@ public record PlayedSteps(List<ScenarioResult> attempts, String text) {
                     .mapToLong(FaultRecord::startNanos))
             .toArray();
     return ScenarioResult.best(
-        test.steps().attempts.stream()
-            .map(it ->
-                it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
-                        && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
-                    ? it.with(ScenarioOutcome.INEFFECTIVE)
-                    : it)
+        test.nemesis().steps().attempts.stream()
+            .map(
+                it ->
+                    it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
+                            && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
+                        ? it.with(ScenarioOutcome.INEFFECTIVE)
+                        : it)
             .toList());
   }
 }

@@ -1,84 +1,147 @@
 package ariadne.chaos.analysis;
 
-import ariadne.chaos.cluster.CarriedMessages;
+import ariadne.chaos.analysis.JournalEntries.ClusterTotals;
+import ariadne.chaos.analysis.JournalEntries.DivergenceAlarm;
+import ariadne.chaos.analysis.JournalEntries.FaultStart;
+import ariadne.chaos.analysis.JournalEntries.LabFailure;
+import ariadne.chaos.analysis.JournalEntries.NemesisTotals;
+import ariadne.chaos.analysis.JournalEntries.RoundStart;
+import ariadne.chaos.analysis.JournalEntries.WorkloadEnd;
+import ariadne.chaos.analysis.ReplicaChecks.ComparedCopy;
+import ariadne.chaos.analysis.ReplicaChecks.RotationResult;
+import ariadne.chaos.analysis.RequestCoverage.KeyCoverage;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.QuorumTrial.QuorumIsolation;
 import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryCheck;
 import ariadne.chaos.evidence.RecoveryEvidence;
-import ariadne.chaos.evidence.RequestPurpose;
-import ariadne.chaos.evidence.UnsyncedFile;
+import ariadne.chaos.evidence.RecoveryEvidence.NodeOutage;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultRecord;
-import ariadne.chaos.report.NodeFacts.MeasuredOffset;
+import ariadne.chaos.report.NodeState;
+import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
-import ariadne.chaos.report.TimeSpan;
-import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.service.ExerciseMeter;
+import ariadne.chaos.service.LabDelays;
+import ariadne.chaos.service.NodeDuties;
+import ariadne.chaos.service.NodeOutages;
+import ariadne.chaos.service.QuorumTimes;
+import ariadne.chaos.service.RecoveryModel;
+import ariadne.chaos.service.RequestLog;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.verdict.Contract;
-import ariadne.chaos.verdict.RecoveryDuties;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
-import ariadne.faults.FailoverCounts;
 import ariadne.faults.Grudge;
+import ariadne.faults.NodeRoles;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All that is left of a test when its lab is closed.
+ * A test's journal and history, and what follows from those two alone.
  *
- * @param ops what clients called and were told
- * @param probes the lab's other requests
- * @param answers the table of the answers that the clients had to interpret
- * @param schedule the faults that occurred, as a file that causes them again
- * @param missedEvents a sentence for each fault whose event never came
- * @param freezes of all links, while the failover pace changed its cuts
- * @param clockSteps the offsets that the lab set, before and after each change
- * @param events how often the nodes logged each event that the target declares
- * @param chains of the nodes that answered at the end
- * @param messages what the lab has carried
- * @param failure the first one of the lab after clients began; null if there was none
+ * @param ops what clients called and were told, with the doubts about their answers
+ * @param faults those that had an effect, with their intervals
+ * @param runs the processes of all nodes, each node's in the order of their starts
  */
 public record RecordedTest(
+    RoundJournal journal,
     TestRecord test,
     List<Op> ops,
-    List<RecordedRequest> probes,
-    AnswerRules answers,
-    String schedule,
-    List<String> missedEvents,
-    List<SkippedFault> skippedFaults,
-    FailoverCounts failovers,
-    PlayedSteps steps,
-    List<TimeSpan> freezes,
-    List<MeasuredOffset> clockSteps,
-    LinkEffects links,
-    LabDelays delays,
-    TimeScale timeScale,
-    Map<String, Long> events,
-    List<NodeChain> chains,
-    CarriedMessages messages,
     List<InjectedFault> faults,
     List<NodeRun> runs,
     RecoveryEvidence recovery,
-    FinalReadPhase finalReads,
-    ReplicaChecks replicas,
-    RequestCoverage coverage,
-    List<UnsyncedFile> unsynced,
-    List<String> logWarnings,
-    HostState host,
-    LabException failure) {
-  /**
-   * The same record with the doubts of its operations, its availability, and the nodes' answers
-   * after the faults. All are derived from the requests, the faults and the processes alone.
-   */
-  public RecordedTest measured(Contract contract) {
-    return measured(Doubts.applied(ops, answers, runs, probes), contract);
+    RequestCoverage coverage) {
+
+  /** Reads a journal and a history. They may end anywhere after the start of the round. */
+  public static RecordedTest of(RoundJournal journal, List<Op> history, TestSpec plan) {
+    RoundStart start = journal.last(RoundStart.class).orElseThrow();
+    ClusterTotals totals = journal.last(ClusterTotals.class).orElse(ClusterTotals.NONE);
+    long lastNanos = history.isEmpty() ? 0 : history.getLast().timeNanos();
+    List<NodeRun> runs = withWrites(runs(journal, start.nodes()), history);
+    FaultEffects effects =
+        new FaultEffects(runs, journal.last(LinkEffects.class).orElse(LinkEffects.UNOBSERVED));
+    // The records of earlier releases have these two lists in place of the observations.
+    List<FaultRecord> listed = new ArrayList<>(journal.all(FaultRecord.class));
+    List<InjectedFault> faults = new ArrayList<>(journal.all(InjectedFault.class));
+    List<OccurredFault> ended = journal.all(OccurredFault.class);
+    for (OccurredFault fault : ended) {
+      listed.add(effects.listed(fault));
+      effects.evidence(fault).ifPresent(faults::add);
+    }
+    Set<Long> starts =
+        ended.stream().map(it -> it.planned().startNanos()).collect(Collectors.toSet());
+    journal.all(FaultStart.class).stream()
+        .filter(it -> !starts.contains(it.fault().startNanos()))
+        .forEach(
+            it -> faults.add(it.fault().activeUntil(Math.max(lastNanos, it.fault().startNanos()))));
+    TestRecord test =
+        new TestRecord(
+            Instant.ofEpochMilli(start.startMillis()),
+            journal.last(WorkloadEnd.class).map(WorkloadEnd::nanos).orElse(lastNanos),
+            totals.lab(),
+            start.nodes(),
+            listed,
+            journal.all(ElectedLeader.class),
+            totals.samples(),
+            journal.all(NodeState.class),
+            Silence.NONE.span(),
+            Exercise.NOT_MEASURED);
+    List<String> clientNodes = plan.contract().roles(start.nodes()).clientNodes();
+    RequestCoverage coverage =
+        new RequestCoverage(
+            RequestCoverage.ofNodes(clientNodes, history, faults, test.workedNanos()),
+            journal.last(KeyCoverage.class).orElse(KeyCoverage.NONE));
+    RecordedTest raw =
+        new RecordedTest(journal, test, history, faults, runs, RecoveryEvidence.NONE, coverage);
+    return raw.measured(Doubts.applied(history, raw.answers(), runs, raw.probes()), plan.contract())
+        .withRecovery(plan);
+  }
+
+  /** A later entry of a process replaces an earlier one. */
+  private static List<NodeRun> runs(RoundJournal journal, List<String> nodes) {
+    Set<NodeRun> runs =
+        new TreeSet<>(
+            Comparator.comparing((NodeRun it) -> nodes.indexOf(it.node()))
+                .thenComparing(NodeRun::startNanos));
+    runs.addAll(journal.all(NodeRun.class).reversed());
+    // The signal that ended the lab may have reached its nodes too.
+    runs.removeIf(it -> it.wasKilledFromOutside() && !journal.has(ClusterTotals.class));
+    return List.copyOf(runs);
+  }
+
+  /** The same processes, each with the last write that it acknowledged in this history. */
+  public static List<NodeRun> withWrites(List<NodeRun> runs, List<Op> ops) {
+    Map<String, TreeSet<Long>> writes = new HashMap<>();
+    for (Op op : ops) {
+      if (op.byClient() && op.isServed() && op.node() != null && RequestLog.isWrite(op)) {
+        writes.computeIfAbsent(op.node(), node -> new TreeSet<>()).add(op.timeNanos());
+      }
+    }
+    return runs.stream()
+        .map(
+            run ->
+                run.withLastWrite(
+                    Optional.ofNullable(writes.get(run.node()))
+                        .map(times -> times.floor(run.endNanos()))
+                        .filter(time -> time >= run.startNanos())))
+        .toList();
   }
 
   /** The same record as if every operation with a doubt had been left without an answer. */
@@ -87,66 +150,120 @@ public record RecordedTest(
   }
 
   private RecordedTest measured(List<Op> ops, Contract contract) {
-    List<String> clientNodes = contract.roles(test.nodes()).clientNodes();
-    List<RecordedRequest> history = RequestLog.of(ops, clientNodes);
+    NodeRoles roles = contract.roles(test.nodes());
     QuorumTimes quorum =
-        new QuorumTimes(test.nodes(), contract, faults, runs, test.workedNanos(), timeScale);
+        new QuorumTimes(roles, contract::quorumOf, faults, runs, test.workedNanos(), timeScale());
     Exercise exercise =
-        new ExerciseMeter(ops, clientNodes, quorum, delays.includingPauses())
+        new ExerciseMeter(ops, roles.clientNodes(), quorum, delays().includingPauses())
             .measure(
-                history,
+                RequestLog.of(ops, roles.clientNodes()),
                 testedFaults(),
                 test.leaders().isEmpty() ? Exercise.UNKNOWN : test.leaders().size() - 1,
                 (int) runs.stream().filter(run -> run.startNanos() > 0).count());
-    List<RecordedRequest> late =
-        Stream.concat(
-                history.stream().filter(it -> it.purpose() != RequestPurpose.WORKLOAD),
-                probes.stream())
+    return new RecordedTest(
+        journal, test.withExercise(exercise), ops, faults, runs, recovery, coverage);
+  }
+
+  /** A node that has diverged never recovers, and one may not have had its time yet. */
+  private RecordedTest withRecovery(TestSpec plan) {
+    if (!journal.has(RecoveryCheck.class) || journal.has(DivergenceAlarm.class) || !isFinished()) {
+      return this;
+    }
+    NodeRoles roles = plan.contract().roles(test.nodes());
+    List<RecordedRequest> history = Doubts.clearRequests(ops, roles.clientNodes());
+
+    NodeDuties duties = new NodeDuties(roles, start().isUniform(), probes(), history);
+    List<RecordedRequest> all =
+        Stream.concat(history.stream(), probes().stream())
             .sorted(Comparator.comparingLong(RecordedRequest::endNanos))
             .toList();
-    RecoveryEvidence answered =
-        recovery.afterFaults().isEmpty()
-            ? recovery
-            : new RecoveryDuties(
-                    test.nodes(),
-                    new Baseline(recovery.baseline(), contract),
-                    Doubts.clearRequests(ops, clientNodes),
-                    faults,
-                    recovery.healedNanos())
-                .evidence(recovery, late);
-    return new RecordedTest(
-        test.withExercise(exercise),
-        ops,
-        probes,
-        answers,
-        schedule,
-        missedEvents,
-        skippedFaults,
-        failovers,
-        steps,
-        freezes,
-        clockSteps,
-        links,
-        delays,
-        timeScale,
-        events,
-        chains,
-        messages,
-        faults,
-        runs,
-        answered,
-        finalReads,
-        replicas,
-        coverage,
-        unsynced,
-        logWarnings,
-        host,
-        failure);
+    List<NodeOutage> outages =
+        new NodeOutages(duties, all, faults, timeScale(), plan.startSeconds() * 1_000_000_000L)
+            .find(runs, test.exercise());
+    RecoveryEvidence evidence =
+        new RecoveryModel(duties, history, faults, start().followsFaults())
+            .evidence(journal.all(RecoveryCheck.class), probes(), outages);
+    return new RecordedTest(journal, test, ops, faults, runs, evidence, coverage);
+  }
+
+  /** False if a signal or an error ended the run before its record was complete. */
+  public boolean isFinished() {
+    return journal.has(ClusterTotals.class);
+  }
+
+  /** The lab's requests outside the history. */
+  public List<RecordedRequest> probes() {
+    return journal.all(RecordedRequest.class);
+  }
+
+  /** The table of the answers that the clients had to interpret. */
+  public AnswerRules answers() {
+    return journal.last(AnswerRules.class).orElse(AnswerRules.NONE);
+  }
+
+  public NemesisTotals nemesis() {
+    return journal.last(NemesisTotals.class).orElse(NemesisTotals.NONE);
+  }
+
+  public ClusterTotals cluster() {
+    return journal.last(ClusterTotals.class).orElse(ClusterTotals.NONE);
+  }
+
+  public List<SkippedFault> skippedFaults() {
+    return journal.all(SkippedFault.class);
+  }
+
+  public LinkEffects links() {
+    return journal.last(LinkEffects.class).orElse(LinkEffects.UNOBSERVED);
+  }
+
+  public LabDelays delays() {
+    return journal.last(LabDelays.class).orElse(LabDelays.NONE);
+  }
+
+  RoundStart start() {
+    return journal.last(RoundStart.class).orElseThrow();
+  }
+
+  public TimeScale timeScale() {
+    return start().timeScale();
+  }
+
+  /** The chains of the nodes that answered at the end. */
+  public List<NodeChain> chains() {
+    return journal.all(NodeChain.class);
+  }
+
+  public HostState host() {
+    return journal.last(HostState.class).orElse(new HostState(-1, 1, 0, "", false));
+  }
+
+  /** The failure that broke the lab, or else its first one after the clients began. */
+  public Optional<LabException> failure() {
+    return Optional.of(host().labFailure())
+        .filter(it -> host().labBroken())
+        .or(() -> journal.all(LabFailure.class).stream().findFirst().map(LabFailure::message))
+        .map(LabException::new);
+  }
+
+  public FinalReadPhase finalReads() {
+    return journal
+        .last(FinalReadPhase.class)
+        .orElse(stoppedEarly() || !isFinished() ? FinalReadPhase.SKIPPED : FinalReadPhase.NONE);
+  }
+
+  public ReplicaChecks replicas() {
+    return new ReplicaChecks(
+        journal.last(RotationResult.class),
+        journal.all(ComparedCopy.class),
+        Optional.of(journal.all(QuorumIsolation.class)).filter(it -> !it.isEmpty()),
+        journal.last(DivergenceAlarm.class).map(DivergenceAlarm::sentence));
   }
 
   /** The faults before the check of the quorums, during which no client works. */
   public List<FaultRecord> testedFaults() {
-    return test.faults().stream().filter(it -> it.startNanos() < replicas.quorumsNanos()).toList();
+    long untilNanos = replicas().quorumsNanos();
+    return test.faults().stream().filter(it -> it.startNanos() < untilNanos).toList();
   }
 
   /** The evidence of a fault; empty if it had no effect. */
@@ -165,12 +282,12 @@ public record RecordedTest(
 
   /** Whether the workload ended at its first failure. */
   public boolean stoppedEarly() {
-    return finalReads.followsStop();
+    return journal.last(WorkloadEnd.class).filter(WorkloadEnd::isEarly).isPresent();
   }
 
-  /** Whether the test also left out its recovery checks and final reads. */
+  /** Whether the test left out its recovery checks and final reads. */
   public boolean skippedFinalReads() {
-    return finalReads.extent() == FinalReadPhase.ReadExtent.SKIPPED;
+    return finalReads().extent() == FinalReadPhase.ReadExtent.SKIPPED;
   }
 
   /** The links that each partition cut, unless it leaked. */

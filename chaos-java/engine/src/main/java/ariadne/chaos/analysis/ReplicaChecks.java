@@ -17,22 +17,8 @@ public record ReplicaChecks(
     List<ComparedCopy> copies,
     Optional<List<QuorumIsolation>> quorums,
     Optional<String> alarm) {
-  public static final ReplicaChecks NONE = new ReplicaChecks(Optional.empty(), List.of());
-
-  public ReplicaChecks(Optional<RotationResult> rotation, List<ComparedCopy> copies) {
-    this(rotation, copies, Optional.empty());
-  }
-
-  public ReplicaChecks(
-      Optional<RotationResult> rotation,
-      List<ComparedCopy> copies,
-      Optional<List<QuorumIsolation>> quorums) {
-    this(rotation, copies, quorums, Optional.empty());
-  }
-
-  public ReplicaChecks withAlarm(Optional<String> sentence) {
-    return new ReplicaChecks(rotation, copies, quorums, sentence);
-  }
+  public static final ReplicaChecks NONE =
+      new ReplicaChecks(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
   /** When the lab began to check the quorums; never if it did not. */
   public long quorumsNanos() {
@@ -56,16 +42,10 @@ public record ReplicaChecks(
    *
    * @param planned the number of changes of the quorum
    * @param completed the changes after which a write and all reads succeeded
-   * @param soleCurrent the nodes that alone had the latest write when such a quorum formed. They
-   *     need not have led, so this is not coverage
    * @param leaders that redirects or the target named during those reads; empty if nothing did
    */
   public record RotationResult(
-      int planned,
-      int completed,
-      List<String> soleCurrent,
-      List<String> leaders,
-      long elapsedMillis) {}
+      int planned, int completed, List<String> leaders, long elapsedMillis) {}
 
   public enum CopyState {
     EQUAL,

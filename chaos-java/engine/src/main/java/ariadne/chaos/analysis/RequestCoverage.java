@@ -3,6 +3,7 @@ package ariadne.chaos.analysis;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.service.RequestLog;
 import ariadne.checker.history.Op;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;

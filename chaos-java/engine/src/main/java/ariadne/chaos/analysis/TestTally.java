@@ -28,10 +28,10 @@ public record TestTally(
   public static TestTally of(RecordedTest recorded) {
     return new TestTally(
         recorded.ops().stream().filter(op -> op.byClient() && op.type() == OpType.OK).count(),
-        failovers(recorded.failovers(), recorded.test().leaders()),
+        failovers(recorded.nemesis().failovers(), recorded.test().leaders()),
         effective(recorded.testedFaults(), recorded.links()),
-        recorded.events(),
-        recorded.missedEvents());
+        recorded.cluster().events(),
+        recorded.nemesis().missedEvents());
   }
 
   /** The pace and the reports of the leader each see some of the same failovers. */

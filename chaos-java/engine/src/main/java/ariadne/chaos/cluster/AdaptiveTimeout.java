@@ -1,6 +1,6 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.TimeScale;
 
 /**
  * The timeout of an operation. Unless the user has set it, it grows while trial operations time

@@ -1,8 +1,7 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.clients.ClientSite;
-import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.Lab;
@@ -13,9 +12,9 @@ import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.plan.SlowPlan;
 import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.plan.TestedProgram;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote.NotePriority;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.BreakableClient;
@@ -294,7 +293,8 @@ public final class AnyCluster implements ClusterUnderTest {
 
   @Override
   public Optional<NodeProbe> readiness(String node) {
-    return Optional.of(new NodeProbe(ProbeAnswer.READINESS, "", (name, client) -> askReady(name)))
+    return Optional.of(
+            new NodeProbe(RecordedRequest.READINESS, "", (name, client) -> askReady(name)))
         .filter(it -> !readyCommand(node).isEmpty());
   }
 
@@ -321,8 +321,8 @@ public final class AnyCluster implements ClusterUnderTest {
   }
 
   @Override
-  public BaselineSource baselineSource() {
-    return BaselineSource.PROBES;
+  public boolean isUniform() {
+    return false;
   }
 
   /** Runs the program {@code ready}. */

@@ -1,24 +1,25 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeCheck;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.service.LastAnswers;
+import ariadne.chaos.service.RecoveryModel;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Finds out what each node does before any fault. Its recovery is later measured against that. */
+/** Probes each node before any fault. The recorded answers decide what it owes afterwards. */
 final class Calibration {
   /** A node that is idle and has not done a read for so long is taken to be a standby. */
   private static final long STANDBY_NANOS = 10_000_000_000L;
 
-  /**
-   * A node that says that it does not lead is not starting. It may yet learn who does, and forward.
-   */
+  /** A node that says that it does not lead is not starting. It may yet learn who does. */
   private static final long FOLLOWER_NANOS = 1_000_000_000L;
 
   private static final Pattern FOLLOWER = Pattern.compile("(?i)(?<!can)not[ _-]?(the |a )?leader");
@@ -31,12 +32,12 @@ final class Calibration {
   private Calibration() {}
 
   /**
-   * Probes the nodes until each does the last probe, or has shown that it will not.
+   * Probes the nodes until each does the last probe, has shown that it will not, or one has exited.
    *
    * @param mayBeStandby whether a node may fail that probe for good
-   * @throws LabException if a node exits, or fails a probe that it must do until the deadline
+   * @throws LabException if a node fails a probe that it must do until the deadline
    */
-  static List<NodeObservation> byProbes(
+  static void run(
       Lab lab,
       NodeProber prober,
       TestClock clock,
@@ -45,72 +46,56 @@ final class Calibration {
       throws InterruptedException {
     long sinceNanos = clock.getAsLong();
     for (int tries = 1; ; tries++) {
-      List<NodeObservation> nodes = prober.observe(RequestPurpose.BASELINE);
-      for (NodeObservation node : nodes) {
-        if (!node.running()) {
-          throw new LabException(
-              lab.roles().label(node.node())
-                  + " exited before any fault"
-                  + lab.logExcerpt(node.node()).quoted(": "));
-        }
-      }
-      List<NodeObservation> pending = nodes.stream().filter(node -> !doesLastProbe(node)).toList();
-      List<NodeObservation> late =
-          pending.stream().filter(node -> !mayBeStandby.test(node.node())).toList();
-      List<NodeObservation> asked =
-          nodes.stream().filter(node -> mayBeStandby.test(node.node())).toList();
+      List<NodeCheck> nodes = prober.observe(RequestPurpose.BASELINE, Map.of());
+      LastAnswers answers = prober.answersSince(sinceNanos, RequestPurpose.BASELINE);
+      List<NodeCheck> pending = nodes.stream().filter(it -> !isReady(it, answers)).toList();
+      Optional<String> late =
+          pending.stream().map(NodeCheck::node).filter(mayBeStandby.negate()).findFirst();
       long now = clock.getAsLong();
-      boolean hasStandbys = late.isEmpty();
+      List<String> asked = lab.nodes().stream().filter(mayBeStandby).toList();
       boolean areStandbys =
-          hasStandbys
-              && now - sinceNanos >= standbyNanos(asked)
-              && pending.stream().noneMatch(node -> node.activity().isBusy());
-      if (pending.isEmpty()
-          ? tries >= MIN_TRIES
-          : areStandbys || hasStandbys && now >= deadlineNanos) {
-        return nodes;
-      } else if (!pending.isEmpty() && now >= deadlineNanos) {
-        NodeObservation node = late.getFirst();
-        String answer =
-            node.answers().isEmpty() ? "it does not listen" : node.answers().getLast().text();
+          now - sinceNanos >= standbyNanos(asked, answers)
+              && pending.stream().noneMatch(RecoveryModel::isBusy);
+      if (!nodes.stream().allMatch(NodeCheck::running)
+          || (pending.isEmpty()
+              ? tries >= MIN_TRIES
+              : late.isEmpty() && (areStandbys || now >= deadlineNanos))) {
+        return;
+      } else if (late.isPresent() && now >= deadlineNanos) {
         throw new LabException(
-            lab.roles().label(node.node())
-                + " is not ready in time: "
-                + answer
-                + "; see "
-                + lab.logFile(node.node()));
+            "%s is not ready in time: %s; see %s"
+                .formatted(
+                    lab.roles().label(late.get()),
+                    last(late.get(), answers)
+                        .map(RecordedRequest::error)
+                        .orElse("it does not listen"),
+                    lab.logFile(late.get())));
       }
       clock.waitUntil(now + (pending.isEmpty() ? 0 : Math.min(tries, 5) * PAUSE_NANOS));
     }
   }
 
   /** The wait is short if exactly one node is available, and all others reject as followers. */
-  static long standbyNanos(List<NodeObservation> nodes) {
+  static long standbyNanos(List<String> nodes, LastAnswers answers) {
+    List<RecordedRequest> all = nodes.stream().flatMap(it -> last(it, answers).stream()).toList();
     long followers =
-        nodes.stream()
-            .flatMap(node -> node.answers().reversed().stream().limit(1))
+        all.stream()
             .filter(
-                it -> it.outcome() == ReplyOutcome.REJECTED && FOLLOWER.matcher(it.text()).find())
+                it -> it.outcome() == ReplyOutcome.REJECTED && FOLLOWER.matcher(it.error()).find())
             .count();
-    return followers == nodes.size() - 1 && nodes.stream().anyMatch(Calibration::doesLastProbe)
+    return followers == nodes.size() - 1 && all.stream().anyMatch(RecordedRequest::isAnswered)
         ? FOLLOWER_NANOS
         : STANDBY_NANOS;
   }
 
   /** Nobody waits for the other probes of a node that says that it is ready. */
-  private static boolean doesLastProbe(NodeObservation node) {
+  private static boolean isReady(NodeCheck node, LastAnswers answers) {
     return node.listening()
-        && (node.answers().isEmpty()
-            || node.answers().getLast().isDone()
-            || node.did(ProbeAnswer.READINESS));
+        && (last(node.node(), answers).map(RecordedRequest::isAnswered).orElse(true)
+            || answers.of(node.node()).anyMatch(it -> it.isReadiness() && it.isAnswered()));
   }
 
-  /** The baseline of a database whose nodes are all known to do every probe. */
-  static List<NodeObservation> allDone(List<String> nodes, List<NodeProbe> probes) {
-    List<ProbeAnswer> answers =
-        probes.stream().map(probe -> new ProbeAnswer(probe.kind(), ReplyOutcome.DONE, "")).toList();
-    return nodes.stream()
-        .map(node -> new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE))
-        .toList();
+  private static Optional<RecordedRequest> last(String node, LastAnswers answers) {
+    return answers.of(node).reduce((earlier, later) -> later);
   }
 }

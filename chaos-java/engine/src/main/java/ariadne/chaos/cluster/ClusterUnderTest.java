@@ -5,9 +5,9 @@ import ariadne.chaos.plan.SlowPlan;
 import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
@@ -86,18 +86,9 @@ public interface ClusterUnderTest extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** How the lab learns what the nodes do without faults. */
-  enum BaselineSource {
-    /** Every node is known to do every probe. */
-    KNOWN,
-    /** The lab probes them. A node may turn out to be a standby. */
-    PROBES,
-    /** Only from the operations of the clients before the first fault. */
-    HISTORY
-  }
-
-  default BaselineSource baselineSource() {
-    return BaselineSource.KNOWN;
+  /** Whether every node is known to answer everything. Otherwise the lab calibrates them. */
+  default boolean isUniform() {
+    return true;
   }
 
   /** Starts to observe the nodes, on the clock of the test. */

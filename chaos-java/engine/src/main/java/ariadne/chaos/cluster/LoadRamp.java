@@ -1,7 +1,7 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.plan.StoreCapacity;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.TimeScale;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
 import java.util.List;

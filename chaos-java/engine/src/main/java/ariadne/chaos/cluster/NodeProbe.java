@@ -1,6 +1,6 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.TrialOperation;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  */
 public record NodeProbe(String kind, String key, ProbeRequest request) {
   public String name() {
-    return ProbeAnswer.name(kind, key);
+    return RecordedRequest.name(kind, key);
   }
 
   /** Asks a node. */

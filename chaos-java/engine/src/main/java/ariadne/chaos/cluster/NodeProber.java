@@ -1,12 +1,13 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeCheck;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.NodeEffort;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.LastAnswers;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.SentRequest;
 import ariadne.checker.history.ReplyOutcome;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -47,7 +49,7 @@ public final class NodeProber implements AutoCloseable {
   private final Map<String, Database> clients = new ConcurrentHashMap<>();
 
   /** Those nodes are not asked again: probes of different nodes can conflict with each other. */
-  private final Map<String, List<ProbeAnswer>> allDone = new ConcurrentHashMap<>();
+  private final Set<String> allDone = ConcurrentHashMap.newKeySet();
 
   private final Map<String, EffortSample> samples = new ConcurrentHashMap<>();
   private final Map<String, NodeActivity> activities = new ConcurrentHashMap<>();
@@ -86,22 +88,21 @@ public final class NodeProber implements AutoCloseable {
     return this;
   }
 
-  /** One observation of each node, in the order of the nodes. */
-  List<NodeObservation> observe(RequestPurpose purpose) throws InterruptedException {
-    return observe(purpose, Map.of());
+  LastAnswers answersSince(long nanos, RequestPurpose purpose) {
+    return LastAnswers.since(nanos, purpose, requests.all());
   }
 
-  /** The same, after each node has also been sent the first of its probes of keys. */
-  List<NodeObservation> observe(RequestPurpose purpose, Map<String, List<NodeProbe>> ofKeys)
+  /** Sends each node its own probes and the first of its probes of keys, and returns its state. */
+  List<NodeCheck> observe(RequestPurpose purpose, Map<String, List<NodeProbe>> ofKeys)
       throws InterruptedException {
-    List<Callable<NodeObservation>> tasks =
+    List<Callable<NodeCheck>> tasks =
         lab.nodes().stream()
-            .<Callable<NodeObservation>>map(
+            .<Callable<NodeCheck>>map(
                 node -> () -> observe(node, purpose, ofKeys.getOrDefault(node, List.of())))
             .toList();
     try (var threads = Executors.newFixedThreadPool(Math.min(tasks.size(), maxRequests))) {
-      List<NodeObservation> observations = new ArrayList<>();
-      for (Future<NodeObservation> task : threads.invokeAll(tasks)) {
+      List<NodeCheck> observations = new ArrayList<>();
+      for (Future<NodeCheck> task : threads.invokeAll(tasks)) {
         observations.add(task.get());
       }
       return observations;
@@ -131,9 +132,10 @@ public final class NodeProber implements AutoCloseable {
     return isChange;
   }
 
-  /** Sends one probe of recovery to one node. Blocks until the answer or the client's timeout. */
-  public boolean passes(String node, NodeProbe probe) throws InterruptedException {
-    return ask(node, probe, RequestPurpose.RECOVERY).isDone();
+  /** Sends one probe of calibration, and again if it fails, which may be chance. Blocks. */
+  public RecordedRequest calibrate(String node, NodeProbe probe) throws InterruptedException {
+    RecordedRequest first = ask(node, probe, RequestPurpose.BASELINE);
+    return first.isAnswered() ? first : ask(node, probe, RequestPurpose.BASELINE);
   }
 
   /** Whether observations of the node have its activity by now. */
@@ -147,45 +149,44 @@ public final class NodeProber implements AutoCloseable {
     return client == null ? connector.apply(node) : client;
   }
 
-  private NodeObservation observe(String node, RequestPurpose purpose, List<NodeProbe> ofKeys)
+  private NodeCheck observe(String node, RequestPurpose purpose, List<NodeProbe> ofKeys)
       throws InterruptedException {
     boolean listening = lab.isRunning(node) && lab.listens(node);
-    List<ProbeAnswer> answers =
-        !listening ? List.of() : allDone.containsKey(node) ? allDone.get(node) : ask(node, purpose);
+    if (listening && !allDone.contains(node)) {
+      ask(node, purpose);
+    }
     long untilNanos = clock.getAsLong() + KEYS_NANOS;
     for (int i = 0; listening && i < ofKeys.size() && clock.getAsLong() < untilNanos; i++) {
       ask(node, ofKeys.get(i), purpose);
     }
-    if (!listening || !allDone.containsKey(node) || !ofKeys.isEmpty()) {
+    if (!listening || !allDone.contains(node) || !ofKeys.isEmpty()) {
       measure(node);
       disconnect(node); // The next probe must not fail because of a broken connection.
     }
-    return new NodeObservation(
+    return new NodeCheck(
         node,
         clock.getAsLong(),
         lab.isRunning(node),
         listening,
-        answers,
         activities.getOrDefault(node, NodeActivity.IDLE));
   }
 
-  private List<ProbeAnswer> ask(String node, RequestPurpose purpose) throws InterruptedException {
-    List<ProbeAnswer> answers = new ArrayList<>();
+  private void ask(String node, RequestPurpose purpose) throws InterruptedException {
+    boolean passes = true;
     for (NodeProbe probe : probes.apply(node)) {
-      ProbeAnswer answer = ask(node, probe, purpose);
-      answers.add(answer);
-      if (answer.isReadiness() && !answer.isDone() && awaitsReadiness) {
-        break;
+      RecordedRequest answer = ask(node, probe, purpose);
+      passes &= answer.isAnswered();
+      if (answer.isReadiness() && !passes && awaitsReadiness) {
+        return;
       }
     }
-    if (answers.stream().allMatch(ProbeAnswer::isDone)) {
-      allDone.put(node, answers);
+    if (passes) {
+      allDone.add(node);
     }
-    return answers;
   }
 
   /** Sends one probe to one node. Blocks until the answer or the client's timeout. */
-  public ProbeAnswer ask(String node, NodeProbe probe, RequestPurpose purpose)
+  public RecordedRequest ask(String node, NodeProbe probe, RequestPurpose purpose)
       throws InterruptedException {
     AtomicLong sentNanos = new AtomicLong(clock.getAsLong());
     AtomicReference<Database> used = new AtomicReference<>();
@@ -210,20 +211,21 @@ public final class NodeProber implements AutoCloseable {
     ReplyOutcome outcome = reply.isFailure() ? reply.outcome() : ReplyOutcome.DONE;
     String error = reply.isFailure() ? Objects.toString(reply.reason(), "") : "";
     String responder = used.get() == null ? null : used.get().responder();
-    requests.add(
-        purpose,
-        new SentRequest(
-            probe.kind(),
-            probe.key(),
-            node,
-            responder,
-            clock.getAsLong() - sentNanos.get(),
-            outcome,
-            error));
+    RecordedRequest request =
+        requests.add(
+            purpose,
+            new SentRequest(
+                probe.kind(),
+                probe.key(),
+                node,
+                responder,
+                clock.getAsLong() - sentNanos.get(),
+                outcome,
+                error));
     if (outcome == ReplyOutcome.NO_ANSWER && drainNanos > 0) {
       clock.waitUntil(clock.getAsLong() + drainNanos);
     }
-    return new ProbeAnswer(probe.kind(), outcome, error);
+    return request;
   }
 
   private void disconnect(String node) {

@@ -1,88 +1,102 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeCheck;
 import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryCheck;
+import ariadne.chaos.evidence.RecoveryEvidence.ClusterState;
 import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.chaos.evidence.RoundJournal;
+import ariadne.chaos.service.LastAnswers;
+import ariadne.chaos.service.RecoveryModel;
 import ariadne.chaos.verdict.ClusterHealth;
-import ariadne.chaos.verdict.RecoveryDuties;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Probes whatever the record shows to be unavailable after the faults. Not thread-safe. */
+/** Probes whatever the journal shows to be unavailable after the faults. Not thread-safe. */
 public final class RecoveryWatch {
   private final NodeProber prober;
-  private final RequestRecorder recorder;
-  private final RecoveryDuties duties;
-  private final List<String> clientNodes;
+  private final RoundJournal journal;
+  private final RecoveryModel model;
+  private final Function<ClusterState, ClusterHealth> rules;
   private final Map<String, NodeProbe> probesOfKeys = new HashMap<>();
-  private List<RecordedRequest> finalReads = List.of();
-  private List<NodeObservation> last = List.of();
+  private RecoveryCheck last;
   private int observations;
 
+  /**
+   * @param ofKeys the requests to keys that can be repeated. Failures of others do not count
+   */
   public RecoveryWatch(
       NodeProber prober,
-      RequestRecorder recorder,
-      RecoveryDuties duties,
-      List<String> clientNodes) {
+      RoundJournal journal,
+      RecoveryModel model,
+      Function<ClusterState, ClusterHealth> rules,
+      List<NodeProbe> ofKeys) {
     this.prober = prober;
-    this.recorder = recorder;
-    this.duties = duties;
-    this.clientNodes = clientNodes;
+    this.journal = journal;
+    this.model = model;
+    this.rules = rules;
+    ofKeys.forEach(it -> probesOfKeys.put(it.name(), it));
+    last = journal.last(RecoveryCheck.class).orElse(new RecoveryCheck(0, List.of(), List.of()));
   }
 
-  public RecoveryDuties duties() {
-    return duties;
+  public RecoveryModel model() {
+    return model;
   }
 
-  /** Makes a request to a key repeatable. */
-  public void offer(NodeProbe probe) {
-    probesOfKeys.put(probe.name(), probe);
+  public LastAnswers answers() {
+    return answers(it -> it.key().isEmpty() || probesOfKeys.containsKey(it.name()));
   }
 
-  /** Takes the final reads into account, as far as they can be repeated. */
-  public void countFinalReads(List<RecordedRequest> history) {
-    finalReads =
-        history.stream()
-            .filter(it -> it.purpose() == RequestPurpose.FINAL_READ)
-            .filter(it -> probesOfKeys.containsKey(ProbeAnswer.name(it.kind(), it.key())))
-            .toList();
+  private LastAnswers answers(Predicate<RecordedRequest> isWanted) {
+    return model.answers(last, journal.all(RecordedRequest.class), isWanted);
   }
 
   /** The state of the nodes by the last observation, and all requests until now. Sends nothing. */
   public ClusterHealth health() {
-    return duties.health(latest());
+    return rules.apply(model.stateSoFar(last.nodes(), answers()));
   }
 
-  private List<NodeObservation> latest() {
-    return duties.latest(
-        last,
-        Stream.concat(finalReads.stream(), recorder.all().stream())
-            .sorted(Comparator.comparingLong(RecordedRequest::endNanos))
-            .toList());
+  /** The same without the failures of single keys. */
+  public ClusterHealth healthOfNodes() {
+    return rules.apply(model.stateSoFar(last.nodes(), answers(it -> it.key().isEmpty())));
+  }
+
+  /** Forgets all answers, because a fault has ended just now. */
+  void restartAt(long nanos) {
+    prober.close();
+    last = new RecoveryCheck(nanos, List.of(), List.of());
   }
 
   /** Probes the nodes, and the keys that they still owe. Blocks until the probes have ended. */
-  List<NodeObservation> observe() throws InterruptedException {
+  List<NodeCheck> observe() throws InterruptedException {
+    LastAnswers answers = answers();
     Map<String, List<NodeProbe>> owed = new HashMap<>();
-    if (!last.isEmpty()) {
-      ClusterHealth health = health();
-      for (String node : clientNodes) {
-        List<NodeProbe> probes =
-            new ArrayList<>(
-                health.owedKeys(node).map(it -> probesOfKeys.get(it.name())).distinct().toList());
-        // A key that hangs must not keep the others from being asked, but each needs a retry.
-        Collections.rotate(probes, -observations / 2);
-        owed.put(node, probes);
-      }
-      observations++;
+    for (NodeCheck node : last.nodes()) {
+      List<NodeProbe> probes =
+          new ArrayList<>(
+              model
+                  .owedKeys(node.node(), answers)
+                  .map(it -> probesOfKeys.get(it.name()))
+                  .distinct()
+                  .toList());
+      // A key that hangs must not keep the others from being asked, but each needs a retry.
+      Collections.rotate(probes, -observations / 2);
+      owed.put(node.node(), probes);
     }
-    last = prober.observe(RequestPurpose.RECOVERY, owed);
-    return latest();
+    observations++;
+    last =
+        new RecoveryCheck(
+            last.healedNanos(), List.of(), prober.observe(RequestPurpose.RECOVERY, owed));
+    return last.nodes();
+  }
+
+  /** Records the last observation as the end of a wait, for which these nodes were restarted. */
+  void record(List<String> restarted) {
+    journal.add(new RecoveryCheck(last.healedNanos(), restarted, last.nodes()));
   }
 }

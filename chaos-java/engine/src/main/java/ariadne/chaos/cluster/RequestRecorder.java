@@ -2,10 +2,10 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.ObservedClient;
 import ariadne.chaos.workload.SentRequest;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -14,19 +14,22 @@ import java.util.function.LongSupplier;
 
 /** Records the requests that do not enter the history. Any thread may use it. */
 public final class RequestRecorder {
-  /** The limit on stored requests that no rule reads. Further ones are left out. */
+  /** The limit on stored writes of the fault {@code lag}, and on stored comparisons. */
   private static final int MAX_UNJUDGED = 100_000;
-
-  private static final int MAX_ERROR_CHARS = 1_000;
 
   private static final Set<RequestPurpose> OF_ALL_ROUNDS =
       EnumSet.of(RequestPurpose.CALIBRATION, RequestPurpose.TRIAL, RequestPurpose.BASELINE);
 
   private final LongSupplier clock;
-  private final List<RecordedRequest> requests = new ArrayList<>();
+  private volatile RoundJournal journal = new RoundJournal();
+  private int unjudged;
 
   public RequestRecorder(LongSupplier clock) {
     this.clock = clock;
+  }
+
+  long nowNanos() {
+    return clock.getAsLong();
   }
 
   /** A client whose requests are recorded. */
@@ -34,40 +37,45 @@ public final class RequestRecorder {
     return new ObservedClient(client, request -> add(purpose, request));
   }
 
-  /** Adds a request that has just ended. */
-  public synchronized void add(RequestPurpose purpose, SentRequest sent) {
-    if (requests.size() < MAX_UNJUDGED
-        || purpose == RequestPurpose.RECOVERY
-        || purpose == RequestPurpose.QUORUM) {
-      long now = clock.getAsLong();
-      String asked = Objects.toString(sent.asked(), "");
-      String error = sent.error().substring(0, Math.min(sent.error().length(), MAX_ERROR_CHARS));
-      requests.add(
-          new RecordedRequest(
-              purpose,
-              sent.function(),
-              sent.key(),
-              asked,
-              Objects.toString(sent.responder(), asked),
-              now - sent.elapsedNanos(),
-              now,
-              sent.outcome(),
-              error));
+  /** Adds a request that has just ended, and returns it. */
+  public synchronized RecordedRequest add(RequestPurpose purpose, SentRequest sent) {
+    long now = clock.getAsLong();
+    String asked = Objects.toString(sent.asked(), "");
+    RecordedRequest request =
+        new RecordedRequest(
+            purpose,
+            sent.function(),
+            sent.key(),
+            asked,
+            Objects.toString(sent.responder(), asked),
+            now - sent.elapsedNanos(),
+            now,
+            sent.outcome(),
+            sent.error());
+    boolean isJudged = purpose != RequestPurpose.BACKLOG && purpose != RequestPurpose.COMPARISON;
+    if (isJudged || unjudged++ < MAX_UNJUDGED) {
+      journal.add(request);
     }
+    return request;
   }
 
-  /** Forgets the requests of the previous round, but not those from before the first. */
-  public synchronized void beginRound() {
-    requests.removeIf(it -> !OF_ALL_ROUNDS.contains(it.purpose()));
-  }
-
-  /** Adjusts the times after the clock has been set back by this much. */
-  public synchronized void setBack(long nanos) {
-    requests.replaceAll(it -> it.shifted(-nanos));
+  /**
+   * Records in the journal of a new round, whose clock has been set back by this much. That journal
+   * also gets the requests that prepared the test and the round.
+   */
+  public synchronized void continueIn(RoundJournal next, long setBackNanos) {
+    all().stream()
+        .filter(
+            it ->
+                OF_ALL_ROUNDS.contains(it.purpose())
+                    || (it.purpose() == RequestPurpose.SET_UP && it.startNanos() >= 0))
+        .forEach(it -> next.add(it.shifted(-setBackNanos)));
+    journal = next;
+    unjudged = 0;
   }
 
   /** In the order of their ends. */
-  public synchronized List<RecordedRequest> all() {
-    return List.copyOf(requests);
+  public List<RecordedRequest> all() {
+    return journal.all(RecordedRequest.class);
   }
 }

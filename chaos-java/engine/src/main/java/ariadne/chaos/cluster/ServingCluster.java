@@ -1,20 +1,21 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
-import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeCheck;
+import ariadne.chaos.evidence.NodeFailure;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.SlowPlan;
 import ariadne.chaos.plan.StoreCapacity;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
+import ariadne.chaos.service.NodeDuties;
+import ariadne.chaos.service.RecoveryModel;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.terminal.TestOutput;
-import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.FindingText;
-import ariadne.chaos.verdict.Shortfall;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.OptionalTrials;
 import ariadne.chaos.workload.TrialOperation;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -47,7 +49,7 @@ public final class ServingCluster {
   private StoreCapacity capacity = StoreCapacity.unlimited(0);
   private List<String> workloads = List.of();
   private List<NodeProbe> probes = List.of();
-  private List<NodeObservation> probed = List.of();
+
   private boolean hasLocalReads;
   private TimeScale scale;
   private NodeProber prober;
@@ -94,7 +96,7 @@ public final class ServingCluster {
       hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
       cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));
       calibrate(clock, deadlineNanos);
-      advice.silentAfterTrace(probed).forEach(output::warn);
+      advice.silentAfterTrace(duties().calibration()).forEach(output::warn);
       if (!plan.program().io().ports().isEmpty()) { // A store may pass without ever replicating.
         advice.missingOptions().forEach(output::warn);
       }
@@ -206,14 +208,17 @@ public final class ServingCluster {
     return served.stream().anyMatch(operation -> operation.function().equals("write"));
   }
 
-  /** Probes all nodes now. Returns those that do not do what they did before the faults. */
+  /** Probes all nodes now. Returns those that fail what they owe. */
   public List<String> unavailableNodes() throws InterruptedException {
-    try {
-      return baseline().shortfalls(prober.observe(RequestPurpose.HEALTH_CHECK)).stream()
-          .map(Shortfall::node)
-          .toList();
-    } finally {
-      prober.close();
+    try (NodeProber closed = prober) {
+      long sinceNanos = requests.nowNanos();
+      List<NodeCheck> nodes = closed.observe(RequestPurpose.HEALTH_CHECK, Map.of());
+      return new RecoveryModel(duties(), List.of(), List.of(), true)
+              .stateSoFar(nodes, closed.answersSince(sinceNanos, RequestPurpose.HEALTH_CHECK))
+              .failures()
+              .stream()
+              .map(NodeFailure::node)
+              .toList();
     }
   }
 
@@ -258,15 +263,14 @@ public final class ServingCluster {
     return requests.recording(purpose, cluster.open(spareProcess(node)));
   }
 
-  /** What the nodes did before the first round. */
-  public Baseline baseline() {
-    return new Baseline(
-        switch (cluster.baselineSource()) {
-          case KNOWN -> Calibration.allDone(lab.nodes(), probes);
-          case PROBES -> probed;
-          case HISTORY -> List.of();
-        },
-        plan.contract());
+  /** What the nodes owe, by their calibration so far. */
+  public NodeDuties duties() {
+    return duties(List.of());
+  }
+
+  /** The same, and some node owes each kind of request that this history shows to work. */
+  public NodeDuties duties(List<RecordedRequest> history) {
+    return new NodeDuties(lab.roles(), cluster.isUniform(), requests.all(), history);
   }
 
   /** The number of a process that is a client of this node, and no worker's. Others may follow. */
@@ -289,18 +293,24 @@ public final class ServingCluster {
         new NodeProber(
                 lab, this::probesOf, node -> cluster.open(spareProcess(node)), clock, requests)
             .pacedBy(maxRequests(), scale);
-    if (cluster.baselineSource() == BaselineSource.PROBES) {
-      try {
-        probed =
-            Calibration.byProbes(
-                lab,
-                prober,
-                clock,
-                // The trials of a slow database may have used up the time of its start.
-                Math.max(deadlineNanos, clock.getAsLong() + scale.window(0, 8)),
-                node -> lab.roles().of(node).hasClients() && cluster.readiness(node).isEmpty());
-      } finally {
-        prober.close();
+    if (!cluster.isUniform()) {
+      try (NodeProber closed = prober) {
+        Calibration.run(
+            lab,
+            closed,
+            clock,
+            // The trials of a slow database may have used up the time of its start.
+            Math.max(deadlineNanos, clock.getAsLong() + scale.window(0, 8)),
+            node -> lab.roles().of(node).hasClients() && cluster.readiness(node).isEmpty());
+      }
+    }
+    // A Maelstrom program needs no set-up, so its exit is a finding.
+    for (String node : cluster instanceof AnyCluster ? lab.nodes() : List.<String>of()) {
+      if (!lab.isRunning(node)) {
+        throw new LabException(
+            lab.roles().label(node)
+                + " exited before any fault"
+                + lab.logExcerpt(node).quoted(": "));
       }
     }
   }

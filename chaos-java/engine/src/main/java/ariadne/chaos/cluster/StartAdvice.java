@@ -1,7 +1,6 @@
 package ariadne.chaos.cluster;
 
 import ariadne.chaos.evidence.FatalTrace;
-import ariadne.chaos.evidence.NodeObservation;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
@@ -10,8 +9,8 @@ import ariadne.chaos.lab.SetupAdvisor;
 import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.plan.TestedProgram;
+import ariadne.chaos.service.LastAnswers;
 import ariadne.chaos.verdict.FindingText;
-import ariadne.checker.history.ReplyOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -108,12 +107,9 @@ record StartAdvice(Lab lab, TestedProgram program) {
   }
 
   /** The lab takes a silent node for a standby, but a thread of it may have died. */
-  List<String> silentAfterTrace(List<NodeObservation> baseline) {
-    return baseline.stream()
-        .filter(
-            node -> node.answers().stream().allMatch(it -> it.outcome() == ReplyOutcome.NO_ANSWER))
-        .filter(node -> !node.listening() || !node.answers().isEmpty())
-        .map(NodeObservation::node)
+  List<String> silentAfterTrace(LastAnswers calibration) {
+    return lab.nodes().stream()
+        .filter(node -> calibration.isSilent(node) || !lab.listens(node))
         .flatMap(
             node ->
                 trace(node)

@@ -1,19 +1,16 @@
 package ariadne.chaos.cluster;
 
-import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeCheck;
 import ariadne.chaos.evidence.NodeRun;
-import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.verdict.FindingText;
-import ariadne.chaos.verdict.Shortfall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,7 +41,6 @@ public final class Supervisor {
   /** For each node, how many faults had ended when it was last restarted between faults. */
   private final Map<String, Integer> restartedAfter = new HashMap<>();
 
-  private RecoveryWatch watch;
   private boolean hasFinishedFaults;
 
   /**
@@ -111,55 +107,42 @@ public final class Supervisor {
     lab.finishFaults();
   }
 
-  /**
-   * Waits until every node does what it did before the faults, or its time is up.
-   *
-   * @param excused the nodes that have had their time already
-   */
-  public RecoveryEvidence awaitRecovery(RecoveryWatch watched, Set<String> excused)
-      throws InterruptedException {
-    watch = watched;
-    long patience =
-        Math.max(HUNT_PATIENCE_NANOS, 2_000_000 * plan.program().timing().activeMaxMillis());
-
-    List<NodeObservation> nodes =
-        await(plan.restartsEarly() ? clock.getAsLong() + patience : Long.MAX_VALUE, excused);
-    return new RecoveryEvidence(
-        watch.duties().baseline(), watch.duties().healedNanos(), nodes, List.of(), List.of());
+  /** After a fault has ended: waits until every node does what it owes, or its time is up. */
+  public ClusterHealth awaitRecovery(RecoveryWatch watch) throws InterruptedException {
+    watch.restartAt(clock.getAsLong());
+    return awaitKeys(watch, lab.nodes());
   }
 
-  /**
-   * The experiment: restarts each node once that runs and has not recovered. It must come after the
-   * final reads, since a database need not survive a kill that the user has not asked for.
-   */
-  public RecoveryEvidence restartStuckNodes(RecoveryEvidence recovery) throws InterruptedException {
+  /** Waits in the same way for these nodes, which have failed some keys since their recovery. */
+  public ClusterHealth awaitKeys(RecoveryWatch watch, List<String> nodes)
+      throws InterruptedException {
+    long patience =
+        Math.max(HUNT_PATIENCE_NANOS, 2_000_000 * plan.program().timing().activeMaxMillis());
+    await(watch, plan.restartsEarly() ? clock.getAsLong() + patience : Long.MAX_VALUE, nodes);
+    watch.record(List.of());
+    return watch.health();
+  }
+
+  /** Restarts once each node that runs and has not recovered, and then those that it may need. */
+  public void restartStuckNodes(RecoveryWatch watch) throws InterruptedException {
     List<String> restarted = new ArrayList<>();
-    List<NodeObservation> afterRestart = List.of();
-    List<String> stuck = untried(recovery.afterFaults(), restarted);
-    while (!stuck.isEmpty()) {
+    for (List<String> stuck = untried(watch, restarted);
+        !stuck.isEmpty();
+        stuck = untried(watch, restarted)) {
       eventListener.accept(
-          "restarting "
-              + String.join(", ", stuck)
-              + lab.roles().remark(stuck)
-              + " once, to see whether that helps");
+          "restarting %s%s once, to see whether that helps"
+              .formatted(String.join(", ", stuck), lab.roles().remark(stuck)));
       prober.forgetAll();
       stuck.forEach(lab::kill);
       stuck.forEach(lab::start);
       restarted.addAll(stuck);
-      afterRestart = await(Long.MAX_VALUE, Set.of());
-      stuck = untried(afterRestart, restarted);
+      await(watch, Long.MAX_VALUE, lab.nodes());
+      watch.record(stuck);
     }
-    return new RecoveryEvidence(
-        recovery.baseline(),
-        recovery.healedNanos(),
-        recovery.afterFaults(),
-        restarted,
-        afterRestart);
   }
 
-  /** The next nodes to restart: first the stuck ones, then those that they may depend on. */
-  private List<String> untried(List<NodeObservation> nodes, List<String> restarted) {
-    ClusterHealth now = watch.duties().health(nodes);
+  private static List<String> untried(RecoveryWatch watch, List<String> restarted) {
+    ClusterHealth now = watch.health();
     return Stream.of(now.worthRestarting(), now.hiddenSuspects())
         .map(all -> all.stream().filter(node -> !restarted.contains(node)).toList())
         .filter(untried -> !untried.isEmpty())
@@ -170,18 +153,18 @@ public final class Supervisor {
   /**
    * @param earlyNanos from when on the wait ends as soon as a restart is worth trying
    */
-  private List<NodeObservation> await(long earlyNanos, Set<String> excused)
+  private void await(RecoveryWatch watch, long earlyNanos, List<String> awaited)
       throws InterruptedException {
     Map<String, RestartBackoff> backoffs = new HashMap<>();
     long deadline = clock.getAsLong() + startNanos();
     for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(MAX_PAUSE_NANOS, 2 * pause)) {
-      List<NodeObservation> nodes = watch.observe();
+      List<NodeCheck> nodes = watch.observe();
       if (isHopeless.getAsBoolean()) {
-        return nodes;
+        return;
       } else if (retryExited(nodes, backoffs)) {
         deadline = clock.getAsLong() + startNanos();
       } else if (!finishFaults(nodes)) {
-        ClusterHealth now = watch.duties().health(nodes);
+        ClusterHealth now = watch.health();
         if (!now.down().isEmpty()) {
           deadline = Math.min(deadline, clock.getAsLong() + AFTER_FAILURE_NANOS);
         }
@@ -191,11 +174,10 @@ public final class Supervisor {
         if (isOver && prober.ignoreReadiness()) {
           continue; // A node that answers has recovered, whatever its readiness check says.
         }
-        if (now.shortfalls().stream()
-            .map(Shortfall::observation)
-            .filter(node -> node.running() && !excused.contains(node.node()))
-            .allMatch(node -> isOver && prober.hasMeasured(node.node()))) {
-          return nodes;
+        if (now.failures().stream()
+            .filter(it -> it.check().running() && awaited.contains(it.node()))
+            .allMatch(it -> isOver && prober.hasMeasured(it.node()))) {
+          return;
         }
       }
       clock.waitUntil(clock.getAsLong() + pause);
@@ -203,9 +185,9 @@ public final class Supervisor {
   }
 
   /** Starts the nodes whose restart is due. Returns whether any node that is down has a chance. */
-  private boolean retryExited(List<NodeObservation> nodes, Map<String, RestartBackoff> backoffs) {
+  private boolean retryExited(List<NodeCheck> nodes, Map<String, RestartBackoff> backoffs) {
     boolean hasChance = false;
-    for (NodeObservation node : nodes) {
+    for (NodeCheck node : nodes) {
       if (!node.running()) {
         RestartBackoff backoff =
             backoffs.computeIfAbsent(
@@ -220,7 +202,7 @@ public final class Supervisor {
   }
 
   /** Ends the faults that need a node that listens. Returns whether that was done just now. */
-  private boolean finishFaults(List<NodeObservation> nodes) {
+  private boolean finishFaults(List<NodeCheck> nodes) {
     if (hasFinishedFaults || nodes.stream().anyMatch(node -> node.running() && !node.listening())) {
       return false;
     }

@@ -1,10 +1,12 @@
 package ariadne.chaos.incident;
 
-import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeFailure;
+import ariadne.chaos.evidence.NodeFailure.FailureExtent;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.QuorumTrial;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryEvidence.NodeOutage;
 import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
 import ariadne.chaos.incident.Incident.Nearness;
@@ -13,9 +15,11 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.service.RequestLog;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
+import ariadne.chaos.verdict.TestFinding.OutageBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.checker.history.Op;
@@ -35,138 +39,97 @@ public final class NodeIncidents {
   private NodeIncidents() {}
 
   /** The incident of a finding about an exit or a recovery; otherwise empty. */
-  public static Optional<Incident> of(
-      TestFinding finding, FindingText text, List<Op> acknowledgedWrites) {
+  public static Optional<Incident> of(TestFinding finding, FindingText text, List<Op> ops) {
     String name = FindingText.capitalized(text.name(finding));
-    if (finding.basis() instanceof ExitBasis(NodeRun run)) {
-      return Optional.of(
-          Incident.ofNode(
-              run.node(),
-              run.endNanos(),
-              "%s of %s at %s."
-                  .formatted(name, run.node(), ReportFormatter.time(run.endNanos(), 3)),
-              text.title(finding)));
-    }
-    if (finding.basis() instanceof QuorumBasis(QuorumTrial trial)) {
-      return Optional.of(deadReplica(finding, name, trial));
-    }
-    if (!(finding.basis() instanceof ProbeBasis probe)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        probe
-            .shortfall()
-            .partialFailure()
-            .map(failed -> partialFailure(finding, failed, text, acknowledgedWrites))
-            .orElseGet(() -> nodeFailure(finding, text, acknowledgedWrites)));
+    return Optional.ofNullable(
+        switch (finding.basis()) {
+          case ExitBasis(NodeRun run) ->
+              Incident.ofNode(
+                  run.node(),
+                  run.endNanos(),
+                  "%s of %s at %s."
+                      .formatted(name, run.node(), ReportFormatter.time(run.endNanos(), 3)),
+                  text.title(finding));
+          case QuorumBasis(QuorumTrial trial) ->
+              failure(
+                  finding,
+                  name + ": " + FindingText.failure(trial),
+                  trial.isolation().startNanos(),
+                  finding.nanos());
+          case OutageBasis(NodeOutage outage) ->
+              failure(
+                  finding, name + ": " + text.outage(outage), outage.fromNanos(), outage.toNanos());
+          case ProbeBasis probe -> failedRecovery(finding, probe.failure(), text, ops);
+          default -> null;
+        });
   }
 
-  private static Incident deadReplica(TestFinding finding, String name, QuorumTrial trial) {
-    long worked = trial.workedNanos().orElseThrow();
+  private static Incident failure(TestFinding finding, String clause, long from, long to) {
     return new Incident(
         IncidentKind.NODE_FAILURE,
-        "%s: %s was part of a quorum at %s, but no longer at %s."
-            .formatted(
-                name,
-                ReportFormatter.listed(finding.nodes()),
-                ReportFormatter.time(worked, 3),
-                ReportFormatter.time(finding.nanos(), 1)),
+        clause + ".",
         finding.nodes(),
-        new TimeSpan(worked, trial.isolation().startNanos()),
-        finding.nanos(),
+        new TimeSpan(from, from),
+        to,
         List.of(
-            new IncidentStep(
-                trial.quorum(), worked, "these nodes alone acknowledge a write", Nearness.AT_CAUSE),
-            new IncidentStep(
-                trial.quorum(),
-                finding.nanos(),
-                "they still acknowledge none",
-                Nearness.AFTERMATH)));
+            new IncidentStep(finding.nodes(), from, "the first failure", Nearness.AT_CAUSE),
+            new IncidentStep(finding.nodes(), to, "the last failure", Nearness.AFTERMATH)));
   }
 
-  private static Incident nodeFailure(
-      TestFinding finding, FindingText text, List<Op> acknowledgedWrites) {
-    String node = finding.nodes().getFirst();
+  /** The incident begins at the node's last success with what it now fails. */
+  private static Incident failedRecovery(
+      TestFinding finding, NodeFailure failure, FindingText text, List<Op> ops) {
+    List<String> node = List.of(failure.node());
+    Optional<RecordedRequest> partial =
+        failure.request().filter(it -> failure.extent() != FailureExtent.NODE);
+    String request = partial.map(RecordedRequest::name).orElse("write");
     Optional<Long> worked =
-        acknowledgedWrites.reversed().stream()
-            .filter(op -> node.equals(op.responder()))
+        ops.reversed().stream()
+            .filter(op -> op.byClient() && op.isServed() && failure.node().equals(op.responder()))
+            .filter(
+                op ->
+                    partial
+                        .map(
+                            it ->
+                                it.kind().equals(op.f())
+                                    && List.of("", "" + op.key()).contains(it.key()))
+                        .orElseGet(() -> RequestLog.isWrite(op)))
             .map(Op::timeNanos)
             .findFirst();
-    long since =
-        Math.min(
-            finding.nanos(),
-            worked.or(() -> finding.fault().map(InjectedFault::startNanos)).orElse(0L));
-    long healed = text.evidence().recovery().healedNanos();
     List<IncidentStep> proof = new ArrayList<>();
     worked.ifPresent(
         it ->
             proof.add(
-                new IncidentStep(
-                    List.of(node), it, "its last acknowledged write", Nearness.AT_CAUSE)));
-    proof.add(new IncidentStep(List.of(), healed, "the lab ends all faults", Nearness.AFTERMATH));
+                new IncidentStep(node, it, "its last acknowledged " + request, Nearness.AT_CAUSE)));
+    long healed = text.evidence().recovery().healedNanos();
     proof.add(
-        new IncidentStep(List.of(node), finding.nanos(), "still unavailable", Nearness.AFTERMATH));
+        new IncidentStep(List.of(), healed, "the lab has ended all faults", Nearness.AFTERMATH));
+    proof.add(
+        new IncidentStep(
+            node,
+            finding.nanos(),
+            partial.isEmpty() ? "still unavailable" : "still fails the " + request,
+            Nearness.AFTERMATH));
+    long since =
+        Math.min(
+            finding.nanos(),
+            worked.or(() -> finding.fault().map(InjectedFault::startNanos)).orElse(0L));
     long until = Math.max(since, finding.fault().map(InjectedFault::endNanos).orElse(since));
+    String symptom =
+        partial.isPresent()
+            ? "still failed the " + request
+            : "acknowledged no write%s, and was still unavailable"
+                .formatted(worked.map(it -> " after " + ReportFormatter.time(it, 3)).orElse(""));
     return new Incident(
         IncidentKind.NODE_FAILURE,
-        "%s: %s acknowledged no write%s, and was still unavailable at %s."
+        "%s: %s %s at %s."
             .formatted(
                 FindingText.capitalized(text.name(finding)),
-                node,
-                worked.map(it -> " after " + ReportFormatter.time(it, 3)).orElse(""),
+                failure.node(),
+                symptom,
                 ReportFormatter.time(finding.nanos(), 1)),
         finding.nodes(),
         new TimeSpan(since, until),
-        finding.nanos(),
-        proof);
-  }
-
-  /** The node's other writes do not date this failure, so the incident begins at a fault. */
-  private static Incident partialFailure(
-      TestFinding finding, ProbeAnswer failed, FindingText text, List<Op> acknowledgedWrites) {
-    List<String> node = List.of(finding.nodes().getFirst());
-    long healed = text.evidence().recovery().healedNanos();
-    long seen = failed.onset().map(FailureOnset::nanos).orElse(healed);
-    List<IncidentStep> proof = new ArrayList<>();
-    acknowledgedWrites.reversed().stream()
-        .filter(op -> node.getFirst().equals(op.responder()) && op.f().equals(failed.operation()))
-        .filter(op -> failed.key().map(String.valueOf(op.key())::equals).orElse(true))
-        .findFirst()
-        .ifPresent(
-            op ->
-                proof.add(
-                    new IncidentStep(
-                        node,
-                        op.timeNanos(),
-                        "its last acknowledged " + failed.name(),
-                        Nearness.AT_CAUSE)));
-    if (failed.onset().isPresent()) {
-      proof.add(
-          new IncidentStep(
-              node, seen, "repeated failures, with no fault active", Nearness.POSSIBLE));
-    }
-    long last = proof.isEmpty() ? healed : proof.getLast().nanos();
-    long since =
-        text.evidence().faults().stream()
-            .mapToLong(InjectedFault::startNanos)
-            .filter(start -> start <= last)
-            .max()
-            .orElse(last);
-    since = Math.min(since, proof.isEmpty() ? healed : proof.getFirst().nanos());
-    proof.add(new IncidentStep(List.of(), healed, "the lab ends all faults", Nearness.AFTERMATH));
-    proof.add(
-        new IncidentStep(
-            node, finding.nanos(), "still fails the " + failed.name(), Nearness.AFTERMATH));
-    return new Incident(
-        IncidentKind.NODE_FAILURE,
-        "%s: %s still failed the %s at %s."
-            .formatted(
-                FindingText.capitalized(text.name(finding)),
-                node.getFirst(),
-                failed.name(),
-                ReportFormatter.time(finding.nanos(), 1)),
-        finding.nodes(),
-        new TimeSpan(since, last),
         finding.nanos(),
         proof);
   }

@@ -3,7 +3,6 @@ package ariadne.chaos.maelstrom;
 import ariadne.chaos.cluster.CarriedMessages;
 import ariadne.chaos.cluster.ClusterListener;
 import ariadne.chaos.cluster.ClusterUnderTest;
-import ariadne.chaos.cluster.ClusterUnderTest.BaselineSource;
 import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.report.NodeState;
@@ -89,8 +88,8 @@ final class MaelstromCluster implements ClusterUnderTest {
 
   /** {@inheritDoc} That they answered {@code init} says little. */
   @Override
-  public BaselineSource baselineSource() {
-    return BaselineSource.HISTORY;
+  public boolean isUniform() {
+    return false;
   }
 
   /** {@inheritDoc} A program need only answer the read of its workload. */

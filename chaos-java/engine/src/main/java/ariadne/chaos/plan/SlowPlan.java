@@ -1,6 +1,7 @@
 package ariadne.chaos.plan;
 
 import ariadne.chaos.plan.TestTempo.ScalableSetting;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultTiming;

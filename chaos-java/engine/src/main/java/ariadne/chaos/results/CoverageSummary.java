@@ -5,7 +5,6 @@ import ariadne.chaos.analysis.RequestCoverage;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.report.ReportFormatter;
-import ariadne.chaos.verdict.Baseline;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.faults.NodeRoles.NodeRole;
@@ -32,9 +31,7 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Cont
               + keys(coverage.keys().unread())
               + ", so a loss there would go unnoticed");
     }
-    new Baseline(recovery.baseline(), contract)
-        .lostRoles(recovery.last())
-        .forEach(node -> warnings.add(FindingText.lostRole(node, contract)));
+    recovery.last().lostRoles().forEach(node -> warnings.add(FindingText.lostRole(node, contract)));
     return warnings;
   }
 
@@ -53,10 +50,8 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Cont
         gaps.add("requests to " + node.node() + " " + String.join(" and ", times));
       }
     }
-    recovery.baseline().stream()
-        .filter(node -> node.answers().isEmpty())
-        .flatMap(node -> contract.declaredRoles().map(roles -> roles.of(node.node())).stream())
-        .filter(role -> !role.hasClients())
+    recovery.last().unprobed().stream()
+        .flatMap(node -> contract.declaredRoles().map(roles -> roles.of(node)).stream())
         .map(NodeRole::name)
         .distinct()
         .reduce((first, second) -> first + ", " + second)

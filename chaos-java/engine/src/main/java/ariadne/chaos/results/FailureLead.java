@@ -2,10 +2,12 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.LostWrites;
-import ariadne.chaos.analysis.RecordedTest;
-import ariadne.chaos.analysis.RequestLog;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeFailure;
+import ariadne.chaos.evidence.NodeFailure.FailureExtent;
+import ariadne.chaos.evidence.NodeFailure.NodeSymptom;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.incident.HistoryIncidents;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.incident.StaleOutcome;
@@ -73,7 +75,7 @@ public record FailureLead(
                       test.counterexample()
                           .flatMap(found -> ofHistory(test, finding, found))
                           .map(it -> test.recorded().stoppedEarly() ? it.ofStoppedTest(test) : it);
-                  case ExitBasis exit when exit.run().end() == NodeRun.RunEnd.EXITED ->
+                  case ExitBasis exit when exit.run().end() != NodeRun.RunEnd.RESTARTED_BY_OTHERS ->
                       Optional.of(ofExit(test, finding, exit.run()));
                   case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
                   default -> Optional.<FailureLead>empty();
@@ -222,35 +224,38 @@ public record FailureLead(
   }
 
   private static FailureLead ofRecovery(JudgedTest test, TestFinding finding, ProbeBasis probe) {
-    RecordedTest recorded = test.recorded();
-    List<String> clientNodes = test.plan().contract().roles(test.test().nodes()).clientNodes();
-    boolean wasRestarted = !recorded.recovery().afterRestart().isEmpty();
-    RecoveryFailure failure =
-        RecoveryFailure.of(
-            finding.nodes(),
-            probe.shortfall(),
-            Stream.concat(
-                    RequestLog.of(recorded.ops(), clientNodes).stream(), recorded.probes().stream())
-                .filter(it -> !wasRestarted || it.endNanos() <= finding.nanos())
-                .toList(),
-            recorded.recovery().healedNanos());
-    String predicate =
-        switch (finding.type()) {
-          case FAILS_TO_START -> "exited at every start";
-          case NEEDS_RESTART -> failure.predicate() + ", until a restart";
-          default -> failure.predicate();
-        };
+    NodeFailure first = probe.failure();
+    RecoveryEvidence recovery = test.evidence().recovery();
+    boolean isCured = finding.type() == FindingType.NEEDS_RESTART;
+    List<String> nodes =
+        (isCured ? recovery.afterFaults() : recovery.last())
+            .failures().stream()
+                .filter(
+                    it ->
+                        finding.nodes().contains(it.node())
+                            && predicate(it).equals(predicate(first)))
+                .map(NodeFailure::node)
+                .sorted()
+                .toList();
+    Optional<Long> since =
+        Optional.of(first.onsetNanos())
+            .filter(it -> it < Long.MAX_VALUE)
+            .or(() -> test.evidence().lastWorkedNanos(first.node()));
     return new FailureLead(
         test.text().name(finding),
-        failure.nodes(),
-        ReportFormatter.listed(failure.nodes()) + " " + predicate + ".",
-        faultText(test)
-            .beforeFailure(
-                failure.nodes(),
-                failure
-                    .sinceNanos()
-                    .or(() -> test.evidence().lastWorkedNanos(failure.nodes().getFirst())),
-                finding.fault()));
+        nodes,
+        ReportFormatter.listed(nodes)
+            + " "
+            + predicate(first)
+            + (isCured ? ", until a restart." : "."),
+        faultText(test).beforeFailure(nodes, since, finding.fault()));
+  }
+
+  private static String predicate(NodeFailure failure) {
+    if (failure.extent() != FailureExtent.NODE) {
+      return "kept failing the " + failure.request().orElseThrow().name();
+    }
+    return failure.symptom() == NodeSymptom.DOWN ? "exited at every start" : "stayed unavailable";
   }
 
   private static Optional<FailureLead> ofHistory(

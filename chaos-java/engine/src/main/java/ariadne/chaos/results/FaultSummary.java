@@ -1,14 +1,15 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
-import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.analysis.PlayedSteps;
 import ariadne.chaos.analysis.SkippedFault;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.service.LabDelays;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FailoverDraw;
@@ -72,7 +73,7 @@ record FaultSummary(JudgedTest result) {
 
   /** Which of the classic scenarios happened, or how often the steps of a schedule did. */
   String scenarios() {
-    PlayedSteps steps = result.recorded().steps();
+    PlayedSteps steps = result.recorded().nemesis().steps();
     if (!result.plan().schedule().isEmpty() && !steps.attempts().isEmpty()) {
       return "every trigger fired in %d of %d %s"
           .formatted(
@@ -83,7 +84,7 @@ record FaultSummary(JudgedTest result) {
   }
 
   Optional<String> failovers() {
-    FailoverCounts counts = result.recorded().failovers();
+    FailoverCounts counts = result.recorded().nemesis().failovers();
     if (counts.isolations() == 0) {
       return Optional.empty();
     }
@@ -111,11 +112,15 @@ record FaultSummary(JudgedTest result) {
   }
 
   Optional<String> freezes() {
-    long nanos = result.recorded().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
+    long nanos =
+        result.recorded().nemesis().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
     return Optional.of(nanos)
         .filter(it -> it > 0)
-        .map(it ->
-            "changing the cuts froze all links for " + ReportFormatter.duration(it) + " in total");
+        .map(
+            it ->
+                "changing the cuts froze all links for "
+                    + ReportFormatter.duration(it)
+                    + " in total");
   }
 
   private boolean isSlowdown(NemesisChoice choice) {
@@ -125,7 +130,7 @@ record FaultSummary(JudgedTest result) {
   }
 
   boolean hasHung() {
-    return result.recorded().failovers().hungMillis() > 0;
+    return result.recorded().nemesis().failovers().hungMillis() > 0;
   }
 
   /** Advice, with a space before it, if the longest outage went on for long after a restart. */
@@ -135,27 +140,29 @@ record FaultSummary(JudgedTest result) {
     return tested()
         .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
         .map(FaultRecord::endNanos)
-        .filter(start ->
-            outage.startNanos() <= start && start + SLOW_RESTART_NANOS <= outage.endNanos())
+        .filter(
+            start ->
+                outage.startNanos() <= start && start + SLOW_RESTART_NANOS <= outage.endNanos())
         .max(Long::compare)
-        .map(start -> {
-          long seconds = Math.ceilDiv(outage.endNanos() - start, 1_000_000_000L);
-          return (" After nodes restarted at %s, the database was unavailable for %d s. If"
-                  + " recovery takes that long, allow more time between faults: %sa longer"
-                  + " --time-limit.")
-              .formatted(
-                  seconds(start),
-                  seconds,
-                  hasFaultSeconds
-                      ? "--fault-seconds " + seconds + "-" + 2 * seconds + " and "
-                      : "");
-        })
+        .map(
+            start -> {
+              long seconds = Math.ceilDiv(outage.endNanos() - start, 1_000_000_000L);
+              return (" After nodes restarted at %s, the database was unavailable for %d s. If"
+                      + " recovery takes that long, allow more time between faults: %sa longer"
+                      + " --time-limit.")
+                  .formatted(
+                      seconds(start),
+                      seconds,
+                      hasFaultSeconds
+                          ? "--fault-seconds " + seconds + "-" + 2 * seconds + " and "
+                          : "");
+            })
         .orElse("");
   }
 
   /** Advice if the timeouts of the database allowed only few failovers. */
   Optional<String> slowFailovers() {
-    FailoverCounts counts = result.recorded().failovers();
+    FailoverCounts counts = result.recorded().nemesis().failovers();
     if (!counts.suggestFailovers() || counts.typicalMillis() < SLOW_FAILOVER_MILLIS) {
       return Optional.empty();
     }
@@ -173,7 +180,8 @@ record FaultSummary(JudgedTest result) {
 
   /** Whether the pace was to cause failovers, and saw none. */
   boolean lacksFailovers() {
-    return result.plan().pacesFailovers() && result.recorded().failovers().failovers() == 0;
+    return result.plan().pacesFailovers()
+        && result.recorded().nemesis().failovers().failovers() == 0;
   }
 
   /** Everything that makes the test weaker than its options suggest. */
@@ -203,7 +211,7 @@ record FaultSummary(JudgedTest result) {
   }
 
   private List<String> failoverWarnings() {
-    FailoverCounts counts = result.recorded().failovers();
+    FailoverCounts counts = result.recorded().nemesis().failovers();
     List<String> warnings = new ArrayList<>();
     if (hasHung()) {
       warnings.add(
@@ -229,7 +237,7 @@ record FaultSummary(JudgedTest result) {
   }
 
   private boolean explainsVerdictByLeak() {
-    return result.decisive().isEmpty() && result.evidence().host().leakingCuts().isPresent();
+    return result.decisive().isEmpty() && result.hasObstacle(ObstacleKind.LEAKING_CUTS);
   }
 
   private List<String> skippedLines() {
@@ -238,13 +246,14 @@ record FaultSummary(JudgedTest result) {
     List<String> lines = new ArrayList<>();
     written.stream()
         .limit(MAX_SKIPPED)
-        .forEach(it ->
-            lines.add(
-                FindingText.plain(it.text())
-                    + " at "
-                    + seconds(it.dueNanos())
-                    + " was skipped: "
-                    + it.reason()));
+        .forEach(
+            it ->
+                lines.add(
+                    FindingText.plain(it.text())
+                        + " at "
+                        + seconds(it.dueNanos())
+                        + " was skipped: "
+                        + it.reason()));
     if (written.size() > MAX_SKIPPED) {
       lines.add("results.edn lists all " + written.size() + " skipped faults under :skipped");
     }

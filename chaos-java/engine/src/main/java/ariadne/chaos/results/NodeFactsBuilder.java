@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeFailure.FailureExtent;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.report.FaultLook;
@@ -72,6 +73,7 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
         switch (run.end()) {
           case STILL_RUNNING -> "still running";
           case KILLED_BY_LAB -> "killed by the lab";
+          case STOPPED_BY_LAB -> "stopped by the lab, with " + FindingText.ending(run);
           case EXITED -> "exited with " + FindingText.ending(run);
           case RESTARTED_BY_OTHERS -> "restarted from outside the lab";
         });
@@ -92,7 +94,7 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
                 .orElse(Long.MAX_VALUE);
         Optional<FaultRecord> killer =
             judged.test().faults().stream()
-                .filter(fault -> run.end() == RunEnd.KILLED_BY_LAB && fault.nodes().contains(node))
+                .filter(fault -> !run.endedUnasked() && fault.nodes().contains(node))
                 .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
                 .filter(
                     fault ->
@@ -116,7 +118,7 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
    */
   private List<Downtime> unrecovered(TestFinding finding) {
     if (!(finding.basis() instanceof ProbeBasis probe)
-        || probe.shortfall().partialFailure().isPresent()) {
+        || probe.failure().extent() != FailureExtent.NODE) {
       return List.of();
     }
     long healedNanos = judged.evidence().recovery().healedNanos();

@@ -1,17 +1,25 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.analysis.ChainDump;
+import ariadne.chaos.analysis.CoverageGoal;
+import ariadne.chaos.analysis.JournalEntries.RoundStart;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.JournalFile.JournalEnd;
 import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.FindingText;
+import ariadne.chaos.verdict.FindingType;
+import ariadne.chaos.verdict.FindingType.FindingKind;
 import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.workload.Workload;
@@ -33,6 +41,8 @@ import java.util.stream.Stream;
  * @param failure of the lab during the test
  */
 public record Reanalysis(RunResult result, Optional<LabException> failure) {
+  private static final String UNCALIBRATED =
+      "the test lacks the calibration that the rules of recovery need";
 
   /**
    * Judges the test in a directory, as far as its release stored the facts.
@@ -43,40 +53,72 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     BadInput.require(
         !Files.exists(directory.resolve(RunResult.CRASH_TEST_FILE)),
         directory + " has a crash test; only the results of the command test can be analyzed");
+    if (Files.exists(directory.resolve(JournalFile.NAME))) {
+      return of(directory, JournalFile.read(directory), JournalFile.NAME);
+    }
     return Files.exists(directory.resolve(RecordFile.NAME))
-        ? ofRecord(directory)
+        ? of(directory, RecordFile.read(directory), RecordFile.NAME)
         : new Reanalysis(withoutRecord(directory), Optional.empty());
   }
 
-  private static Reanalysis ofRecord(Path directory) throws IOException {
-    RecordFile file = RecordFile.read(directory);
-    var unused = Secrets.hideArguments(file.plan().targetOptions()); // Older logs may have them.
+  private static Reanalysis of(Path directory, RoundJournal journal, String file)
+      throws IOException {
+    List<String> nodes = journal.last(RoundStart.class).map(RoundStart::nodes).orElse(List.of());
+    BadInput.require(
+        journal.has(StoredPlan.class) && !nodes.isEmpty(),
+        directory.resolve(file) + " can't be read: it names no test or no nodes");
+    StoredPlan options = journal.last(StoredPlan.class).orElseThrow();
+    var unused = Secrets.hideArguments(options.targetOptions()); // Older logs may have them.
     TestSpec plan;
     Workload workload;
     try {
-      plan = file.plan().spec();
-      workload = plan.newWorkload(it -> file.plan().operations().contains(it.function()));
+      plan = options.spec();
+      workload = plan.newWorkload(it -> options.operations().contains(it.function()));
     } catch (IllegalArgumentException e) {
-      throw new BadInput(directory.resolve(RecordFile.NAME) + " can't be read: " + e.getMessage());
+      throw new BadInput(directory.resolve(file) + " can't be read: " + e.getMessage());
     }
-    RecordedTest recorded = file.recorded(directory);
+    boolean isOld = file.equals(RecordFile.NAME);
+    if (!isOld && !journal.has(JournalEnd.class)) {
+      journal.add(new Obstacle(ObstacleKind.INTERRUPTED, "the run was cut short"));
+    }
+    journal.addAll(ChainDump.read(directory, nodes));
+    RecordedTest recorded =
+        RecordedTest.of(journal, JournalFile.readHistory(directory, journal), plan);
     JudgedTest checked = JudgedTest.of(plan, recorded, workload, directory);
-    JudgedTest ended = file.abort().map(checked::abortedBy).orElse(checked);
-    JudgedTest judged = file.goal().map(ended::requiring).orElse(ended);
+    JudgedTest judged = journal.last(CoverageGoal.class).map(checked::requiring).orElse(checked);
     RunResult result =
-        new ReportBuilder(judged, new TestSummary(judged)).result(file.notes()).result();
-    Optional<String> failure =
-        file.ending()
-            .failure()
-            .or(
-                () ->
-                    file.abort()
-                        .filter(it -> it.kind() == ObstacleKind.LAB_FAILED)
-                        .map(Obstacle::clause));
-    boolean hasResults = Files.exists(directory.resolve(RunResult.TEST_FILE));
+        new ReportBuilder(judged, new TestSummary(judged))
+            .result(journal.all(RunNote.class))
+            .result();
+    if (directory.resolve(RunResult.TEST_FILE).toFile().length() == 0) {
+      return new Reanalysis(result.withNext(""), recorded.failure());
+    }
+    RunResult stored = RunResult.read(directory);
+    BadInput.require(
+        stored.coverage().okOperations() <= result.coverage().okOperations()
+            && (isOld || journal.has(JournalEnd.class) || stored.coverage().sentence().isEmpty()),
+        directory + " is incomplete: its history or its journal is shorter than the test's");
+    if (stored.coverage().sentence().isEmpty()
+        && stored.validity() == Validity.INVALID
+        && result.validity() != Validity.INVALID) {
+      return new Reanalysis(kept(stored, "the run was cut short"), Optional.empty());
+    }
     return new Reanalysis(
-        hasResults ? compared(result, RunResult.read(directory)) : result.withNext(""),
-        failure.map(LabException::new));
+        isOld && hasRecoveryFinding(stored) ? kept(stored, UNCALIBRATED) : compared(result, stored),
+        recorded.failure());
+  }
+
+  private static boolean hasRecoveryFinding(RunResult stored) {
+    return Stream.of(FindingType.values())
+        .filter(it -> it.kind() == FindingKind.RECOVERY || it == FindingType.NO_QUORUM)
+        .anyMatch(
+            type -> stored.findings().stream().anyMatch(it -> it.tags().contains(type.label())));
+  }
+
+  private static RunResult kept(RunResult stored, String reason) {
+    return warned(
+        stored.withNext(Secrets.hideCommandLine(stored.next())),
+        "this is the stored verdict: " + reason);
   }
 
   /** The next command names the tested programs, which only the stored result knows. */
@@ -96,14 +138,12 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     RunResult stored = read.withNext(Secrets.hideCommandLine(read.next()));
     Path path = directory.resolve(EvidenceFile.NAME);
     if (!Files.exists(path)) {
-      return warned(
+      return kept(
           stored,
-          "this is the stored verdict: the test has neither "
-              + RecordFile.NAME
-              + " nor "
-              + EvidenceFile.NAME
-              + ", because it did not finish or is of an early release."
+          "the test has no journal, because it did not begin or is of an early release."
               + Launcher.named(" ./ariadne check checks a history alone"));
+    } else if (hasRecoveryFinding(stored)) {
+      return kept(stored, UNCALIBRATED);
     }
     EvidenceFile file;
     try {
@@ -113,11 +153,7 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     }
     return warned(
         ofEvidence(file, stored),
-        "this test has no "
-            + RecordFile.NAME
-            + ", so only "
-            + EvidenceFile.NAME
-            + " was judged again. Missing are the probes' requests and the interval of each fault"
+        "this test has no journal, so only evidence.edn was judged again. Missing are the probes' requests and the interval of each fault"
             + " on each node. The check of the history, availability and the nodes' recovery are as"
             + " the run saw them");
   }

@@ -4,14 +4,12 @@ import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.evidence.QuorumTrial;
+import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
-import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,10 +57,12 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
   static Optional<RunNote> ofQuorums(JudgedTest test) {
     List<QuorumTrial> trials = test.evidence().quorums().orElse(List.of());
     List<String> silent = QuorumTrial.silentNodes(trials);
-    if (trials.isEmpty()
+    if (trials.isEmpty() && mayHideDeadReplica(test)) {
+      return Optional.of(NoteKind.NOT_TESTED.note("whether each replica can be part of a quorum"));
+    } else if (trials.isEmpty()
         || test.findings().stream().anyMatch(it -> it.type() == FindingType.DEAD_REPLICA)) {
       return Optional.empty();
-    } else if (trials.stream().allMatch(it -> it.hasFailed() && it.workedNanos().isEmpty())) {
+    } else if (trials.stream().allMatch(QuorumTrial::hasFailed)) {
       return Optional.of(
           NoteKind.NOT_TESTED.note(
               "the health of replicas (no majority acknowledged a write by itself)"));
@@ -77,21 +77,20 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
                           ReportFormatter.counted(trials.size(), "isolation")))
               .with(RunNote.NotePriority.VERBOSE));
     }
-    QuorumTrial longest =
-        trials.stream()
-            .filter(it -> !Collections.disjoint(it.quorum(), silent))
-            .max(Comparator.comparingLong(it -> it.isolation().lengthNanos()))
-            .orElseThrow();
     return Optional.of(
         NoteKind.WARNING.note(
-            "%s may be dead, because no quorum with %s works: %s%s"
-                .formatted(
-                    ReportFormatter.listed(silent),
-                    silent.size() == 1 ? "it" : "them",
-                    FindingText.failure(longest),
-                    longest.workedNanos().isEmpty()
-                        ? ". That proves nothing, because this quorum was not seen to work earlier"
-                        : "")));
+            ReportFormatter.listed(silent)
+                + " may be dead, because no quorum with "
+                + (silent.size() == 1 ? "it" : "them")
+                + " works"));
+  }
+
+  private static boolean mayHideDeadReplica(JudgedTest test) {
+    int nodes = test.test().nodes().size();
+    return nodes >= FailoverDefaults.NODES
+        && !test.plan().isOwnDatabase()
+        && !test.recorded().faults().isEmpty()
+        && test.plan().contract().quorum(nodes).orElse(0) < nodes;
   }
 
   private String rotation(ReplicaChecks.RotationResult result) {

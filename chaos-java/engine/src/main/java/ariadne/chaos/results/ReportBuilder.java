@@ -25,7 +25,6 @@ import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.TestFacts;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TestTitle;
-import ariadne.chaos.verdict.EvidenceFile;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.CheckResult;
 import ariadne.checker.checks.NodeChain;
@@ -168,7 +167,7 @@ public final class ReportBuilder {
   /** The offsets that remote nodes reported, or else those that the lab set. */
   private List<MeasuredOffset> clocks() {
     return !plan.hosts().isRemote() || result.test().samples().isEmpty()
-        ? result.recorded().clockSteps()
+        ? result.recorded().nemesis().clockSteps()
         : result.test().samples().stream()
             .map(it -> new MeasuredOffset(it.node(), it.timeNanos(), it.offsetMillis()))
             .toList();
@@ -216,9 +215,8 @@ public final class ReportBuilder {
             List.of(
                 new FileLink(IncidentTimeline.TEXT_FILE, "the incidents, with logs and faults"),
                 new FileLink("history.edn", "all operations, in Jepsen's format"),
-                new FileLink(ProbeFile.NAME, "all other requests of the lab"),
+                new FileLink(JournalFile.NAME, "all other observations of the lab"),
                 new FileLink("results.edn", "the verdict and the result of each check"),
-                new FileLink(EvidenceFile.NAME, "the evidence for the verdict"),
                 new FileLink("test.edn", "all options of the test"),
                 new FileLink("schedule.txt", "all faults; --schedule FILE replays them")));
     if (CheckFile.isPromised()) {
@@ -226,7 +224,7 @@ public final class ReportBuilder {
           new FileLink(
               "check.html", "the checker as an offline page; it checks the clients' history"));
     }
-    if (!result.recorded().unsynced().isEmpty()) {
+    if (!result.evidence().unsynced().isEmpty()) {
       files.add(new FileLink(TestFiles.UNFORCED, "all data that was unsynced at each power cut"));
     }
     for (String node : result.test().nodes()) {

@@ -16,6 +16,7 @@ import ariadne.chaos.verdict.Contract.Declaration;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType.FindingKind;
+import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.Standing;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.UnsyncedText;
@@ -50,6 +51,11 @@ final class ResultsMap {
         .decisive()
         .filter(TestFinding::failsTest)
         .ifPresent(it -> map.put(Keyword.of("cause"), cause(it)));
+    map.put(
+        Keyword.of("obstacles"),
+        Judge.obstacles(judged.evidence()).stream()
+            .map(it -> EdnRecords.keyword(it.kind()))
+            .toList());
     map.put(Keyword.of("exercised"), exercise(judged.test().exercise()));
     map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
     map.put(
@@ -60,8 +66,8 @@ final class ResultsMap {
     map.put(
         Keyword.of("unforced"),
         judged.unsynced().notable().stream().map(ResultsMap::unsynced).toList());
-    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
-    map.put(Keyword.of("missed-events"), judged.recorded().missedEvents());
+    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().cluster().events()).toEdn());
+    map.put(Keyword.of("missed-events"), judged.recorded().nemesis().missedEvents());
     map.put(Keyword.of("skipped-faults"), (long) judged.recorded().skippedFaults().size());
     map.put(Keyword.of("skipped"), EdnRecords.toEdn(judged.recorded().skippedFaults()));
     map.put(Keyword.of("lab-stalls"), EdnRecords.toEdn(judged.recorded().delays().stalls()));
@@ -73,14 +79,15 @@ final class ResultsMap {
       map.put(
           Keyword.of("late-messages"), EdnRecords.toEdn(judged.recorded().links().lateMessages()));
     }
-    if (!judged.recorded().steps().attempts().isEmpty()) {
+    if (!judged.recorded().nemesis().steps().attempts().isEmpty()) {
       map.put(Keyword.of("scenarios"), EdnRecords.toEdn(PlayedSteps.scenarios(judged.recorded())));
-      map.put(Keyword.of("passes"), judged.recorded().steps().passes());
-      map.put(Keyword.of("complete-passes"), judged.recorded().steps().completePasses());
+      map.put(Keyword.of("passes"), judged.recorded().nemesis().steps().passes());
+      map.put(Keyword.of("complete-passes"), judged.recorded().nemesis().steps().completePasses());
     }
-    if (judged.plan().pacesFailovers() || judged.recorded().failovers().isolations() > 0) {
-      map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().failovers()));
-      map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().freezes()));
+    if (judged.plan().pacesFailovers()
+        || judged.recorded().nemesis().failovers().isolations() > 0) {
+      map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().nemesis().failovers()));
+      map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().nemesis().freezes()));
     }
     if (!judged.recorded().replicas().equals(ReplicaChecks.NONE)) {
       map.put(Keyword.of("replicas"), EdnRecords.toEdn(judged.recorded().replicas()));
@@ -109,7 +116,7 @@ final class ResultsMap {
     map.put(Keyword.of("worked-nanos"), judged.test().workedNanos());
     map.put(Keyword.of("operations"), (long) judged.analysis().report().stats().all().total());
     map.put(Keyword.of("served-share"), exercise.servedShare());
-    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().events()).toEdn());
+    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().cluster().events()).toEdn());
     map.put(Keyword.of("nodes"), (long) judged.plan().nodes());
     map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
     map.put(Keyword.of("faults"), kinds);

@@ -15,12 +15,15 @@ import java.time.format.DateTimeFormatter;
 import java.util.regex.Pattern;
 
 /**
- * The directory of one test in the store: {@code store/<test>/<time>/}. When all results are
- * written, the {@code latest} links point to it, as in Jepsen.
+ * The directory of one test in the store: {@code store/<test>/<time>/}. Once it has begun, the
+ * {@code latest} links point to it, as in Jepsen.
  */
 public record StoreDirectory(Path path) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS");
+
+  private static final String RESERVE = "reserve";
+  private static final int RESERVE_BYTES = 64 << 10;
 
   /** A database's own file may be named {@code .log}, and be its journal. */
   private static final Pattern LOG =
@@ -73,11 +76,32 @@ public record StoreDirectory(Path path) {
   }
 
   /**
+   * Reserves the room for a verdict, in case the disk fills up.
+   *
+   * @param isLatest whether the links move now, so that a killed run leaves none on an older pass
+   */
+  public void begin(boolean isLatest) throws IOException {
+    if (isLatest) {
+      link();
+    }
+    Files.write(file(RESERVE), new byte[RESERVE_BYTES]);
+  }
+
+  void releaseReserve() throws IOException {
+    Files.deleteIfExists(file(RESERVE));
+  }
+
+  /**
    * Masks the secrets in what the tested programs have written, and points the {@code latest} links
    * to this test. Call it when all results are written.
    */
   public void publish() throws IOException {
+    releaseReserve();
     maskSecrets(path);
+    link();
+  }
+
+  private void link() throws IOException {
     Path test = path.getParent();
     link(test.resolveSibling("latest"), test.getFileName().resolve(path.getFileName()));
     link(test.resolve("latest"), path.getFileName());

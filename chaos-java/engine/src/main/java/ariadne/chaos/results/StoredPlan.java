@@ -59,7 +59,7 @@ public record StoredPlan(
     PROGRAM
   }
 
-  static StoredPlan of(TestSpec plan, List<String> operations) {
+  public static StoredPlan of(TestSpec plan, List<String> operations) {
     TargetKind kind =
         switch (plan.target()) {
           case OwnTarget own -> TargetKind.OWN;

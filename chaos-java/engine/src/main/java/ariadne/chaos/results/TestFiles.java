@@ -1,17 +1,15 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.analysis.ChainDump;
-import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.evidence.EdnMap;
-import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.HuntFigures;
 import ariadne.chaos.report.RunNote;
-import ariadne.chaos.verdict.EvidenceFile;
-import ariadne.chaos.verdict.UnsyncedText;
+import ariadne.chaos.report.RunReport;
 import ariadne.checker.CheckSettings;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
@@ -23,13 +21,14 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IORunnable;
 
 /** Writes the files of a test into its directory: what was asked, what happened, what was found. */
 public record TestFiles(TestSpec plan, StoreDirectory store) {
@@ -73,65 +72,68 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
         : folder;
   }
 
-  /** Writes what was recorded. */
-  public void write(RecordedTest recorded) throws IOException {
-    HistoryWriter.write(History.of(recorded.ops()), store.file("history.edn"));
-    ProbeFile.write(store.path(), recorded.probes());
-    Files.writeString(store.file("schedule.txt"), recorded.schedule());
-    if (!recorded.steps().text().isEmpty()) {
-      Files.writeString(store.file("steps.txt"), recorded.steps().text());
-    }
-    for (NodeChain chain : recorded.chains()) {
-      ChainDump.write(chain, store.file(chain.node()));
-    }
-    if (!recorded.unsynced().isEmpty()) {
-      Files.writeString(
-          store.file(UNFORCED), new UnsyncedText(recorded.unsynced(), plan.contract()).all());
-    }
-  }
+  /** A result, and the work that writes it in all formats. */
+  public record PreparedResult(RunResult result, IORunnable write) {}
 
-  /**
-   * Writes the rest of the record, after which the test can be judged from its files.
-   *
-   * @param operations the functions that the database supports
-   */
-  public void write(
-      RecordedTest recorded,
-      List<String> operations,
-      List<RunNote> notes,
-      Optional<Obstacle> abort,
-      CoverageGoal goal)
-      throws IOException {
-    RecordFile.of(StoredPlan.of(plan, operations), recorded, notes, abort, goal)
-        .write(store.path());
-  }
-
-  /** Writes the result in all formats. The notes are those that arose during the test. */
-  public RunResult write(JudgedTest judged, List<RunNote> earlier) throws IOException {
+  /** Builds the result without writing a file. The notes are those that arose during the test. */
+  public PreparedResult prepare(JudgedTest judged, List<RunNote> earlier) throws IOException {
     TestSummary summary = new TestSummary(judged);
     ReportBuilder page = new ReportBuilder(judged, summary);
     ReportBuilder.TimedResult timed = page.result(earlier);
     RunResult result = timed.result();
-    EdnMap results = new ResultsMap(judged, summary).results(result);
-    if (judged.analysis().indeterminateInChain() > 0) { // Now they have positions.
-      HistoryWriter.write(judged.analysis().history(), store.file("history.edn"));
-    }
-    Files.writeString(
-        store.file(EvidenceFile.NAME), new EvidenceFile(judged.evidence(), plan.contract()).text());
-    Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
-    JsonResult.write(result);
-
-    if (CheckFile.isPromised()) {
-      writeCheckPage(judged);
-    }
-    page.write(result.verdict(), timed.timeline());
-    return result;
+    return new PreparedResult(
+        result,
+        () -> {
+          writeRecord(judged);
+          write(new ResultsMap(judged, summary).results(result), result);
+          if (CheckFile.isPromised()) {
+            writeCheckPage(judged);
+          }
+          page.write(result.verdict(), timed.timeline());
+        });
   }
 
-  /** Writes the results of a test that ended before its verdict. */
-  public void writeUnfinished(String reason, List<RunNote> notes) throws IOException {
-    EdnMap results = UnfinishedRun.write("test", store.path(), reason, notes);
+  private void writeRecord(JudgedTest judged) throws IOException {
+    RecordedTest recorded = judged.recorded();
+    // The history gains the meanings of answers, and the positions of indeterminate operations.
+    boolean hasPositions = judged.analysis().indeterminateInChain() > 0;
+    if (hasPositions || !recorded.answers().rows().isEmpty()) {
+      Path draft = store.file(JournalFile.HISTORY + ".new");
+      try {
+        HistoryWriter.write(
+            hasPositions ? judged.analysis().history() : History.of(recorded.ops()), draft);
+        Files.move(draft, store.file(JournalFile.HISTORY), StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(draft);
+      }
+    }
+    Files.writeString(store.file("schedule.txt"), recorded.nemesis().schedule());
+    if (!recorded.nemesis().steps().text().isEmpty()) {
+      Files.writeString(store.file("steps.txt"), recorded.nemesis().steps().text());
+    }
+    for (NodeChain chain : recorded.chains()) {
+      ChainDump.write(chain, store.file(chain.node()));
+    }
+    if (!judged.evidence().unsynced().isEmpty()) {
+      Files.writeString(store.file(UNFORCED), judged.unsynced().all());
+    }
+  }
+
+  private void write(EdnMap results, RunResult result) throws IOException {
     Files.writeString(store.file(RunResult.TEST_FILE), Edn.pretty(results.map()) + "\n");
+    JsonResult.write(result);
+  }
+
+  /** Writes the verdict of a run that was cut short. It needs little room, and frees that first. */
+  public void writeBriefly(RunResult result) throws IOException {
+    store.releaseReserve();
+    Files.deleteIfExists(store.file("check.html"));
+    write(UnfinishedRun.edn(result), result);
+    try {
+      result.writeReport("test", HuntFigures.NONE);
+    } catch (IOException e) {
+      Files.deleteIfExists(store.file(RunReport.PAGE)); // The journal needs the room more.
+    }
   }
 
   /** Adds a line about a round to {@link #ROUNDS}. */

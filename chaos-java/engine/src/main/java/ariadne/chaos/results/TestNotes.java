@@ -4,9 +4,10 @@ import ariadne.chaos.analysis.ClientFailures;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryEvidence.OutageType;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.NoteKind;
@@ -14,14 +15,13 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.service.LastAnswers;
 import ariadne.chaos.verdict.FindingType.FindingKind;
 import ariadne.checker.CheckerRemark;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.OpType;
-import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 record TestNotes(JudgedTest result, TestSummary summary) {
   private static final int MAX_UNSYNCED = 6;
   private static final int MAX_KEYS = 6;
+  private static final int MAX_UNRELIABLE = 3;
 
   /**
    * @param earlier the notes that arose during the test
@@ -42,7 +43,11 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     List<RunNote> notes = new ArrayList<>(statistics());
     notes.addAll(earlier);
     if (!result.hasObstacle(ObstacleKind.MISSED_EVENT)) {
-      result.recorded().missedEvents().forEach(it -> notes.add(NoteKind.WARNING.note("event", it)));
+      result
+          .recorded()
+          .nemesis()
+          .missedEvents()
+          .forEach(it -> notes.add(NoteKind.WARNING.note("event", it)));
     }
     notes.addAll(qualifiers(summary.gaps().untested(result)));
     return notes.stream().distinct().map(this::ranked).toList();
@@ -120,7 +125,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     notes.add(
         statistic(
             "events",
-            new EventCoverage(result.recorded().events()).sentence().orElse(""),
+            new EventCoverage(result.recorded().cluster().events()).sentence().orElse(""),
             NotePriority.LOW));
     return notes.stream().filter(it -> !it.text().isEmpty()).toList();
   }
@@ -182,7 +187,11 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     if (!result.hasObstacle(ObstacleKind.FAULT_WITHOUT_EFFECT)) {
       missedDisks().ifPresent(warnings::add);
     }
-    warnings.addAll(result.logWarnings());
+    warnings.addAll(result.recorded().cluster().logWarnings());
+    if (result.recorded().host().fullDiskNanos().isPresent()) {
+      warnings.add(
+          "the host's disk was full during the test, so no node is blamed for failing then");
+    }
     ClientFailures.of(result.recorded()).warning().ifPresent(warnings::add);
     if (result.decisive().isPresent()) {
       summary.unfinished().ifPresent(warnings::add);
@@ -191,6 +200,15 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     if (result.plan().rate() > 0) {
       result.test().exercise().keyOutage().map(TestNotes::keyOutage).ifPresent(warnings::add);
       warnings.addAll(new CoverageSummary(result).warnings(result::hasObstacle));
+      result.evidence().recovery().outages().stream()
+          .filter(it -> it.type() == OutageType.UNRELIABLE)
+          .filter(it -> !result.evidence().recovery().last().fails(it.nodes().getFirst()))
+          .limit(MAX_UNRELIABLE)
+          .map(
+              it ->
+                  result.text().outage(it)
+                      + ". That is most of what it owed while no fault was active on it and its peers answered")
+          .forEach(warnings::add);
     }
     return warnings;
   }
@@ -272,18 +290,21 @@ record TestNotes(JudgedTest result, TestSummary summary) {
 
   /** The assumptions that follow from the options and the probes, a sentence each. */
   private List<String> assumptions() {
-    Map<String, List<String>> nodesByOperation = new LinkedHashMap<>();
-    Map<String, String> examples = new HashMap<>();
-    for (NodeObservation node : result.evidence().recovery().baseline()) {
-      for (ProbeAnswer answer : node.answers()) {
-        if (answer.outcome() != ReplyOutcome.DONE && !answer.text().isEmpty()) {
-          nodesByOperation
-              .computeIfAbsent(answer.operation(), name -> new ArrayList<>())
-              .add(node.node());
-          examples.putIfAbsent(answer.operation(), ClientErrors.quoted(answer.text()));
-        }
-      }
-    }
+    LastAnswers calibration =
+        LastAnswers.since(Long.MIN_VALUE, RequestPurpose.BASELINE, result.recorded().probes());
+    List<RecordedRequest> failed =
+        result.test().nodes().stream()
+            .flatMap(calibration::failed)
+            .filter(it -> !it.error().isEmpty())
+            .toList();
+    // A node that fails its own probes also fails those of the keys.
+    boolean areOfKeys = failed.stream().noneMatch(it -> it.key().isEmpty());
+    Map<String, List<RecordedRequest>> byKind =
+        failed.stream()
+            .filter(it -> areOfKeys || it.key().isEmpty())
+            .collect(
+                Collectors.groupingBy(
+                    RecordedRequest::kind, LinkedHashMap::new, Collectors.toList()));
     Stream<String> lag =
         Stream.of(result.plan().contract().mayLagSeconds())
             .filter(seconds -> seconds > 0)
@@ -296,7 +317,7 @@ record TestNotes(JudgedTest result, TestSummary summary) {
                         + seconds
                         + ")");
     Stream<String> roles =
-        nodesByOperation.entrySet().stream()
+        byKind.entrySet().stream()
             .map(
                 it ->
                     String.format(
@@ -304,8 +325,11 @@ record TestNotes(JudgedTest result, TestSummary summary) {
                             + " (%s)",
                         it.getKey().matches("[aeio].*") ? "an" : "a",
                         it.getKey(),
-                        String.join(", ", it.getValue()),
-                        examples.get(it.getKey())));
+                        it.getValue().stream()
+                            .map(RecordedRequest::asked)
+                            .distinct()
+                            .collect(Collectors.joining(", ")),
+                        ClientErrors.quoted(it.getValue().getFirst().error())));
     Stream<String> local =
         result.recorded().replicas().copies().stream()
             .filter(

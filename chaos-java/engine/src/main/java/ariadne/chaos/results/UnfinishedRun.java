@@ -1,16 +1,19 @@
 package ariadne.chaos.results;
 
 import ariadne.chaos.evidence.EdnMap;
+import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.report.HuntFigures;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.VerdictKind;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.command.Main;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.commons.io.function.IOConsumer;
 import org.apache.commons.io.function.IORunnable;
 
@@ -37,7 +40,7 @@ public final class UnfinishedRun {
   /** Runs the work, and passes on its exceptions. */
   public <T, E extends Exception> T guard(GuardedWork<T, E> work)
       throws E, IOException, InterruptedException {
-    Thread hook = new Thread(this::abortOnExit, "store the result");
+    Thread hook = new Thread(() -> abort("a signal ended the run"), "store the result");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
       return work.run();
@@ -63,13 +66,6 @@ public final class UnfinishedRun {
     JvmExit.blockIfBegun();
   }
 
-  private synchronized void abortOnExit() {
-    if (!hasResult) {
-      abort("a signal ended the run");
-      System.out.println("Unknown: a signal ended the run.");
-    }
-  }
-
   private synchronized void abort(String reason) {
     try {
       if (!hasResult) {
@@ -88,13 +84,53 @@ public final class UnfinishedRun {
    */
   public static EdnMap write(String command, Path directory, String reason, List<RunNote> notes)
       throws IOException {
-    ReportVerdict verdict =
-        new ReportVerdict(
-            VerdictKind.UNKNOWN, "Unknown", "The " + command + " did not finish: " + reason);
-    RunResult result =
-        RunResult.of(
-            command, directory, verdict.withNotes(notes), verdict.summary(), List.of(), Map.of());
+    RunResult result = result(command, directory, reason, notes, Optional.empty());
+
     result.writeReport(command, HuntFigures.NONE);
-    return result.addTo(new EdnMap(Map.of())).with("why", reason).with("findings", List.of());
+    return edn(result);
+  }
+
+  /** The result of an unfinished run. It is unknown, unless the run had proved a failure. */
+  public static RunResult result(
+      String command,
+      Path directory,
+      String reason,
+      List<RunNote> notes,
+      Optional<StoredFinding> proof) {
+    if (proof.isEmpty() && JvmExit.hasBegun()) {
+      System.out.println("Unknown: " + reason + "."); // No exception will tell.
+    }
+    String end = "The " + command + " did not finish: " + reason;
+    ReportVerdict verdict =
+        proof
+            .map(it -> new ReportVerdict(VerdictKind.INVALID, "Invalid", it.sentence() + " " + end))
+            .orElse(new ReportVerdict(VerdictKind.UNKNOWN, "Unknown", end));
+    return new RunResult(
+        command,
+        directory,
+        verdict.withNotes(notes.stream().distinct().toList()),
+        verdict.summary(),
+        proof.map(StoredFinding::sentence).orElse(reason),
+        proof.stream().toList(),
+        RunResult.TestCoverage.NONE,
+        Map.of());
+  }
+
+  static EdnMap edn(RunResult result) {
+    List<Object> findings =
+        result.findings().stream()
+            .<Object>map(
+                it ->
+                    new EdnMap(Map.of())
+                        .with("standing", EdnRecords.keyword(it.standing()))
+                        .with("tags", it.tags())
+                        .with("title", it.title())
+                        .with("sentence", it.sentence())
+                        .map())
+            .toList();
+    return result
+        .addTo(new EdnMap(Map.of()))
+        .with("why", result.reason())
+        .with("findings", findings);
   }
 }

@@ -27,7 +27,6 @@ final class FaultMeter {
   private final Map<String, AffectedCalls> before;
 
   private volatile Optional<Long> effectNanos = Optional.empty();
-  private volatile Optional<Long> healingNanos = Optional.empty();
 
   FaultMeter(Lab lab, Fault fault) {
     this.lab = lab;
@@ -63,11 +62,6 @@ final class FaultMeter {
     effectNanos = Optional.of(nanos);
   }
 
-  /** The lab begins to end the fault at this time of the test. */
-  void healingAt(long nanos) {
-    healingNanos = healingNanos.or(() -> Optional.of(nanos));
-  }
-
   /** Whether it is a disk fault that neither failed nor delayed any call. */
   boolean affectedNoCall() {
     return !before.isEmpty() && sinceStart().isEmpty();
@@ -101,8 +95,7 @@ final class FaultMeter {
         fault.kind().traits().aftermath(fault),
         errors,
         effectNanos,
-        Optional.empty(),
-        healingNanos);
+        Optional.empty());
   }
 
   private List<String> nodesHit() {

@@ -1,7 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.RequestCoverage;
-import ariadne.chaos.analysis.RequestLog;
+import ariadne.chaos.service.RequestLog;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;

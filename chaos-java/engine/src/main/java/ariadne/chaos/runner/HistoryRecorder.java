@@ -1,6 +1,6 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.RequestLog;
+import ariadne.chaos.service.RequestLog;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;

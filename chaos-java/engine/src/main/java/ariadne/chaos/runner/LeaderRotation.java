@@ -12,10 +12,10 @@ import ariadne.faults.FailoverDraw;
 import ariadne.faults.FailoverStep;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
+import ariadne.faults.FaultPace;
 import ariadne.faults.NemesisChoice;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +39,7 @@ final class LeaderRotation {
   private final TestClock clock;
   private final List<String> nodes;
   private final Map<String, Worker> workers = new HashMap<>();
-  private final Set<String> soleCurrent = new LinkedHashSet<>();
+
   private final Set<String> leaders = new TreeSet<>();
   private final long startNanos;
   private final long deadlineNanos;
@@ -60,16 +60,29 @@ final class LeaderRotation {
    */
   static Optional<FaultLimits> limits(TestSpec plan) {
     return isolations(plan)
-        .filter(it -> plan.pacesFailovers() && plan.contract().mayLagSeconds() == 0);
+        .filter(it -> plan.pacesFailovers() || !plan.schedule().isEmpty())
+        .filter(it -> plan.contract().mayLagSeconds() == 0);
   }
 
-  /** The faults that may isolate nodes after the time limit: the test's own, unless excused. */
+  /**
+   * The faults that may isolate nodes after the time limit: the test's own, unless excused. A
+   * schedule gets them only if it repeats failovers, since its author chose all other faults.
+   */
   static Optional<FaultLimits> isolations(TestSpec plan) {
-    List<NemesisChoice> allowed =
-        NemesisChoice.parse(
-            String.join(",", FailoverDefaults.faults(plan.contract(), plan.nemeses())));
-    boolean applies =
+    List<String> own =
         plan.schedule().isEmpty()
+            ? plan.nemeses()
+            : plan.faultKinds().stream()
+                .filter(FailoverDraw.ISOLATING::contains)
+                .sorted()
+                .map(FaultKind::label)
+                .toList();
+    List<NemesisChoice> allowed =
+        NemesisChoice.parse(String.join(",", FailoverDefaults.faults(plan.contract(), own)));
+    boolean applies =
+        (plan.schedule().isEmpty()
+                || plan.pace() == FaultPace.FAILOVER
+                || !plan.readSchedule().steps().scenarios().isEmpty())
             && !plan.hasRoles()
             && !plan.isOwnDatabase()
             && plan.nodes() >= FailoverDefaults.NODES
@@ -97,7 +110,6 @@ final class LeaderRotation {
     return new ReplicaChecks.RotationResult(
         steps.size() - 1,
         completed,
-        List.copyOf(soleCurrent),
         List.copyOf(leaders),
         (clock.getAsLong() - startNanos) / 1_000_000);
   }
@@ -111,14 +123,7 @@ final class LeaderRotation {
       return false;
     }
     List<String> current = quorum(from).stream().filter(quorum(to)::contains).toList();
-    // Otherwise the old minority can catch up: between two cuts, or from its socket buffers.
-    boolean staysBehind =
-        !reads.plan().sparesMajority()
-            && !from.isOneWay()
-            && from.isolation().orElseThrow().kind() != FaultKind.PAUSE;
-    if (current.size() == 1 && staysBehind) {
-      soleCurrent.addAll(current);
-    }
+
     // If the target's program fails, its previous answer stays.
     reads.serving().cluster().leaders().stream()
         .filter(

@@ -1,6 +1,8 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.FaultEffects;
+import ariadne.chaos.analysis.JournalEntries.FaultStart;
+import ariadne.chaos.analysis.JournalEntries.NemesisTotals;
 import ariadne.chaos.analysis.LinkEffects;
 import ariadne.chaos.analysis.OccurredFault;
 import ariadne.chaos.analysis.PlayedSteps;
@@ -8,6 +10,7 @@ import ariadne.chaos.analysis.SkippedFault;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.lab.ClientBreaker;
 import ariadne.chaos.lab.FaultWitness;
 import ariadne.chaos.lab.FaultyDisks;
@@ -25,24 +28,23 @@ import ariadne.chaos.nemesis.NemesisListener;
 import ariadne.chaos.nemesis.NemesisRunner;
 import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.plan.TimeScale;
-import ariadne.chaos.report.FaultLook;
-import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
 import ariadne.command.BadInput;
 import ariadne.command.TextFile;
 import ariadne.faults.ClientFault;
+import ariadne.faults.ClockSkewFault;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
-import ariadne.faults.FaultTraits;
 import ariadne.faults.LifecycleFault;
 import ariadne.faults.LoadMix;
 import ariadne.faults.PowerFault;
@@ -86,6 +88,7 @@ final class NemesisRecorder implements NemesisListener {
   private final Optional<FailoverWatch> failover;
   private final Lab lab;
   private final HistoryRecorder recorder;
+  private final RoundJournal journal;
   private final ClusterUnderTest cluster;
   private final Consumer<String> eventListener;
 
@@ -120,9 +123,7 @@ final class NemesisRecorder implements NemesisListener {
   private final Map<NemesisEvent, FaultMeter> unfinished = new HashMap<>();
 
   /** The faults that have ended, with times of the test. */
-  private final List<OccurredFault> occurred = new ArrayList<>();
-
-  private final List<SkippedFault> skipped = new ArrayList<>();
+  private final List<NemesisEvent> ended = new ArrayList<>();
 
   /**
    * @param planned the faults to cause
@@ -136,12 +137,14 @@ final class NemesisRecorder implements NemesisListener {
       TimeScale scale,
       NodeOperator operator,
       HistoryRecorder recorder,
+      RoundJournal journal,
       LongSupplier clockNanos,
       StallMeter stalls,
       Consumer<String> eventListener) {
     this.isWritten = !plan.schedule().isEmpty();
     this.lab = lab;
     this.recorder = recorder;
+    this.journal = journal;
     this.eventListener = eventListener;
     this.offsetNanos = clockNanos.getAsLong() - System.nanoTime();
     this.cluster = cluster;
@@ -167,13 +170,14 @@ final class NemesisRecorder implements NemesisListener {
     // The parser has already warned of these.
     planned
         .leftOut()
-        .forEach(line ->
-            skipped.add(
-                new SkippedFault(
-                    line.text(),
-                    line.startMillis() * 1_000_000,
-                    "only the simulation can inject it",
-                    false)));
+        .forEach(
+            line ->
+                journal.add(
+                    new SkippedFault(
+                        line.text(),
+                        line.startMillis() * 1_000_000,
+                        "only the simulation can inject it",
+                        false)));
   }
 
   /** The random faults after the scenarios, and while the test runs on. */
@@ -258,8 +262,35 @@ final class NemesisRecorder implements NemesisListener {
     return length;
   }
 
-  PlayedSteps playedSteps() {
-    return steps.map(TestSteps::played).orElse(PlayedSteps.NONE);
+  /**
+   * @param hasStoppedEarly if so, no event counts as missed
+   */
+  NemesisTotals totals(boolean hasStoppedEarly) {
+    return new NemesisTotals(
+        schedule(),
+        steps.map(TestSteps::played).orElse(PlayedSteps.NONE),
+        hasStoppedEarly ? List.of() : missedEvents(),
+        failovers(),
+        freezes(),
+        clockSteps());
+  }
+
+  private synchronized List<MeasuredOffset> clockSteps() {
+    List<MeasuredOffset> all = new ArrayList<>();
+    for (NemesisEvent event : ended) {
+      if (event.fault() instanceof ClockSkewFault skew && event.notReal().isEmpty()) {
+        long end = event.endNanos().orElseThrow();
+        skew.settings()
+            .forEach(
+                (node, clock) -> {
+                  all.add(new MeasuredOffset(node, event.startNanos(), 0));
+                  all.add(new MeasuredOffset(node, event.startNanos(), clock.offsetMillis()));
+                  all.add(new MeasuredOffset(node, end, clock.offsetMillis()));
+                  all.add(new MeasuredOffset(node, end, 0));
+                });
+      }
+    }
+    return all;
   }
 
   FailoverCounts failovers() {
@@ -283,10 +314,6 @@ final class NemesisRecorder implements NemesisListener {
         .toList();
   }
 
-  synchronized List<SkippedFault> skipped() {
-    return List.copyOf(skipped);
-  }
-
   /**
    * Ends all faults.
    *
@@ -298,12 +325,12 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   /** Work under isolations that it commands itself. */
-  interface IsolatedWork<T> {
-    T run(CommandedIsolation isolation) throws InterruptedException;
+  interface IsolatedWork {
+    void run(CommandedIsolation isolation) throws InterruptedException;
   }
 
   /** After {@link #heal}: lets work inject further isolations, and records and heals them too. */
-  <T> T withIsolations(FaultLimits limits, IsolatedWork<T> work) throws InterruptedException {
+  void withIsolations(FaultLimits limits, IsolatedWork work) throws InterruptedException {
     NemesisRunner further =
         new NemesisRunner(
             lab,
@@ -316,7 +343,7 @@ final class NemesisRecorder implements NemesisListener {
     further.add(isolation);
     further.start(-offsetNanos);
     try {
-      return work.run(isolation);
+      work.run(isolation);
     } finally {
       heal(further);
     }
@@ -356,13 +383,17 @@ final class NemesisRecorder implements NemesisListener {
     return NemesisRunner.holdsDown(fault, node) || runsAlone(fault) && fault.nodes().contains(node);
   }
 
+  private synchronized List<NemesisEvent> ended() {
+    return List.copyOf(ended);
+  }
+
   synchronized int endedCount() {
-    return occurred.size();
+    return ended.size();
   }
 
   /** The faults that have ended and may have had an effect, as they were planned. */
   synchronized List<InjectedFault> injected() {
-    return occurred.stream().flatMap(it -> it.injected().stream()).toList();
+    return journal.all(OccurredFault.class).stream().flatMap(it -> it.injected().stream()).toList();
   }
 
   /** The faults that have ended, and the active ones as if they ended now. */
@@ -373,8 +404,10 @@ final class NemesisRecorder implements NemesisListener {
       all = new ArrayList<>(injected());
       meters = Map.copyOf(unfinished);
     }
-    meters.forEach((event, meter) ->
-        all.add(meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
+    meters.forEach(
+        (event, meter) ->
+            all.add(
+                meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
     return all;
   }
 
@@ -419,8 +452,7 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public synchronized boolean isRecovering() {
-    OptionalLong lastEnd =
-        occurred.isEmpty() ? OptionalLong.empty() : occurred.getLast().event().endNanos();
+    OptionalLong lastEnd = ended.isEmpty() ? OptionalLong.empty() : ended.getLast().endNanos();
     return pause.isDue(System.nanoTime() + offsetNanos, lastEnd, !active.isEmpty());
   }
 
@@ -442,6 +474,8 @@ final class NemesisRecorder implements NemesisListener {
   private synchronized void recordStart(NemesisEvent event) {
     active.add(event);
     unfinished.put(event, new FaultMeter(lab, event.fault()));
+    long start = event.startNanos() + offsetNanos;
+    journal.add(new FaultStart(unfinished.get(event).evidence(start, start)));
     eventListener.accept(
         (event.cause().isEmpty() ? "" : event.cause() + ": ")
             + shortText(event.fault())
@@ -450,16 +484,13 @@ final class NemesisRecorder implements NemesisListener {
       event.fault().nodes().forEach(cluster::replace);
     }
     recorder.add(
-        Op.nemesis(
-            "start-" + event.fault().kind().label(),
-            event.fault().description(),
-            event.startNanos() + offsetNanos));
+        Op.nemesis("start-" + event.fault().kind().label(), event.fault().description(), start));
   }
 
   /** Drawn faults are only counted: the user has never seen them. */
   @Override
   public synchronized void onFaultSkipped(FaultGenerator.DueFault due, String why) {
-    skipped.add(new SkippedFault(due.fault().text(), due.startNanos(), why, isWritten));
+    journal.add(new SkippedFault(due.fault().text(), due.startNanos(), why, isWritten));
     if (due.origin() == FaultGenerator.FaultOrigin.WRITTEN || !hasTimeFor(due.fault())) {
       eventListener.accept(shortText(due.fault()) + " was skipped: " + why);
     }
@@ -488,14 +519,15 @@ final class NemesisRecorder implements NemesisListener {
     Thread.ofPlatform()
         .daemon()
         .name("look at a fault")
-        .start(() -> {
-          try {
-            startingNodes.forEach(node -> lab.awaitReady(node, startMillis));
-            events.stream().filter(this::lasts).forEach(this::lookForLeaks);
-          } catch (LabException e) {
-            LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
-          }
-        });
+        .start(
+            () -> {
+              try {
+                startingNodes.forEach(node -> lab.awaitReady(node, startMillis));
+                events.stream().filter(this::lasts).forEach(this::lookForLeaks);
+              } catch (LabException e) {
+                LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
+              }
+            });
   }
 
   private void lookForLeaks(NemesisEvent start) {
@@ -533,9 +565,6 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public synchronized void onFaultEnding(NemesisEvent start) {
-    if (unfinished.containsKey(start)) {
-      unfinished.get(start).healingAt(System.nanoTime() + offsetNanos);
-    }
     String idleBecause = procedures.containsKey(start) ? procedures.remove(start).finish() : "";
     if (!idleBecause.isEmpty()) {
       notReal(start, shortText(start.fault()) + " had no effect: " + idleBecause);
@@ -565,22 +594,27 @@ final class NemesisRecorder implements NemesisListener {
       idleBecause = shortText(fault) + " had no effect: no node made an affected call";
       eventListener.accept(idleBecause);
     }
-    // A cut of links that another fault had cut already lasts as long as it was planned.
+    // A cut or a kill that another fault has anticipated still lasts as long as it was planned.
     boolean isEvidence =
         idleBecause.isEmpty()
-            || fault.kind() == FaultKind.PARTITION
-            || fault.kind() == FaultKind.LAG;
+            || EnumSet.of(FaultKind.PARTITION, FaultKind.LAG, FaultKind.KILL)
+                .contains(fault.kind());
     if (idleBecause.isEmpty() && fault instanceof PowerFault power) { // It was a kill in any case.
       idleBecause = unusedDisks(power);
     }
-    occurred.add(
-        new OccurredFault(
-            new NemesisEvent(
-                fault, event.mechanism(), start, OptionalLong.of(end), idleBecause, event.cause()),
-            Optional.ofNullable(meter).filter(it -> isEvidence).map(it -> it.evidence(start, end)),
-            Objects.requireNonNullElse(leaks.remove(event.asStarted()), List.of())));
+    ended.add(
+        new NemesisEvent(
+            fault, event.mechanism(), start, OptionalLong.of(end), idleBecause, event.cause()));
+    OccurredFault occurred =
+        OccurredFault.of(
+            ended.getLast(),
+            (meter == null ? new FaultMeter(lab, fault) : meter).evidence(start, end),
+            isEvidence && meter != null,
+            roles(fault),
+            Objects.requireNonNullElse(leaks.remove(event.asStarted()), List.of()));
+    journal.add(occurred);
     if (fault.kind() == FaultKind.PAUSE) {
-      reportPauseLeaks(occurred.getLast());
+      reportPauseLeaks(occurred);
     } else if (fault.kind().traits().restartsNodes()) {
       lookAtCutsOf(fault.nodes());
     }
@@ -602,9 +636,11 @@ final class NemesisRecorder implements NemesisListener {
     List<String> down =
         fault.nodes().stream()
             .filter(node -> fault.kind() == FaultKind.PAUSE)
-            .filter(node ->
-                active.stream()
-                    .anyMatch(it -> it.fault().killsAtOnce() && it.fault().nodes().contains(node)))
+            .filter(
+                node ->
+                    active.stream()
+                        .anyMatch(
+                            it -> it.fault().killsAtOnce() && it.fault().nodes().contains(node)))
             .toList();
     return down.isEmpty() || down.size() == fault.nodes().size()
         ? ""
@@ -659,11 +695,6 @@ final class NemesisRecorder implements NemesisListener {
     return active.stream().map(event -> shortText(event.fault())).toList();
   }
 
-  /** The faults that have ended, with times of the test. */
-  synchronized List<OccurredFault> occurred() {
-    return new ArrayList<>(occurred);
-  }
-
   /**
    * The text of a schedule file that causes the same faults again. Those of the same millisecond
    * start in the order of its lines, and of two delays the later one holds. What waited for an
@@ -673,17 +704,17 @@ final class NemesisRecorder implements NemesisListener {
     StringBuilder text = new StringBuilder(FaultSchedule.FIRST_LINE).append('\n');
     StringBuilder named = new StringBuilder();
     planned.awaited().forEach(fault -> text.append(fault.line(lab.nodes(), List.of())));
-    occurred().stream()
-        .map(OccurredFault::event)
+    ended().stream()
         .filter(event -> event.cause().isEmpty())
         .sorted(Comparator.comparingLong(NemesisEvent::startNanos))
-        .forEach(event -> {
-          if (steps.filter(it -> it.includes(event.fault())).isPresent()) {
-            named.append("# ").append(line(event));
-          } else if (event.startNanos() < healedNanos) {
-            text.append(line(event));
-          }
-        });
+        .forEach(
+            event -> {
+              if (steps.filter(it -> it.includes(event.fault())).isPresent()) {
+                named.append("# ").append(line(event));
+              } else if (event.startNanos() < healedNanos) {
+                text.append(line(event));
+              }
+            });
     return text
         + steps.map(TestSteps::lines).orElse("")
         + (named.isEmpty() ? "" : "\n# The steps injected these faults:\n" + named);
@@ -705,28 +736,5 @@ final class NemesisRecorder implements NemesisListener {
 
   private long scheduleMillis(long nanos) {
     return (nanos - runner.stalledNanos(nanos - offsetNanos)) / 1_000_000;
-  }
-
-  /** A fault as the report has it. */
-  FaultRecord record(OccurredFault ended, FaultEffects effects) {
-    NemesisEvent event = ended.event();
-    Fault fault = event.fault();
-    List<String> hit =
-        fault.nodes().stream()
-            .filter(node -> effects.evidence(ended).map(it -> it.hits(node)).orElse(true))
-            .toList();
-    FaultTraits traits = fault.kind().traits();
-    return new FaultRecord(
-        fault.kind().label(),
-        fault.shape(),
-        fault.description() + roles(fault),
-        fault.kind().traits().stopsNodes() ? hit : List.of(),
-        event.mechanism(),
-        event.startNanos(),
-        effects.endNanos(ended),
-        effects.notReal(ended),
-        new FaultLook(traits.letter(), traits.colour().label()),
-        effects.measured(ended),
-        fault.links().cuts().isEmpty() ? hit : fault.links().isolated());
   }
 }

@@ -1,35 +1,39 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.QuorumWrites;
 import ariadne.chaos.cluster.NodeProbe;
-import ariadne.chaos.cluster.ServingCluster;
+import ariadne.chaos.cluster.NodeProber;
 import ariadne.chaos.cluster.TestClock;
-import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.evidence.QuorumTrial.QuorumIsolation;
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.service.RecoveryModel;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FailoverStep;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 
 /**
  * Repeats isolations of the {@link LeaderRotation} until each node has been in a bare majority that
  * acknowledged a write. A follower that rejects clients looks the same dead or alive otherwise. The
  * writes follow the final reads, so they stay out of the history and destroy no evidence.
+ *
+ * @param writes one for each key that may be overwritten; not empty
  */
-final class QuorumCheck {
+record QuorumCheck(
+    FinalReads reads,
+    RoundJournal journal,
+    List<NodeProbe> writes,
+    IsolatedCluster cluster,
+    BooleanSupplier isCancelled) {
   /** A quorum that has the leader needs less. Most healthy clusters therefore get no election. */
   private static final long FIRST_NANOS = 1_000_000_000L;
 
@@ -37,167 +41,116 @@ final class QuorumCheck {
   private static final long MIN_FULL_NANOS = 10_000_000_000L;
   private static final long RETRY_NANOS = 50_000_000;
 
-  /** The writes go to so many keys that the quorum has written before, and to as many others. */
-  private static final int MAX_KEYS = 8;
+  /** The writes go to so many keys, since a shard may need an isolated node. */
+  private static final int MAX_KEYS = 16;
 
-  /** The cluster between the isolations. All methods may block. */
   interface IsolatedCluster {
-    /** Runs the work, and heals its isolation afterwards. */
-    void isolate(NemesisRecorder.IsolatedWork<Boolean> work) throws InterruptedException;
-
-    /** Waits until all nodes answer as they did before the faults. False if they do not. */
-    boolean awaitRecovery() throws InterruptedException;
-
-    boolean isCancelled();
-  }
-
-  private final ServingCluster serving;
-  private final TestClock clock;
-  private final IsolatedCluster cluster;
-  private final QuorumWrites earlier;
-  private final List<NodeProbe> writes;
-  private final List<QuorumIsolation> isolations = new ArrayList<>();
-  private final List<QuorumTrial> trials = new ArrayList<>();
-
-  /** The presumed leader. It is asked first, and isolated last. */
-  private final String writer;
-
-  private boolean hasGivenUp;
-
-  /**
-   * @param writes one for each key that may be overwritten; not empty
-   */
-  QuorumCheck(
-      FinalReads reads, IsolatedCluster cluster, QuorumWrites earlier, List<NodeProbe> writes) {
-    this.serving = reads.serving();
-    this.clock = reads.clock();
-    this.cluster = cluster;
-    this.earlier = earlier;
-    this.writes = writes;
-    writer = serving.cluster().leaders().stream().findFirst().orElseGet(this::lastWriter);
-  }
-
-  private String lastWriter() {
-    return Stream.concat(earlier.history().stream(), serving.requests().all().stream())
-        .filter(it -> it.isAnswered() && it.kind().equals(writes.getFirst().kind()))
-        .max(Comparator.comparingLong(RecordedRequest::endNanos))
-        .map(RecordedRequest::responder)
-        .orElse("");
+    /** Runs the work, heals its isolation, and blocks until the nodes recover. False if not. */
+    boolean isolate(NemesisRecorder.IsolatedWork work) throws InterruptedException;
   }
 
   /**
    * The isolations that leave a bare majority, if the database needs just that. A database need not
    * survive a one-way cut, and a power cut may lose data.
    */
-  static List<FailoverStep> steps(TestSpec plan, FaultLimits limits, List<String> nodes) {
+  static Collection<FailoverStep> steps(TestSpec plan, FaultLimits limits, List<String> nodes) {
     int majority = nodes.size() / 2 + 1;
-    return FailoverDraw.rotation(limits, nodes).stream()
+    Map<List<String>, FailoverStep> steps = new LinkedHashMap<>();
+    FailoverDraw.rotation(limits, nodes).stream()
         .filter(it -> plan.contract().quorum(nodes.size()).orElse(majority) == majority)
         .filter(it -> nodes.size() - it.minority().size() == majority && !it.isOneWay())
         .filter(it -> it.isolation().orElseThrow().kind() != FaultKind.POWER)
-        .collect(
-            Collectors.toMap(
-                FailoverStep::minority, it -> it, (first, same) -> first, LinkedHashMap::new))
-        .values()
-        .stream()
-        .toList();
+        .forEach(it -> steps.putIfAbsent(it.minority(), it));
+    return steps.values();
   }
 
-  /** Tries the quorums briefly, then longer, and gives the full time to one that worked before. */
-  List<QuorumIsolation> run(List<FailoverStep> steps) throws InterruptedException {
-    List<FailoverStep> ordered =
-        steps.stream().sorted(Comparator.comparing(it -> it.minority().contains(writer))).toList();
-    for (FailoverStep step : ordered) {
-      attempt(step, FIRST_NANOS, false);
-    }
-    List<FailoverStep> provable = ordered.stream().filter(this::hasWorkedEarlier).toList();
-    if (trials.stream().allMatch(QuorumTrial::hasFailed) && !provable.isEmpty()) {
-      attempt(provable.getFirst(), fullNanos(), false); // It may first evict the isolated nodes.
-    }
-    OptionalLong slowest =
-        trials.stream()
-            .filter(it -> !it.hasFailed())
-            .mapToLong(it -> it.isolation().lengthNanos())
-            .max();
-    // Without any success, the database may need all its nodes for a write.
-    if (slowest.isPresent()) {
-      for (FailoverStep step : ordered) {
-        attempt(step, Math.max(SECOND_NANOS, 2 * slowest.getAsLong()), false);
-      }
-      for (FailoverStep step : provable) {
-        if (attempt(step, fullNanos(), true)) {
-          break;
+  /** Tries the quorums briefly, then longer, and at last for as long as any recovery may take. */
+  void run(FaultLimits limits, List<String> nodes) throws InterruptedException {
+    // The presumed leader is asked first, and isolated last.
+    String writer =
+        reads.serving().cluster().leaders().stream().findFirst().orElseGet(this::lastWriter);
+    List<String> order =
+        nodes.stream().sorted(Comparator.comparing(it -> !it.equals(writer))).toList();
+    List<FailoverStep> steps =
+        steps(reads.plan(), limits, nodes).stream()
+            .sorted(Comparator.comparing(it -> it.minority().contains(writer)))
+            .toList();
+    for (long nanos : List.of(FIRST_NANOS, SECOND_NANOS, fullNanos())) {
+      for (FailoverStep step : steps) {
+        List<String> quorum = LeaderRotation.quorum(step, order);
+        boolean isFull = nanos == fullNanos();
+        // While no quorum works, the database may need all its nodes, and certainly its leader.
+        boolean isUseless =
+            alive().containsAll(quorum)
+                || (alive().isEmpty()
+                    && nanos > FIRST_NANOS
+                    && (isFull || !quorum.contains(writer)));
+        if (!isUseless
+            && (!attempt(step, quorum, nanos, isFull)
+                || (isFull && !alive().containsAll(quorum)))) {
+          return;
         }
       }
     }
-    return List.copyOf(isolations);
   }
 
-  private boolean hasWorkedEarlier(FailoverStep step) {
-    return trials.stream()
-        .anyMatch(it -> it.quorum().equals(quorum(step)) && it.workedNanos().isPresent());
+  private String lastWriter() {
+    return journal.all(RecordedRequest.class).reversed().stream()
+        .filter(it -> it.isAnswered() && it.kind().equals(writes.getFirst().kind()))
+        .map(RecordedRequest::responder)
+        .findFirst()
+        .orElse("");
   }
 
-  /** An earlier write may have taken as long as its fault. */
+  /** The nodes of the quorums that have acknowledged a write. */
+  private List<String> alive() {
+    return RecoveryModel.trials(journal).stream()
+        .filter(it -> !it.hasFailed())
+        .flatMap(it -> it.quorum().stream())
+        .toList();
+  }
+
+  /** A failover may take as long as the test's faults. */
   private long fullNanos() {
-    TestSpec plan = serving.plan();
+    TestSpec plan = reads.plan();
     long millis = Math.max(1000L * plan.startSeconds(), 2 * plan.faultTiming().activeMaxMillis());
     return Math.max(MIN_FULL_NANOS, TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
-  private List<String> quorum(FailoverStep step) {
-    return LeaderRotation.quorum(step, earlier.nodes());
-  }
-
-  /** Tries a quorum unless all its nodes are known to be alive. Returns whether it failed. */
-  private boolean attempt(FailoverStep step, long nanos, boolean isFull)
+  /** Returns whether the check can go on. */
+  private boolean attempt(FailoverStep step, List<String> quorum, long nanos, boolean isFull)
       throws InterruptedException {
-    List<String> quorum = quorum(step);
-    List<String> alive =
-        trials.stream().filter(it -> !it.hasFailed()).flatMap(it -> it.quorum().stream()).toList();
-    if (hasGivenUp || cluster.isCancelled() || alive.containsAll(quorum)) {
-      return false;
-    }
-    // A node that is still rejoining would make the next isolation a second failure.
-    hasGivenUp = !isolations.isEmpty() && !cluster.awaitRecovery();
-    if (hasGivenUp) {
-      return false;
-    }
+    TestClock clock = reads.clock();
+    long timeoutNanos = reads.serving().timeScale().window(nanos, isFull ? 20 : 4);
     long startNanos = clock.getAsLong();
-    long timeoutNanos = serving.timeScale().window(nanos, isFull ? 20 : 4);
-    cluster.isolate(
-        isolation -> {
-          hasGivenUp = !isolation.replaceBy(step.isolation().orElseThrow(), fullNanos());
-          return !hasGivenUp && write(quorum, clock.getAsLong() + timeoutNanos);
-        });
-    isolations.add(
-        new QuorumIsolation(
-            quorum, startNanos, clock.getAsLong(), isFull && !cluster.isCancelled()));
-    Optional<QuorumTrial> trial = earlier.trial(isolations.getLast(), serving.requests().all());
-    trial.ifPresent(trials::add);
-    return trial.map(QuorumTrial::hasFailed).orElse(true);
+    return !isCancelled.getAsBoolean()
+        && cluster.isolate(
+            isolation -> {
+              if (isolation.replaceBy(step.isolation().orElseThrow(), fullNanos())) {
+                write(quorum, clock.getAsLong() + timeoutNanos);
+              }
+              journal.add(
+                  new QuorumIsolation(
+                      quorum.stream().sorted().toList(),
+                      startNanos,
+                      clock.getAsLong(),
+                      isFull && !isCancelled.getAsBoolean()));
+            });
   }
 
   /** Sends one key after another to each node, until one acknowledges it or the time is up. */
-  private boolean write(List<String> quorum, long deadlineNanos) throws InterruptedException {
-    Set<String> worked = earlier.acknowledged(quorum).keySet();
-    List<NodeProbe> keys =
-        Stream.concat(
-                writes.stream().filter(it -> worked.contains(it.name())).limit(MAX_KEYS),
-                writes.stream().filter(it -> !worked.contains(it.name())).limit(MAX_KEYS))
-            .toList();
-    List<String> nodes =
-        quorum.stream().sorted(Comparator.comparing(it -> !it.equals(writer))).toList();
-    for (int i = 0; clock.getAsLong() < deadlineNanos && !cluster.isCancelled(); i++) {
-      for (String node : nodes) {
-        if (serving.prober().ask(node, keys.get(i % keys.size()), RequestPurpose.QUORUM).isDone()
-            && QuorumWrites.isAcknowledged(serving.requests().all().getLast(), quorum)) {
-          return true;
+  private void write(List<String> quorum, long deadlineNanos) throws InterruptedException {
+    TestClock clock = reads.clock();
+    NodeProber prober = reads.serving().prober();
+    for (int i = 0; clock.getAsLong() < deadlineNanos && !isCancelled.getAsBoolean(); i++) {
+      for (String node : quorum) {
+        NodeProbe write = writes.get(i % Math.min(MAX_KEYS, writes.size()));
+        if (prober.ask(node, write, RequestPurpose.QUORUM).isAnsweredBy(quorum)) {
+          return;
         }
       }
-      serving.prober().close(); // The next write must not fail because of a broken connection.
+      prober.close(); // The next write must not fail because of a broken connection.
       clock.waitUntil(clock.getAsLong() + RETRY_NANOS);
     }
-    return false;
   }
 }

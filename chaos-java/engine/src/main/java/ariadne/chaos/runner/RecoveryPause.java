@@ -1,9 +1,9 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.Outages;
-import ariadne.chaos.analysis.Outages.Outage;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.Outages;
+import ariadne.chaos.service.Outages.Outage;
+import ariadne.chaos.service.TimeScale;
 import ariadne.checker.history.Op;
 import java.util.List;
 import java.util.OptionalLong;

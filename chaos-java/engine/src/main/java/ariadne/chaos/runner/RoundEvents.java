@@ -28,11 +28,18 @@ final class RoundEvents {
 
   private RoundEvents() {}
 
-  /**
-   * The faults of a round, with one more in every other round.
-   *
-   * @param leaders who leads now; empty if nobody can tell
-   */
+  /** The faults of a round. Every other one after the first has one more. */
+  static FaultSchedule faults(RunningRound round) {
+    TestSpec plan = round.plan();
+    if (plan.pace() == FaultPace.AIMED && plan.schedule().isEmpty()) {
+      return aimed(plan, round.lab());
+    }
+    FaultSchedule faults = NemesisRecorder.schedule(plan, round.lab().nodes());
+    return round.number() == 0
+        ? faults
+        : addTo(faults, plan, round.lab(), round.cluster().leaders());
+  }
+
   static FaultSchedule addTo(FaultSchedule drawn, TestSpec plan, Lab lab, List<String> leaders) {
     List<NemesisChoice> choices =
         plan.choices().stream().filter(choice -> !FaultProcedure.runsAlone(choice.kind())).toList();

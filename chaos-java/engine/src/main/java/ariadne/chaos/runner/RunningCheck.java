@@ -4,19 +4,19 @@ import ariadne.chaos.analysis.PrefixJudge;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.LoggedCrash;
-import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LogSection;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.terminal.TestOutput;
+import ariadne.chaos.results.FindingStatus;
+import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.workload.AnswerRules;
-import ariadne.chaos.workload.Workload;
 import ariadne.checker.history.Op;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -45,25 +47,14 @@ final class RunningCheck implements AutoCloseable {
 
   private static final long WARM_UP_NANOS = 500_000_000;
 
-  /** The state of the lab. The check's thread calls these methods, and they may block briefly. */
-  interface LabState {
-    /** Includes the active faults, as if they ended now. */
-    List<InjectedFault> faults();
-
-    List<NodeRun> runs();
-
-    AnswerRules answers();
-
-    HostState host();
-  }
-
+  private final RunningRound round;
   private final TestSpec plan;
   private final Lab lab;
   private final PrefixJudge judge;
-  private final HistoryRecorder recorder;
   private final TestClock clock;
-  private final LabState state;
-  private final TestOutput output;
+  private final RoundObserver observer;
+  private final Supplier<List<InjectedFault>> faults;
+  private final Consumer<StoredFinding> proofs;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Map<String, LogSection> unread = new HashMap<>();
   private final Map<String, LoggedCrash> crashes = new TreeMap<>();
@@ -75,21 +66,23 @@ final class RunningCheck implements AutoCloseable {
   private boolean hasAnnounced;
   private volatile boolean hasMetGoal;
 
+  /**
+   * @param faults includes the active ones, as if they ended now
+   * @param proofs gets the failure that it announces
+   */
   RunningCheck(
-      TestSpec plan,
-      Lab lab,
-      Workload workload,
-      HistoryRecorder recorder,
-      TestClock clock,
-      LabState state,
-      TestOutput output) {
-    this.plan = plan;
-    this.lab = lab;
-    this.judge = new PrefixJudge(plan, lab.nodes(), workload);
-    this.recorder = recorder;
-    this.clock = clock;
-    this.state = state;
-    this.output = output;
+      RunningRound round,
+      RoundObserver observer,
+      Supplier<List<InjectedFault>> faults,
+      Consumer<StoredFinding> proofs) {
+    this.round = round;
+    this.plan = round.plan();
+    this.lab = round.lab();
+    this.judge = new PrefixJudge(plan, lab.nodes(), round.workload(), round.followsFaults());
+    this.clock = round.clock();
+    this.observer = observer;
+    this.faults = faults;
+    this.proofs = proofs;
     lab.nodes().forEach(node -> unread.put(node, LogSection.whole(lab.logFile(node))));
   }
 
@@ -133,21 +126,24 @@ final class RunningCheck implements AutoCloseable {
   }
 
   private void check(long nanos) {
-    List<Op> ops = recorder.since(entries);
+    List<Op> ops = round.recorder().since(entries);
     entries += ops.size();
     lab.nodes()
         .forEach(node -> plan.contract().ofNode(node).crash().ifPresent(it -> readLog(node, it)));
-    if (judge.add(ops) || !exits.isEmpty() || !crashes.isEmpty()) {
-      List<NodeRun> runs =
-          exits.isEmpty() && state.answers().rows().isEmpty() ? List.of() : state.runs();
+    boolean hasExits =
+        !exits.isEmpty()
+            || round.journal().all(NodeRun.class).stream().anyMatch(NodeRun::hasCrashed);
+    if (judge.add(ops) || hasExits || !crashes.isEmpty()) {
+      AnswerRules answers = round.cluster().answers();
+      List<NodeRun> runs = hasExits || !answers.rows().isEmpty() ? observer.runs() : List.of();
       Evidence evidence =
           judge.evidence(
               nanos,
-              state.faults(),
+              faults.get(),
               runs,
-              state.answers(),
+              answers,
               List.copyOf(crashes.values()),
-              state.host());
+              observer.host(false));
       judge.proved(evidence).stream().filter(this::isSettled).forEach(it -> report(it, evidence));
     }
   }
@@ -155,6 +151,7 @@ final class RunningCheck implements AutoCloseable {
   /** An active fault may not have recorded yet that it has killed a process. */
   private boolean isSettled(TestFinding finding) {
     return !(finding.basis() instanceof ExitBasis exit)
+        || !exit.run().endedUnasked()
         || exit.run().startNanos() <= exits.getOrDefault(exit.run().node(), Long.MIN_VALUE);
   }
 
@@ -172,10 +169,18 @@ final class RunningCheck implements AutoCloseable {
   private synchronized void report(TestFinding finding, Evidence evidence) {
     if (closed.getCount() > 0 && !hasAnnounced) {
       hasAnnounced = true;
-      output.event(
-          clock.getAsLong(),
+      FindingText text = new FindingText(evidence, plan.contract());
+      proofs.accept(
+          new StoredFinding(
+              finding,
+              FindingStatus.NEW,
+              FindingTags.of(finding),
+              text.title(finding),
+              text.sentence(finding),
+              "."));
+      round.event(
           "FAILED: "
-              + new FindingText(evidence, plan.contract()).name(finding)
+              + text.name(finding)
               + (plan.stopGoal().equals(StopGoal.NONE) ? "; --fail-fast would stop here" : ""));
     }
     if (plan.stopGoal().isMetBy(finding, evidence)) {

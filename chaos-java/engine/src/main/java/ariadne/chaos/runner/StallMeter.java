@@ -1,8 +1,8 @@
 package ariadne.chaos.runner;
 
-import ariadne.chaos.analysis.LabDelays;
 import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.service.LabDelays;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;

@@ -11,12 +11,15 @@ import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.UnavailableCluster;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.logs.LogRecorder;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
+import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.StoredPlan;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workload;
@@ -26,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -39,6 +43,8 @@ final class TestRounds implements ClusterListener {
   private final Lab lab;
   private final ClusterUnderTest.Connector connector;
   private final TestOutput output;
+  private final JournalWriter writer;
+  private final Consumer<StoredFinding> proofs;
   private final RoundClock clock = new RoundClock();
   private final RequestRecorder requests = new RequestRecorder(clock);
 
@@ -55,9 +61,7 @@ final class TestRounds implements ClusterListener {
    * @param number from 0
    * @param plan that repeats it on a new cluster
    * @param workloads from which its workload was drawn
-   * @param operations the functions that the database supports
    * @param goal of the whole test, with the counts of the earlier rounds
-   * @param unavailability present if the round did not begin because no node accepted a request
    */
   record RoundRecord(
       int number,
@@ -65,11 +69,20 @@ final class TestRounds implements ClusterListener {
       Workload workload,
       RecordedTest recorded,
       List<String> workloads,
-      List<String> operations,
-      CoverageGoal goal,
-      Optional<Obstacle> unavailability) {}
+      CoverageGoal goal) {}
 
-  TestRounds(TestSpec plan, Lab lab, ClusterUnderTest.Connector connector, TestOutput output) {
+  /**
+   * @param proofs gets each failure that is proved while the workload runs
+   */
+  TestRounds(
+      TestSpec plan,
+      Lab lab,
+      ClusterUnderTest.Connector connector,
+      TestOutput output,
+      JournalWriter writer,
+      Consumer<StoredFinding> proofs) {
+    this.writer = writer;
+    this.proofs = proofs;
     this.plan = plan;
     this.lab = lab;
     this.connector = connector;
@@ -91,7 +104,7 @@ final class TestRounds implements ClusterListener {
     try (LogRecorder logs = new LogRecorder(outputs, copiers);
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, requests, output);
-      RoundRuns runs = new RoundRuns(lab);
+      RoundRuns runs = new RoundRuns(lab.nodes());
       try {
         serving.start(clock);
       } catch (UnavailableCluster e) {
@@ -110,20 +123,13 @@ final class TestRounds implements ClusterListener {
       for (int number = 0; ; number++) {
         TestSpec now = next.withWorkload(serving.workload(next.seed(), number));
         Workload workload = now.newWorkload(serving.operations()::contains);
-        TestRunner runner =
-            new TestRunner(
-                now, lab, serving, operator, number, workload, clock, runs, copiers, output);
+        RunningRound running = round(now, serving, number, workload, goal);
+        RecordedTest recorded =
+            new TestRunner(running, operator, runs, copiers)
+                .run(number + 1 == plan.rounds() ? goal : CoverageGoal.NONE, writer, proofs);
         RoundRecord round =
-            new RoundRecord(
-                number,
-                now,
-                workload,
-                runner.run(number + 1 == plan.rounds() ? goal : CoverageGoal.NONE),
-                serving.workloads(),
-                serving.operations().stream().map(TrialOperation::function).distinct().toList(),
-                goal,
-                Optional.empty());
-        if (runner.wasInterrupted() || !listener.mayGoOn(round)) {
+            new RoundRecord(number, now, workload, recorded, serving.workloads(), goal);
+        if (running.isInterrupted() || !listener.mayGoOn(round)) {
           store(logs);
           return round;
         }
@@ -145,18 +151,21 @@ final class TestRounds implements ClusterListener {
     Workload workload = first.newWorkload(operation -> true);
     NodeOperator operator = new NodeOperator(first, lab, serving, this);
     RecordedTest recorded =
-        new TestRunner(first, lab, serving, operator, 0, workload, clock, runs, copiers, output)
-            .recordUnstarted();
+        new TestRunner(
+                round(first, serving, 0, workload, CoverageGoal.NONE), operator, runs, copiers)
+            .recordUnstarted(writer);
+    unavailability.ifPresent(recorded.journal()::add);
     store(logs);
-    return new RoundRecord(
-        0,
-        first,
-        workload,
-        recorded,
-        plan.workloads(),
-        List.of(),
-        CoverageGoal.NONE,
-        unavailability);
+    return new RoundRecord(0, first, workload, recorded, plan.workloads(), CoverageGoal.NONE);
+  }
+
+  private RunningRound round(
+      TestSpec now, ServingCluster serving, int number, Workload workload, CoverageGoal goal) {
+    List<String> operations =
+        serving.operations().stream().map(TrialOperation::function).distinct().toList();
+    RoundJournal journal = new RoundJournal().add(StoredPlan.of(now, operations)).add(goal);
+    return new RunningRound(
+        now, lab, serving, number, workload, clock, new HistoryRecorder(clock), journal, output);
   }
 
   private List<String> logFiles() {

@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.CoverageGoal;
+import ariadne.chaos.analysis.JournalEntries.LabFailure;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
@@ -20,6 +21,7 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.StoredTests;
 import ariadne.chaos.results.TestFiles;
@@ -45,6 +47,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IORunnable;
 
 /** A whole test: it runs the cluster, checks the history, and writes everything to the store. */
 public final class WholeTest {
@@ -60,8 +63,11 @@ public final class WholeTest {
   /** Of the files; null before they are complete. */
   private Path directory;
 
-  /** The last round, once its history is stored. */
+  /** The last round, once it has ended. */
   private TestRounds.RoundRecord last;
+
+  /** The failure that was proved first. It is the verdict if the run is cut short. */
+  private final AtomicReference<StoredFinding> proof = new AtomicReference<>();
 
   /** A test that prints its progress and its verdict to {@code output}. */
   public WholeTest(TestSpec plan, TestOutput output) {
@@ -87,77 +93,73 @@ public final class WholeTest {
       throws IOException, InterruptedException {
     LocalDateTime now = LocalDateTime.now();
     StoreDirectory store = createStore(now);
-    UnfinishedRun run =
-        new UnfinishedRun(
-            reason -> {
-              new TestFiles(plan, store).writeUnfinished(reason, notes());
-              publish(store);
-            });
-    return run.guard(
-        () -> {
-          printPlan(labFactory);
-          new TestFiles(plan, store).write(now, labFactory);
-          LabException closeFailure = null;
-          try {
-            runInLab(labFactory, connector, store);
-          } catch (LabException e) {
-            if (last == null) {
-              throw e;
-            }
-            closeFailure = e;
-          }
-          if (!last.plan().equals(plan)) {
-            new TestFiles(last.plan(), store).write(now, labFactory);
-          }
-          return conclude(store, run, closeFailure);
-        });
+    JournalWriter writer = new JournalWriter(store.path());
+    UnfinishedRun run = new UnfinishedRun(reason -> abort(reason, store, writer));
+    try {
+      return run.guard(
+          () -> {
+            printPlan(labFactory);
+            new TestFiles(plan, store).write(now, labFactory);
+            runInLab(labFactory, connector, store, writer);
+            return conclude(
+                store, run, writer, () -> new TestFiles(last.plan(), store).write(now, labFactory));
+          });
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      if (proof.get() == null) {
+        throw e;
+      }
+      return Validity.INVALID;
+    }
   }
 
-  /** Judges the last round, and stores and prints the verdict. The failure may be null. */
-  private Validity conclude(StoreDirectory store, UnfinishedRun run, LabException closeFailure)
+  /** Stores what a run has proved before an error or a signal ended it, and prints a proof. */
+  private void abort(String reason, StoreDirectory store, JournalWriter writer) throws IOException {
+    try {
+      RunResult result =
+          UnfinishedRun.result(
+              "test", store.path(), reason, notes(), Optional.ofNullable(proof.get()));
+      output.clear();
+      if (result.validity() == Validity.INVALID) {
+        printer.print(result);
+      }
+      new TestFiles(plan, store).writeBriefly(result);
+      writer.close(false);
+    } finally {
+      publish(store);
+    }
+  }
+
+  /** Judges the last round, and stores and prints the verdict. */
+  private Validity conclude(
+      StoreDirectory store, UnfinishedRun run, JournalWriter writer, IORunnable writeOptions)
       throws IOException, InterruptedException {
     RecordedTest recorded = last.recorded();
     TestFiles files = new TestFiles(last.plan(), store);
-    output.status(
-        "checking "
-            + ReportFormatter.counted(
-                recorded.ops().stream().filter(op -> op.type() == OpType.INVOKE).count(),
-                "operation"));
-    Optional<Obstacle> earlyAbort = abort(closeFailure);
-    files.write(recorded, last.operations(), notes(), earlyAbort, last.goal());
+    long operations = recorded.ops().stream().filter(op -> op.type() == OpType.INVOKE).count();
+    output.status("checking " + ReportFormatter.counted(operations, "operation"));
     JudgedTest checked = judge(last, store.path());
-    Optional<Obstacle> abort = abort(closeFailure);
-    if (!abort.equals(earlyAbort)) {
-      files.write(recorded, last.operations(), notes(), abort, last.goal());
+    if (InterruptHandler.wasCancelled()) {
+      Obstacle cancelled = new Obstacle(ObstacleKind.INTERRUPTED, "the test was interrupted");
+      recorded.journal().add(cancelled);
+      checked = checked.abortedBy(cancelled);
     }
-    JudgedTest judged = abort.map(checked::abortedBy).orElse(checked).requiring(last.goal());
-    if (closeFailure != null && recorded.failure() != null) {
-      output.warn(closeFailure.getMessage()); // The verdict names only the first failure.
-    }
-    AtomicReference<RunResult> result = new AtomicReference<>();
+    JudgedTest judged = checked.requiring(last.goal());
+    recorded.journal().addAll(notes());
+    TestFiles.PreparedResult prepared = files.prepare(judged, notes());
+    RunResult result = prepared.result();
+    proof.set(result.validity() == Validity.INVALID ? result.findings().getFirst() : null);
     run.finish(
         () -> {
-          result.set(files.write(judged, notes()));
+          writer.close(true);
+          writeOptions.run();
+          prepared.write().run();
           files.addRound(judged, last.workloads(), output.notes());
           publish(store);
         });
     writeIndex();
     output.clear();
-    printer.print(result.get());
-    return result
-        .get()
-        .validityDespite(
-            Optional.ofNullable(recorded.failure() != null ? recorded.failure() : closeFailure));
-  }
-
-  private Optional<Obstacle> abort(LabException closeFailure) {
-    if (closeFailure != null) {
-      return Optional.of(
-          new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: " + closeFailure.getMessage()));
-    }
-    return Optional.of(new Obstacle(ObstacleKind.INTERRUPTED, "the test was interrupted"))
-        .filter(it -> InterruptHandler.wasCancelled())
-        .or(last::unavailability);
+    printer.print(result);
+    return result.validityDespite(recorded.failure());
   }
 
   private List<RunNote> notes() {
@@ -194,7 +196,10 @@ public final class WholeTest {
 
   private StoreDirectory createStore(LocalDateTime now) {
     try {
-      return StoreDirectory.create(plan.store(), plan.testName(), now);
+      StoreDirectory store = StoreDirectory.create(plan.store(), plan.testName(), now);
+      // A test may read its schedule or its target through the link.
+      store.begin(!plan.command().matches("(?s).*[/ =']latest([/ '].*)?"));
+      return store;
     } catch (IOException e) {
       throw new BadInput(
           "the store can't be written: " + e.getMessage() + "; choose another with --store");
@@ -236,7 +241,10 @@ public final class WholeTest {
   }
 
   private void runInLab(
-      LabFactory labFactory, ClusterUnderTest.Connector connector, StoreDirectory store)
+      LabFactory labFactory,
+      ClusterUnderTest.Connector connector,
+      StoreDirectory store,
+      JournalWriter writer)
       throws IOException, InterruptedException {
     try (Lab lab =
         labFactory
@@ -258,9 +266,20 @@ public final class WholeTest {
           && schedule.faults().stream().anyMatch(ScheduledFault::holdsData)) {
         traffic.interceptTraffic();
       }
-      last = new TestRounds(supported, lab, connector, output).run(round -> mayGoOn(round, store));
-      // Now, so that nothing is lost if the lab can't be closed or the check fails.
-      new TestFiles(last.plan(), store).write(last.recorded());
+      last =
+          new TestRounds(supported, lab, connector, output, writer, proof::set)
+              .run(round -> mayGoOn(round, store));
+    } catch (LabException e) {
+      if (last == null) {
+        throw e;
+      } else if (last.recorded().failure().isPresent()) {
+        output.warn(e.getMessage()); // The verdict names only the first failure.
+      }
+      String message = String.valueOf(e.getMessage());
+      last.recorded()
+          .journal()
+          .add(new LabFailure(message))
+          .add(new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: " + message));
     }
   }
 
@@ -301,7 +320,7 @@ public final class WholeTest {
 
   /** Judges a round if others may follow, and notes it if they do. */
   private boolean mayGoOn(TestRounds.RoundRecord round, StoreDirectory store) throws IOException {
-    if (round.number() + 1 == plan.rounds() || round.recorded().failure() != null) {
+    if (round.number() + 1 == plan.rounds() || round.recorded().failure().isPresent()) {
       return false;
     }
     JudgedTest judged = judge(round, store.path()).requiring(CoverageGoal.NONE);

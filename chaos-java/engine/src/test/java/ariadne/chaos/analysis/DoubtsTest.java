@@ -98,7 +98,8 @@ final class DoubtsTest {
               NodeRun.RunEnd.KILLED_BY_LAB,
               Optional.empty(),
               "",
-              List.of()));
+              List.of(),
+              Optional.empty()));
     }
   }
 

@@ -91,7 +91,10 @@ final class EarnedPassTest {
     String alarm = "n1 raised the divergence alarm: n2 has another block 7.";
     JudgedTest judged =
         judged(
-            TestFixture.valid().withReplicas(ReplicaChecks.NONE.withAlarm(Optional.of(alarm))),
+            TestFixture.valid()
+                .withReplicas(
+                    new ReplicaChecks(
+                        Optional.empty(), List.of(), Optional.empty(), Optional.of(alarm))),
             named());
 
     assertThat(judged.validity()).isEqualTo(Validity.INVALID);
@@ -201,7 +204,7 @@ final class EarnedPassTest {
     assertUnknown(
         TestFixture.valid()
             .withCoverage(new RequestCoverage(nodes, new KeyCoverage(9, 9, 2, 0)))
-            .withReplicas(new ReplicaChecks(Optional.empty(), List.of(copy))),
+            .withReplicas(TestFixture.replicas(Optional.empty(), List.of(copy))),
         named(),
         "n3 got no request",
         "final read of 2 of 9 keys",

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.service.ExerciseMeter;
+import ariadne.chaos.service.LabDelays;
+import ariadne.chaos.service.QuorumTimes;
+import ariadne.chaos.service.RequestLog;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
@@ -378,7 +382,8 @@ final class ExerciseMeterTest {
         occurred.stream().flatMap(it -> effects.evidence(it).stream()).toList();
     ops.sort(Comparator.comparingLong(Op::timeNanos));
     QuorumTimes quorum =
-        new QuorumTimes(NODES, contract, faults, runs, SECONDS * 1000 * MILLI, scale);
+        new QuorumTimes(
+            contract.roles(NODES), contract::quorumOf, faults, runs, SECONDS * 1000 * MILLI, scale);
     return new ExerciseMeter(ops, NODES, quorum, LabDelays.NONE)
         .measure(
             RequestLog.of(ops, NODES), FaultEffectsFixture.listed(faults), Exercise.UNKNOWN, 0);

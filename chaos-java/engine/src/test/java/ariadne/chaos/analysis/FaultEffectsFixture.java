@@ -7,7 +7,6 @@ import ariadne.chaos.report.FaultRecord;
 import ariadne.faults.Fault;
 import ariadne.faults.FaultSchedule;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,17 +31,18 @@ final class FaultEffectsFixture {
   static OccurredFault occurred(Fault fault, long startNanos, long endNanos) {
     Set<String> hit = new TreeSet<>(fault.nodes());
     fault.links().cuts().forEach(cut -> hit.addAll(List.of(cut.from(), cut.to())));
-    return new OccurredFault(
+    return OccurredFault.of(
         new NemesisEvent(fault, "", startNanos, OptionalLong.of(endNanos), "", ""),
-        Optional.of(
-            new InjectedFault(
-                fault.kind(),
-                List.copyOf(hit),
-                startNanos,
-                endNanos,
-                fault.description(),
-                fault.kind().traits().aftermath(fault),
-                List.of())),
+        new InjectedFault(
+            fault.kind(),
+            List.copyOf(hit),
+            startNanos,
+            endNanos,
+            fault.description(),
+            fault.kind().traits().aftermath(fault),
+            List.of()),
+        true,
+        "",
         List.of());
   }
 

@@ -8,10 +8,12 @@ import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.lab.PeerTraffic;
 import ariadne.chaos.nemesis.FaultLeak;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.TimeSpan;
-import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.service.QuorumTimes;
+import ariadne.chaos.service.TimeScale;
 import ariadne.faults.DirectedLink;
+import ariadne.faults.NodeRoles;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +44,8 @@ final class FaultSpansTest {
         end,
         Optional.empty(),
         "",
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private void answers(String node, double second) {
@@ -51,7 +54,17 @@ final class FaultSpansTest {
 
   private OccurredFault fault(String line) {
     OccurredFault planned = FaultEffectsFixture.of(TestFixture.NODES, line).getFirst();
-    return new OccurredFault(planned.event(), planned.injected(), leaks);
+    return new OccurredFault(
+        planned.planned(),
+        true,
+        "",
+        "",
+        "",
+        planned.targets(),
+        "",
+        planned.cuts(),
+        planned.killsAtOnce(),
+        leaks);
   }
 
   private OccurredFault pause() {
@@ -146,8 +159,15 @@ final class FaultSpansTest {
     List<InjectedFault> faults = effects().evidence(pause()).stream().toList();
     QuorumTimes quorum =
         new QuorumTimes(
-            TestFixture.NODES, Contract.NONE, faults, runs, 20 * SECOND, new TimeScale(0, 1_500));
+            NodeRoles.ofEqual(TestFixture.NODES),
+            NodeRole::majority,
+            faults,
+            runs,
+            20 * SECOND,
+            new TimeScale(0, 1_500));
 
-    assertThat(quorum.withoutQuorum()).containsExactly(new TimeSpan(2 * SECOND, 7 * SECOND));
+    assertThat(quorum.withoutQuorum())
+        .containsExactly(
+            new TimeSpan(2 * SECOND, 3 * SECOND), new TimeSpan(3 * SECOND, 7 * SECOND));
   }
 }

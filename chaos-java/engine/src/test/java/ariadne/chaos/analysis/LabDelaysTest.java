@@ -3,12 +3,17 @@ package ariadne.chaos.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Evidence;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TimeSpan;
-import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.service.ExerciseMeter;
+import ariadne.chaos.service.LabDelays;
+import ariadne.chaos.service.QuorumTimes;
+import ariadne.chaos.service.RequestLog;
+import ariadne.chaos.service.TimeScale;
 import ariadne.checker.history.Op;
+import ariadne.faults.NodeRoles;
+import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,8 +39,8 @@ final class LabDelaysTest {
   private static Exercise exercise(LabDelays delays) {
     QuorumTimes quorum =
         new QuorumTimes(
-            List.of("n1"),
-            Contract.NONE,
+            NodeRoles.ofEqual(List.of("n1")),
+            NodeRole::majority,
             List.of(),
             List.of(),
             20 * SECOND,

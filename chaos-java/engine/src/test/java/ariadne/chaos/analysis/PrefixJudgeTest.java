@@ -32,7 +32,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -43,7 +42,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PrefixJudgeTest {
-  private static final HostState HOST = new HostState(0, 2, 0, "", false, Optional.empty());
+  private static final HostState HOST = new HostState(0, 2, 0, "", false);
 
   /** The behaviours of a store that some workload, isolation level or contract allows. */
   private static final List<String> TOLERATED =
@@ -65,7 +64,7 @@ final class PrefixJudgeTest {
   private static PrefixJudge judge(String nemesis, Contract contract) {
     TestSpec plan =
         TestFixture.plan("register", 3, 60, 100, 2, List.of(nemesis), Path.of("store"), contract);
-    return new PrefixJudge(plan, TestFixture.NODES, Workloads.named("register", 2));
+    return new PrefixJudge(plan, TestFixture.NODES, Workloads.named("register", 2), false);
   }
 
   private Op add(Op op) {
@@ -187,7 +186,10 @@ final class PrefixJudgeTest {
   private boolean isAnnounced(TestSpec plan, List<Op> history, long seed) {
     judge =
         new PrefixJudge(
-            plan, TestFixture.NODES, Workloads.named(plan.workload(), SimulatedWorkload.CLIENTS));
+            plan,
+            TestFixture.NODES,
+            Workloads.named(plan.workload(), SimulatedWorkload.CLIENTS),
+            false);
     Random random = new Random(seed);
     for (Op op : SimulatedWorkload.untilFinalReads(history)) {
       unread.add(op.withIndex(index++));

@@ -2,13 +2,14 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.analysis.SyntheticStore.SyntheticBug;
 import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeCheck;
 import ariadne.chaos.evidence.RecordedRequest;
-import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RecoveryCheck;
 import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.workload.AnswerRules;
+import ariadne.chaos.results.StoredPlan;
+import ariadne.chaos.service.Thresholds;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.history.ReplyOutcome;
@@ -74,40 +75,46 @@ public final class SyntheticRecord {
 
   /** Runs the test on paper and judges it. Call it once. */
   public JudgedTest judge(Path directory) throws IOException {
-    List<NodeObservation> baseline = store.nodes().stream().map(this::baseline).toList();
+    store.nodes().forEach(this::calibrate);
     work();
     long finalReadsNanos = WORKED_NANOS + 2 * TIMEOUT_NANOS;
     nanos = finalReadsNanos;
     readAndProbe();
-    List<NodeObservation> after =
+    List<NodeCheck> after =
         store.nodes().stream()
-            .map(node -> new NodeObservation(node, nanos, true, true, List.of(), NodeActivity.IDLE))
+            .map(node -> new NodeCheck(node, nanos, true, true, NodeActivity.IDLE))
             .toList();
-    RecordedTest recorded =
-        TestFixture.recorded(
-            store.nodes(),
-            WORKED_NANOS,
-            ops,
-            probes,
-            AnswerRules.NONE,
-            store.faults(),
-            new RecoveryEvidence(baseline, WORKED_NANOS, after, List.of(), List.of()),
-            finalReadsNanos);
+    RoundJournal journal =
+        TestFixture.journal(store.nodes(), WORKED_NANOS, store.faults(), finalReadsNanos)
+            .add(StoredPlan.of(plan(), List.of("read", "write", "cas")))
+            .addAll(probes)
+            .add(new RecoveryCheck(WORKED_NANOS, List.of(), after));
     return JudgedTest.of(
-        plan(), recorded.measured(store.contract()), plan().newWorkload(it -> true), directory);
+        plan(), RecordedTest.of(journal, ops, plan()), plan().newWorkload(it -> true), directory);
   }
 
-  private NodeObservation baseline(String node) {
-    List<ProbeAnswer> answers = new ArrayList<>();
-    for (String kind : List.of("write", "read")) {
-      ReplyOutcome best =
-          IntStream.range(0, TRIES)
-              .mapToObj(i -> store.outcome(node, kind, 0, 0, random))
-              .max(Comparator.naturalOrder())
-              .orElseThrow();
-      answers.add(new ProbeAnswer(kind, best, error(best)));
+  private void calibrate(String node) {
+    for (int key = -1; key < Thresholds.CALIBRATION_KEYS; key++) {
+      for (String kind : key < 0 ? List.of("write", "read") : List.of("write", "cas", "read")) {
+        long number = Math.max(0, key);
+        ReplyOutcome best =
+            IntStream.range(0, TRIES)
+                .mapToObj(i -> store.outcome(node, kind, number, 0, random))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        probes.add(
+            new RecordedRequest(
+                RequestPurpose.BASELINE,
+                kind,
+                key < 0 ? "" : "lab-" + key,
+                node,
+                node,
+                -2,
+                -1,
+                best,
+                error(best)));
+      }
     }
-    return new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE);
   }
 
   /** Each client waits for its answer, and then for a random time. Operations apply when sent. */

@@ -1,11 +1,19 @@
 package ariadne.chaos.analysis;
 
+import ariadne.chaos.analysis.JournalEntries.ClusterTotals;
+import ariadne.chaos.analysis.JournalEntries.DivergenceAlarm;
+import ariadne.chaos.analysis.JournalEntries.LabFailure;
+import ariadne.chaos.analysis.JournalEntries.NemesisTotals;
+import ariadne.chaos.analysis.JournalEntries.RoundStart;
+import ariadne.chaos.analysis.JournalEntries.WorkloadEnd;
+import ariadne.chaos.analysis.ReplicaChecks.ComparedCopy;
+import ariadne.chaos.analysis.ReplicaChecks.RotationResult;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
-import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.StopGoal;
@@ -13,13 +21,11 @@ import ariadne.chaos.plan.Target.OwnTarget;
 import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
-import ariadne.chaos.plan.TimeScale;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultLook;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.IncidentTimeline;
-import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
@@ -27,9 +33,9 @@ import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.TestSummary;
 import ariadne.chaos.results.VerdictPrinter;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
-import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
@@ -38,6 +44,7 @@ import ariadne.checker.history.Op;
 import ariadne.checker.history.OpId;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.disk.UnforcedFile;
+import ariadne.faults.DirectedLink;
 import ariadne.faults.FailoverCounts;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
@@ -134,6 +141,11 @@ public final class TestFixture {
   public TestFixture withInjected(InjectedFault... evidence) {
     injected = List.of(evidence);
     return this;
+  }
+
+  public static ReplicaChecks replicas(
+      Optional<RotationResult> rotation, List<ComparedCopy> copies) {
+    return new ReplicaChecks(rotation, copies, Optional.empty(), Optional.empty());
   }
 
   public TestFixture withReplicas(ReplicaChecks checks) {
@@ -398,7 +410,8 @@ public final class TestFixture {
         RunEnd.EXITED,
         Optional.of(code),
         lastWords,
-        List.of("starting", lastWords));
+        List.of("starting", lastWords),
+        Optional.empty());
   }
 
   TestFixture sampled(NodeState... states) {
@@ -430,35 +443,32 @@ public final class TestFixture {
             samples,
             outage,
             exercise);
+    RoundJournal journal =
+        new RoundJournal()
+            .add(new RoundStart(START.toEpochMilli(), NODES, new TimeScale(0, 1000), false, true))
+            .add(new WorkloadEnd(workedNanos, isStopped))
+            .add(new NemesisTotals("", steps, missedEvents, failovers, List.of(), List.of()))
+            .add(new ClusterTotals(test.lab(), samples, Map.of(), List.of()))
+            .add(isStopped ? FinalReadPhase.SKIPPED : new FinalReadPhase(finalReadsNanos, 0))
+            .add(new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound))
+            .add(links)
+            .add(coverage.keys())
+            .addAll(chains)
+            .addAll(unsynced)
+            .addAll(replicas.copies())
+            .addAll(faults)
+            .addAll(injected)
+            .addAll(runs)
+            .addAll(
+                Collections.nCopies(
+                    skippedFaults, new SkippedFault("kill n1", 0, "too late", false)));
+    replicas.rotation().ifPresent(journal::add);
+    replicas.alarm().map(DivergenceAlarm::new).ifPresent(journal::add);
+    if (failure != null) {
+      journal.add(new LabFailure(failure.getMessage()));
+    }
     RecordedTest recorded =
-        new RecordedTest(
-            test,
-            ops,
-            List.of(),
-            AnswerRules.NONE,
-            "",
-            missedEvents,
-            Collections.nCopies(skippedFaults, new SkippedFault("kill n1", 0, "too late", false)),
-            failovers,
-            steps,
-            List.of(),
-            List.of(),
-            links,
-            LabDelays.NONE,
-            new TimeScale(0, 1000),
-            Map.of(),
-            chains,
-            (operations, values) -> MessageDrawing.NONE,
-            injected,
-            runs,
-            RecoveryEvidence.NONE,
-            isStopped ? FinalReadPhase.SKIPPED : new FinalReadPhase(finalReadsNanos, 0),
-            replicas,
-            coverage,
-            unsynced,
-            List.of(),
-            new HostState(1, 2, 0, failure == null ? "" : failure.getMessage(), !sound),
-            failure);
+        new RecordedTest(journal, test, ops, injected, runs, RecoveryEvidence.NONE, coverage);
     try {
       return JudgedTest.of(plan, recorded, Workloads.named(workload, 2), directory);
     } catch (IOException e) {
@@ -510,69 +520,24 @@ public final class TestFixture {
   }
 
   /** A record without the observations that only Ariadne's own database allows. */
-  static RecordedTest recorded(
-      List<String> nodes,
-      long workedNanos,
-      List<Op> ops,
-      List<RecordedRequest> probes,
-      AnswerRules answers,
-      List<InjectedFault> faults,
-      RecoveryEvidence recovery,
-      long finalReadsNanos) {
-    List<FaultRecord> listed = faults.stream().map(TestFixture::listed).toList();
-    TestRecord test =
-        new TestRecord(
-            START,
-            workedNanos,
-            "paper",
-            nodes,
-            listed,
-            List.of(),
-            List.of(),
-            List.of(),
-            new TimeSpan(0, 0),
-            Exercise.NOT_MEASURED);
-    return new RecordedTest(
-        test,
-        ops,
-        probes,
-        answers,
-        "",
-        List.of(),
-        List.of(),
-        FailoverCounts.NONE,
-        PlayedSteps.NONE,
-        List.of(),
-        List.of(),
-        LinkEffects.UNOBSERVED,
-        LabDelays.NONE,
-        new TimeScale(0, 1000),
-        Map.of(),
-        List.of(),
-        (operations, values) -> MessageDrawing.NONE,
-        faults,
-        List.of(),
-        recovery,
-        new FinalReadPhase(finalReadsNanos, 0),
-        ReplicaChecks.NONE,
-        new RequestCoverage(List.of(), RequestCoverage.KeyCoverage.NONE),
-        List.of(),
-        List.of(),
-        new HostState(1, 2, 0, "", false),
-        null);
-  }
-
-  private static FaultRecord listed(InjectedFault it) {
-    return new FaultRecord(
-        it.kind().label(),
-        "one",
-        it.description(),
-        it.nodes(),
-        "on paper",
-        it.startNanos(),
-        it.endNanos(),
-        "",
-        new FaultLook("F", "earth"),
-        "");
+  static RoundJournal journal(
+      List<String> nodes, long workedNanos, List<InjectedFault> faults, long finalReadsNanos) {
+    RoundJournal journal =
+        new RoundJournal()
+            .add(new RoundStart(START.toEpochMilli(), nodes, new TimeScale(0, 1000), false, false))
+            .add(new WorkloadEnd(workedNanos, false))
+            .add(new FinalReadPhase(finalReadsNanos, 0))
+            .add(new ClusterTotals("paper", List.of(), Map.of(), List.of()));
+    for (InjectedFault it : faults) {
+      List<DirectedLink> cuts =
+          it.spans().orElse(List.of()).stream()
+              .flatMap(span -> span.link().stream())
+              .distinct()
+              .toList();
+      journal.add(
+          new OccurredFault(
+              it, true, "", "one", "on paper", it.nodes(), "", cuts, true, List.of()));
+    }
+    return journal;
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
-import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.verdict.Judge;
@@ -51,20 +51,14 @@ final class UnclearPassTest {
     List<String> nodes = List.of("n1");
     InjectedFault kill =
         new InjectedFault(FaultKind.KILL, nodes, 5 * SECOND, 6 * SECOND, "", "", List.of());
-    RecordedTest recorded =
-        TestFixture.recorded(
-            nodes,
-            20 * SECOND,
-            ops,
-            List.of(),
-            new AnswerRules(List.of(row)),
-            List.of(kill),
-            RecoveryEvidence.NONE,
-            20 * SECOND);
+    RoundJournal journal =
+        TestFixture.journal(nodes, 20 * SECOND, List.of(kill), 20 * SECOND)
+            .add(new AnswerRules(List.of(row)));
     TestSpec plan =
         TestFixture.plan("register", 1, 20, 40, 1, List.of("kill"), directory, contract);
     JudgedTest test =
-        JudgedTest.of(plan, recorded.measured(contract), plan.newWorkload(it -> true), directory);
+        JudgedTest.of(
+            plan, RecordedTest.of(journal, ops, plan), plan.newWorkload(it -> true), directory);
     assertThat(test.findings()).isEmpty();
     return Judge.obstacles(test.evidence()).stream().map(Obstacle::kind).toList();
   }

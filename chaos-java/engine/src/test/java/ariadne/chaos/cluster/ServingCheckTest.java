@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.DeleteTrial;

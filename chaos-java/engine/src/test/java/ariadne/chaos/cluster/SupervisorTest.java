@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.analysis.TestFixture;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.RecoveryCheck;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.verdict.Baseline;
+import ariadne.chaos.service.NodeDuties;
+import ariadne.chaos.service.RecoveryModel;
+import ariadne.chaos.verdict.ClusterHealth;
 import ariadne.chaos.verdict.Contract;
-import ariadne.chaos.verdict.RecoveryDuties;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.Workloads;
+import ariadne.faults.FaultKind;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +61,7 @@ final class SupervisorTest {
           }
         }
       };
+  private final RoundJournal journal = new RoundJournal();
   private final RequestRecorder requests = new RequestRecorder(clock);
   private final NodeProber prober =
       new NodeProber(lab, node -> PROBES, SimulatedClient::new, clock, requests);
@@ -66,30 +70,57 @@ final class SupervisorTest {
     return new Supervisor(plan, lab, prober, clock, () -> false, event -> {});
   }
 
-  private RecoveryWatch watch(List<NodeObservation> baseline) {
-    RecoveryDuties duties =
-        new RecoveryDuties(
-            lab.nodes(), new Baseline(baseline, Contract.NONE), List.of(), List.of(), 0);
-    return new RecoveryWatch(prober, requests, duties, lab.nodes());
+  private RecoveryWatch watch() {
+    List<InjectedFault> faults =
+        List.of(new InjectedFault(FaultKind.PAUSE, List.of("n1"), 0, 0, "", "", List.of()));
+    requests.continueIn(journal, 0);
+    return new RecoveryWatch(
+        prober,
+        journal,
+        new RecoveryModel(
+            new NodeDuties(lab.roles(), false, requests.all(), List.of()),
+            List.of(),
+            faults,
+            false),
+        state -> new ClusterHealth(state, Contract.NONE, lab.nodes(), faults),
+        List.of());
   }
 
-  private List<NodeObservation> calibrate(boolean hasStandbys) throws InterruptedException {
+  private void calibrate(boolean hasStandbys) throws InterruptedException {
     try (prober) {
-      return Calibration.byProbes(lab, prober, clock, 60 * SECOND, node -> hasStandbys);
+      Calibration.run(lab, prober, clock, 60 * SECOND, node -> hasStandbys);
     }
+    clock.waitUntil(clock.getAsLong() + 1);
   }
 
-  private RecoveryEvidence recover(BinaryOperator<String> afterFaults) throws InterruptedException {
-    List<NodeObservation> baseline = calibrate(true);
+  private ClusterHealth recover(BinaryOperator<String> afterFaults) throws InterruptedException {
+    calibrate(true);
     nodes = afterFaults;
     Supervisor supervisor = supervisor(TestFixture.PLAN);
     supervisor.startAll();
-    return supervisor.restartStuckNodes(supervisor.awaitRecovery(watch(baseline), Set.of()));
+    return awaitAndRestart(supervisor);
   }
 
-  private static List<String> failing(RecoveryEvidence recovery) {
-    return new Baseline(recovery.baseline(), Contract.NONE)
-        .shortfalls(recovery.last()).stream().map(it -> it.node() + " " + it.symptom()).toList();
+  private ClusterHealth awaitAndRestart(Supervisor supervisor) throws InterruptedException {
+    RecoveryWatch watch = watch();
+    supervisor.awaitRecovery(watch);
+    supervisor.restartStuckNodes(watch);
+    return watch.health();
+  }
+
+  private List<String> restarted() {
+    return journal.last(RecoveryCheck.class).orElseThrow().restarted();
+  }
+
+  private static List<String> failing(ClusterHealth health) {
+    return health.failures().stream().map(it -> it.node() + " " + it.symptom()).sorted().toList();
+  }
+
+  @Test
+  void followersThatSayThatTheyDoNotLeadShortenTheCalibration() throws Exception {
+    nodes = (node, operation) -> node.equals("n1") ? null : "not the leader";
+    calibrate(true);
+    assertThat(clock.getAsLong()).isBetween(SECOND, 2 * SECOND);
   }
 
   @Test
@@ -113,7 +144,7 @@ final class SupervisorTest {
 
   @Test
   void aNodeThatDoesLessThanBeforeIsRestartedOnce() throws Exception {
-    RecoveryEvidence recovery =
+    ClusterHealth recovery =
         recover(
             (node, operation) ->
                 node.equals("n2") && operation.equals("write") ? "I am a read-only replica" : null);
@@ -124,9 +155,9 @@ final class SupervisorTest {
 
   @Test
   void aRestartThatHelpsIsRecorded() throws Exception {
-    RecoveryEvidence recovery =
+    ClusterHealth recovery =
         recover((node, operation) -> node.equals("n2") && started.isEmpty() ? "stopped" : null);
-    assertThat(recovery.restarted()).containsExactly("n2");
+    assertThat(restarted()).containsExactly("n2");
     assertThat(failing(recovery)).isEmpty();
   }
 
@@ -147,14 +178,13 @@ final class SupervisorTest {
 
   @Test
   void aNodeThatKeepsExitingIsTriedForSomeTimeAndTheOthersGetAFewSecondsMore() throws Exception {
-    List<NodeObservation> baseline = calibrate(true);
+    calibrate(true);
     startsSucceed = false;
     dead.add("n1");
     nodes = (node, operation) -> "no quorum";
     Supervisor supervisor = supervisor(TestFixture.PLAN);
     supervisor.startAll();
-    RecoveryEvidence recovery =
-        supervisor.restartStuckNodes(supervisor.awaitRecovery(watch(baseline), Set.of()));
+    ClusterHealth recovery = awaitAndRestart(supervisor);
     assertThat(started).containsOnly("n1").hasSize(6);
     assertThat(failing(recovery)).containsExactly("n1 DOWN", "n2 REJECTS", "n3 REJECTS");
     assertThat(clock.getAsLong()).isBetween(20 * SECOND, 23 * SECOND);
@@ -162,23 +192,22 @@ final class SupervisorTest {
 
   @Test
   void aNodeMayWaitForTheLockOfItsPreviousProcessToExpire() throws Exception {
-    List<NodeObservation> baseline = calibrate(true);
+    calibrate(true);
     lockExpiresNanos = 10 * SECOND;
     dead.add("n1");
-    assertThat(failing(supervisor(TestFixture.PLAN).awaitRecovery(watch(baseline), Set.of())))
-        .isEmpty();
+    assertThat(failing(supervisor(TestFixture.PLAN).awaitRecovery(watch()))).isEmpty();
   }
 
   @Test
   void aNodeThatExitsAtItsFirstWriteAfterTheFaultsIsStarted() throws Exception {
-    RecoveryEvidence recovery =
+    ClusterHealth recovery =
         recover(
             (node, operation) ->
                 node.equals("n1") && started.isEmpty() && dead.add(node)
                     ? "connection reset"
                     : null);
     assertThat(started).containsExactly("n1");
-    assertThat(recovery.restarted()).isEmpty();
+    assertThat(restarted()).isEmpty();
     assertThat(failing(recovery)).isEmpty();
   }
 

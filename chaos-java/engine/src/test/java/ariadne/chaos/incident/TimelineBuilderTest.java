@@ -11,6 +11,7 @@ import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TimelineEvent;
+import ariadne.chaos.results.JournalFile;
 import ariadne.chaos.results.ReportBuilder;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.TestFiles;
@@ -256,8 +257,8 @@ final class TimelineBuilderTest {
 
     TestFiles files = new TestFiles(TestFixture.PLAN, store);
     JudgedTest test = TestFixture.stale().result(directory);
-    files.write(test.recorded());
-    files.write(test, List.of());
+    new JournalFile(directory, test.recorded().journal(), index -> test.recorded().ops()).end();
+    files.prepare(test, List.of()).write().run();
     IncidentTimeline timeline = new ReportBuilder(test, new TestSummary(test)).timeline();
 
     assertThat(rows(timeline))

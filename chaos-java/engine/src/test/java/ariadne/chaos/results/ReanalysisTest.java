@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.analysis.CoverageGoal;
+import ariadne.chaos.analysis.JournalEntries.LabFailure;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.SyntheticRecord;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.Requirement;
 import ariadne.chaos.report.NoteKind;
@@ -44,13 +47,24 @@ final class ReanalysisTest {
 
   private Path stored(JudgedTest judged, Optional<Obstacle> abort, CoverageGoal goal)
       throws IOException {
-    TestFiles files = new TestFiles(judged.plan(), new StoreDirectory(judged.directory()));
-    for (String node : judged.test().nodes()) {
-      Files.createDirectories(judged.directory().resolve(node));
-    }
-    files.write(judged.recorded());
-    files.write(judged.recorded(), List.of("read", "write", "cas"), List.of(), abort, goal);
+    RoundJournal journal =
+        judged
+            .recorded()
+            .journal()
+            .add(StoredPlan.of(judged.plan(), List.of("read", "write", "cas")))
+            .add(goal);
+    abort.ifPresent(it -> journal.add(it).add(new LabFailure(it.clause())));
+    new JournalFile(judged.directory(), journal, index -> judged.recorded().ops()).end();
     return judged.directory();
+  }
+
+  private JudgedTest correct() throws IOException {
+    for (long seed = 0; ; seed++) {
+      JudgedTest judged = new SyntheticRecord(seed).judge(store);
+      if (judged.validity() == Validity.VALID && judged.findings().isEmpty()) {
+        return judged;
+      }
+    }
   }
 
   private Path copyOfRecording() throws IOException {
@@ -88,7 +102,7 @@ final class ReanalysisTest {
   void aLabThatFailedAfterTheRecordStillPreventsAPass() throws IOException {
     Obstacle abort = new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: no space");
 
-    Reanalysis again = Reanalysis.of(stored(TestFixture.valid().result(store), Optional.of(abort)));
+    Reanalysis again = Reanalysis.of(stored(correct(), Optional.of(abort)));
 
     assertThat(again.result().validity()).isEqualTo(Validity.UNKNOWN);
     assertThatThrownBy(() -> again.result().validityDespite(again.failure()))
@@ -102,14 +116,12 @@ final class ReanalysisTest {
             List.of(FaultKind.KILL, FaultKind.POWER),
             true,
             false,
-            Requirement.parse("fault.kill>=4"),
+            Requirement.parse("fault.kill>=9"),
             Optional.of(new TestTally(9, 0, Map.of("kill", 2L), Map.of(), List.of())));
-    JudgedTest judged = TestFixture.valid().result(store);
-
-    RunResult again = Reanalysis.of(stored(judged, Optional.empty(), goal)).result();
+    RunResult again = Reanalysis.of(stored(correct(), Optional.empty(), goal)).result();
 
     assertThat(again.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(again.summary()).contains("no power fault", "fault.kill 3 of 4");
+    assertThat(again.summary()).contains("no power fault", "of 9");
   }
 
   @Test
@@ -129,7 +141,7 @@ final class ReanalysisTest {
   @Test
   void theVerdictFollowsTheProbesAndNotTheStoredResult() throws IOException {
     Path test = copyOfRecording();
-    Path probes = test.resolve(ProbeFile.NAME);
+    Path probes = test.resolve(RecordFile.PROBES);
     Files.write(
         probes,
         Files.readAllLines(probes).stream()
@@ -165,6 +177,27 @@ final class ReanalysisTest {
   }
 
   @Test
+  void anEarlierTestKeepsItsFindingsOnRecovery() throws IOException {
+    Path test = copyOfRecording();
+    replace(test.resolve(RunResult.TEST_FILE), "{:valid? true", "{:valid? false");
+    replace(
+        test.resolve(RunResult.TEST_FILE),
+        ":findings []",
+        ":findings [{:standing :proved, :tags [\"dead-replica\"]}]");
+    assertThat(Reanalysis.of(test).result().validity()).isEqualTo(Validity.INVALID);
+    Files.delete(test.resolve(RecordFile.NAME));
+    assertThat(warnings(Reanalysis.of(test).result()))
+        .anyMatch(it -> it.startsWith("this is the stored verdict"));
+  }
+
+  @Test
+  void anEarlierTestWhoseHistoryLacksItsEndIsRefused() throws IOException {
+    Path history = copyOfRecording().resolve("history.edn");
+    Files.write(history, Files.readAllLines(history).subList(0, 20));
+    assertThatThrownBy(() -> Reanalysis.of(history.getParent())).hasMessageContaining("incomplete");
+  }
+
+  @Test
   void anEarlierUnknownVerdictNeverBecomesAPass() throws IOException {
     Path test = copyOfRecording();
     Files.delete(test.resolve(RecordFile.NAME));
@@ -186,7 +219,7 @@ final class ReanalysisTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RecordFile.NAME, ProbeFile.NAME})
+  @ValueSource(strings = {RecordFile.NAME, RecordFile.PROBES})
   void aLaterFormatIsRefused(String name) throws IOException {
     Path test = copyOfRecording();
     replace(test.resolve(name), ":format 1", ":format 2");
@@ -197,7 +230,7 @@ final class ReanalysisTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RecordFile.NAME, ProbeFile.NAME})
+  @ValueSource(strings = {RecordFile.NAME, RecordFile.PROBES})
   void aDamagedFileIsReadOrRefusedByName(String name) throws IOException {
     Random random = new Random(1);
     Path test = copyOfRecording();
@@ -210,8 +243,7 @@ final class ReanalysisTest {
       damaged.set(random.nextInt(words.size()), others.get(random.nextInt(others.size())) + " ");
       Files.writeString(test.resolve(name), String.join("", damaged));
       try {
-        assertThat(RecordFile.read(test).cluster()).isNotNull();
-        assertThat(ProbeFile.read(test)).isNotEmpty();
+        assertThat(RecordFile.read(test).all(RecordedRequest.class)).isNotEmpty();
       } catch (BadInput e) {
         assertThat(e).hasMessageContaining(name);
       }

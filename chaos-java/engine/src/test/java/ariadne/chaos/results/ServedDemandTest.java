@@ -64,9 +64,11 @@ final class ServedDemandTest {
       Files.createDirectories(directory.file(node));
     }
     new TestFiles(plan(served), directory)
-        .write(
+        .prepare(
             TestFixture.valid().thatWasSilent(0.08).result(directory.path(), plan(served)),
-            List.of());
+            List.of())
+        .write()
+        .run();
     Map<?, ?> results = (Map<?, ?>) Edn.parse(Files.readString(directory.file("results.edn")));
     assertThat(results.get(Keyword.of("valid?"))).isEqualTo(false);
     Map<?, ?> exercised = (Map<?, ?>) results.get(Keyword.of("exercised"));

@@ -14,10 +14,6 @@ import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.runner.WholeTest;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
-import ariadne.chaos.verdict.EvidenceFile;
-import ariadne.chaos.verdict.FindingType;
-import ariadne.chaos.verdict.Judge;
-import ariadne.chaos.verdict.TestFinding;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.HistoryReader;
@@ -210,11 +206,7 @@ final class StoredFilesTest {
         .contains("\"kind\":\"exited with code 3\"")
         .as("the kill of n2 was ordered, and never observed")
         .doesNotContain("killed by the lab");
-    EvidenceFile stored =
-        EvidenceFile.parse(Files.readString(directory.resolve(EvidenceFile.NAME)));
-    assertThat(Judge.findings(stored.evidence(), stored.contract()))
-        .extracting(TestFinding::type)
-        .containsExactly(FindingType.UNEXPLAINED_EXIT);
+    assertThat(RunResult.read(directory).findings().getFirst().tags()).contains("unexplained-exit");
   }
 
   @Test
@@ -330,8 +322,9 @@ final class StoredFilesTest {
     TestFiles files = new TestFiles(TestFixture.PLAN, directory);
     files.write(now, LocalLabChoice.of("proxy").factory(null));
     JudgedTest judged = run.result(directory.path());
-    files.write(judged.recorded());
-    files.write(judged, List.of());
+    new JournalFile(directory.path(), judged.recorded().journal(), index -> judged.recorded().ops())
+        .end();
+    files.prepare(judged, List.of()).write().run();
     return directory.path();
   }
 

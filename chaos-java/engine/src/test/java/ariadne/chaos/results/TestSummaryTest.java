@@ -166,11 +166,11 @@ final class TestSummaryTest {
   @Test
   void stallsAreNeitherFailoversNorCoverage() {
     var counts = new FailoverCounts(9, 7, 1_200, 0, 20_000, 1_100, 0, 2, 20_000);
-    var rotation = new ReplicaChecks.RotationResult(3, 3, TestFixture.NODES, List.of(), 5_000);
+    var rotation = new ReplicaChecks.RotationResult(3, 3, List.of(), 5_000);
     TestFixture run =
         TestFixture.valid()
             .withFailovers(counts, 0)
-            .withReplicas(new ReplicaChecks(Optional.of(rotation), List.of()));
+            .withReplicas(TestFixture.replicas(Optional.of(rotation), List.of()));
     assertThat(printedAtFailoverPace(run).replaceAll("\\s+", " "))
         .contains(
             "none seen in 9 isolations of a minority, the longest for 20.0 s",
@@ -182,14 +182,14 @@ final class TestSummaryTest {
 
   @Test
   void aNodeThatNeverLedIsNotTestedEvenIfItAloneWasUpToDate() {
-    var rotation =
-        new ReplicaChecks.RotationResult(3, 3, TestFixture.NODES, List.of("n1", "n2"), 5_000);
+    var rotation = new ReplicaChecks.RotationResult(3, 3, List.of("n1", "n2"), 5_000);
     TestFixture run =
-        TestFixture.valid().withReplicas(new ReplicaChecks(Optional.of(rotation), List.of()));
+        TestFixture.valid().withReplicas(TestFixture.replicas(Optional.of(rotation), List.of()));
     assertThat(printed(run))
         .containsIgnoringWhitespaces("saw n1 and n2 lead", "the replica on n3,");
     var equal = new ReplicaChecks.ComparedCopy("n3", ReplicaChecks.CopyState.EQUAL, 0);
-    assertThat(printed(run.withReplicas(new ReplicaChecks(Optional.of(rotation), List.of(equal)))))
+    assertThat(
+            printed(run.withReplicas(TestFixture.replicas(Optional.of(rotation), List.of(equal)))))
         .doesNotContain("replica on");
   }
 
@@ -201,7 +201,8 @@ final class TestSummaryTest {
             new ReplicaChecks.ComparedCopy("n2", ReplicaChecks.CopyState.EQUAL, 0));
 
     assertThat(
-            printed(TestFixture.valid().withReplicas(new ReplicaChecks(Optional.empty(), copies))))
+            printed(
+                TestFixture.valid().withReplicas(TestFixture.replicas(Optional.empty(), copies))))
         .containsIgnoringWhitespaces(
             "Unknown.", "n1 kept differing on 10 keys", "either side may be wrong")
         .doesNotContain("agree");

@@ -16,7 +16,7 @@ import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
-import ariadne.chaos.results.ProbeFile;
+import ariadne.chaos.results.JournalFile;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.tested.TestedStore.StoreClient;
@@ -172,8 +172,9 @@ final class EachNodeIsJudgedTest {
 
     assertThat(verdict(nodes, "0.9 cut n1-n2 for 60\n")).isEqualTo(Validity.INVALID);
     Path test = directory.resolve("store/latest");
-    assertThat(RunResult.read(test).summary()).contains("n3 failed every " + failing + " of key 1");
-    assertThat(ProbeFile.read(test))
+    assertThat(RunResult.read(test).summary())
+        .contains("n3 kept failing the " + failing + " of key 1");
+    assertThat(JournalFile.read(test).all(RecordedRequest.class))
         .extracting(RecordedRequest::purpose)
         .contains(RequestPurpose.TRIAL, RequestPurpose.BASELINE, RequestPurpose.RECOVERY);
   }

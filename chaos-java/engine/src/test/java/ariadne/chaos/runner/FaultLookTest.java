@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import ariadne.chaos.analysis.FaultEffects;
 import ariadne.chaos.analysis.LinkEffects;
+import ariadne.chaos.analysis.OccurredFault;
 import ariadne.chaos.analysis.TestFixture;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.InjectedFault.DiskErrors;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.RecordingLab;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.disk.AffectedCalls;
 import ariadne.faults.DirectedLink;
@@ -57,6 +59,7 @@ final class FaultLookTest {
         }
       };
 
+  private final RoundJournal journal = new RoundJournal();
   private final NemesisRecorder recorder;
   private long nanos;
 
@@ -70,6 +73,7 @@ final class FaultLookTest {
             new TimeScale(0, 1_500),
             null,
             new HistoryRecorder(() -> nanos),
+            journal,
             () -> nanos,
             new StallMeter(new RoundClock(), false),
             told::add);
@@ -118,7 +122,7 @@ final class FaultLookTest {
     assertThat(nextLine()).isEqualTo("partition n1 does not hear n2");
     assertThat(nextLine()).isEqualTo("n2 still reaches n1, though that link is cut");
     end(cut);
-    assertThat(recorder.occurred())
+    assertThat(journal.all(OccurredFault.class))
         .singleElement()
         .satisfies(it -> assertThat(EFFECTS.notReal(it)).isNotEmpty());
   }
@@ -134,7 +138,7 @@ final class FaultLookTest {
     end(kill);
     assertThat(nextLine()).isEqualTo("n2 still reaches n1, though that link is cut");
     end(cut);
-    assertThat(recorder.occurred())
+    assertThat(journal.all(OccurredFault.class))
         .extracting(it -> EFFECTS.notReal(it).isEmpty())
         .containsExactly(true, false);
   }
@@ -145,7 +149,7 @@ final class FaultLookTest {
     affected = new AffectedCalls(2, System.currentTimeMillis());
     end(felt);
     end(start("disk full n1"));
-    assertThat(recorder.occurred())
+    assertThat(journal.all(OccurredFault.class))
         .extracting(EFFECTS::notReal)
         .containsExactly("", "disk n1 full had no effect: no node made an affected call");
     assertThat(recorder.injected())

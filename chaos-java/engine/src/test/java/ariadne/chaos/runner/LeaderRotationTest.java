@@ -2,18 +2,15 @@ package ariadne.chaos.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.analysis.QuorumWrites;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.cluster.AnyCluster;
 import ariadne.chaos.cluster.ManualClock;
 import ariadne.chaos.cluster.NodeProbe;
 import ariadne.chaos.cluster.RequestRecorder;
 import ariadne.chaos.cluster.ServingCluster;
-import ariadne.chaos.evidence.FaultSpan;
-import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.QuorumTrial.QuorumIsolation;
-import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.nemesis.CommandedIsolation;
 import ariadne.chaos.nemesis.NemesisClock;
 import ariadne.chaos.nemesis.NemesisListener;
@@ -32,7 +29,6 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
-import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
@@ -45,9 +41,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -82,8 +78,9 @@ final class LeaderRotationTest {
     FinalReads reads = startedCluster();
     behaviour = store;
 
-    ReplicaChecks.RotationResult result =
-        isolated(it -> new LeaderRotation(reads, lab.nodes()).run(PAUSES, it));
+    List<ReplicaChecks.RotationResult> results = new ArrayList<>();
+    isolated(it -> results.add(new LeaderRotation(reads, lab.nodes()).run(PAUSES, it)));
+    ReplicaChecks.RotationResult result = results.getFirst();
 
     assertThat(result.completed()).isEqualTo(completed);
     assertThat(String.join(" ", result.leaders())).isEqualTo(leaders);
@@ -92,43 +89,29 @@ final class LeaderRotationTest {
   /** Each isolation is given as its paused node and its seconds. */
   @ParameterizedTest
   @CsvSource({
-    "healthy, n1 n2 n3, '', n2:0 n3:0",
-    "n1 leads for good, n2 n3, '', n2:0 n3:0",
-    "writes to all, '', '', n2:1 n3:1 n1:1",
-    "needs all nodes by now, '', n3, n2:1 n3:1 n1:1 n3:60",
-    "writes without n1 or n3, n1 n3, n2, n2:1 n3:0 n1:0",
-    "n3 is no voter, n3, '', n2:1 n3:0 n1:1 n2:5 n1:5",
-    "n3 has died, n3, n2, n2:1 n3:0 n1:1 n2:5 n1:5 n2:60"
+    "healthy, n1 n2 n3, n2:0 n3:0",
+    "n1 leads for good, n2 n3, n2:0 n3:0",
+    "writes to all, '', n2:1 n3:1 n1:1 n2:5 n3:5",
+    "writes without n1 or n3, n1 n3, n2:1 n3:0 n1:0",
+    "n3 has died, n3, n2:1 n3:0 n1:1 n2:5 n1:5 n2:60"
   })
-  void onlyANodeInNoWorkingQuorumCostsTime(
-      String store, String dispensable, String earlier, String expected) throws Exception {
+  void onlyANodeInNoWorkingQuorumCostsTime(String store, String dispensable, String expected)
+      throws Exception {
     FinalReads reads = startedCluster();
     worksWithout = dispensable::contains;
     clock.waitUntil(clock.getAsLong() + 1);
-    reads.serving().client(RequestPurpose.SET_UP, "n1").put("r1", "6");
+    reads.serving().client(RequestPurpose.BASELINE, "n1").put("r1", "6");
     NodeProbe write = new NodeProbe("write", "1", (node, client) -> client.get().put("r1", "7"));
-    InjectedFault pause =
-        new InjectedFault(
-            FaultKind.PAUSE,
-            List.of(earlier),
-            -9,
-            -5,
-            "",
-            "",
-            List.of(),
-            Optional.of(-9L),
-            Optional.of(List.of(FaultSpan.ofNode(earlier, -9, -5))),
-            Optional.of(-5L));
-    RecordedRequest acknowledged =
-        new RecordedRequest(
-            RequestPurpose.WORKLOAD, "write", "1", "n1", "n1", -8, -7, ReplyOutcome.DONE, "");
-    QuorumWrites writes = new QuorumWrites(lab.nodes(), List.of(pause), List.of(acknowledged));
-
-    List<QuorumIsolation> isolations =
-        new QuorumCheck(reads, new PausedCluster(), writes, List.of(write))
-            .run(QuorumCheck.steps(reads.plan(), PAUSES, lab.nodes()));
-
-    assertThat(isolations.stream().map(this::described))
+    RoundJournal journal = new RoundJournal();
+    reads.serving().requests().continueIn(journal, 0);
+    QuorumCheck.IsolatedCluster paused =
+        work -> {
+          isolated(work);
+          clock.waitUntil(clock.getAsLong() + 1);
+          return true;
+        };
+    new QuorumCheck(reads, journal, List.of(write), paused, () -> false).run(PAUSES, lab.nodes());
+    assertThat(journal.all(QuorumIsolation.class).stream().map(this::described))
         .as(store)
         .containsExactly(expected.split(" "));
   }
@@ -166,25 +149,7 @@ final class LeaderRotationTest {
         .containsExactlyElementsOf(Stream.ofNullable(kind).toList());
   }
 
-  private final class PausedCluster implements QuorumCheck.IsolatedCluster {
-    @Override
-    public void isolate(NemesisRecorder.IsolatedWork<Boolean> work) throws InterruptedException {
-      var unused = isolated(work);
-    }
-
-    @Override
-    public boolean awaitRecovery() throws InterruptedException {
-      clock.waitUntil(clock.getAsLong() + 1);
-      return true;
-    }
-
-    @Override
-    public boolean isCancelled() {
-      return false;
-    }
-  }
-
-  private <T> T isolated(NemesisRecorder.IsolatedWork<T> work) throws InterruptedException {
+  private void isolated(NemesisRecorder.IsolatedWork work) throws InterruptedException {
     CommandedIsolation isolation = new CommandedIsolation();
     NemesisRunner runner =
         new NemesisRunner(
@@ -197,7 +162,7 @@ final class LeaderRotationTest {
     runner.add(isolation);
     runner.start();
     try {
-      return work.run(isolation);
+      work.run(isolation);
     } finally {
       runner.stop();
     }

@@ -3,7 +3,7 @@ package ariadne.chaos.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.analysis.TestFixture;
-import ariadne.chaos.plan.TimeScale;
+import ariadne.chaos.service.TimeScale;
 import ariadne.checker.history.Op;
 import ariadne.faults.FaultPace;
 import java.util.List;

@@ -207,6 +207,11 @@ public interface Lab extends FaultInjector, AutoCloseable {
   /** Every process that the node has had, with times of {@link System#nanoTime}. */
   List<NodeRun> runs(String node);
 
+  /** The same without the log of a running process. It is empty if the answer would be slow. */
+  default List<NodeRun> runsSoFar(String node) {
+    return List.of();
+  }
+
   /** The processes of all nodes that ended without the lab's doing. */
   default List<NodeRun> exits() {
     return nodes().stream()

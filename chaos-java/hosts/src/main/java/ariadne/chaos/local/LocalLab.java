@@ -474,6 +474,11 @@ final class LocalLab
   }
 
   @Override
+  public List<NodeRun> runsSoFar(String node) {
+    return process(node).runsSoFar();
+  }
+
+  @Override
   public AffectedCalls affectedCalls(String node, DiskTrouble trouble) {
     return disks.affectedCalls(node, trouble);
   }

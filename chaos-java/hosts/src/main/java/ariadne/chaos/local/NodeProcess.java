@@ -134,6 +134,10 @@ final class NodeProcess {
     return runs.runs();
   }
 
+  List<NodeRun> runsSoFar() {
+    return runs.runsSoFar();
+  }
+
   synchronized boolean isRunning() {
     return process != null && process.isAlive();
   }
@@ -391,7 +395,7 @@ final class NodeProcess {
 
   synchronized void terminate() {
     if (isRunning()) {
-      runs.aboutToKill();
+      runs.aboutToStop();
       family.terminate();
     }
   }
@@ -522,7 +526,7 @@ final class NodeProcess {
   }
 
   NodeEffort effort() {
-    return NodeEffort.of(family.pids(), log(), runs.logStart());
+    return NodeEffort.of(family.pids());
   }
 
   LogExcerpt logExcerpt() {

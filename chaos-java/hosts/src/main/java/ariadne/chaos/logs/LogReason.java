@@ -1,9 +1,9 @@
 package ariadne.chaos.logs;
 
 import ariadne.command.Secrets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -25,9 +25,6 @@ public final class LogReason {
 
   /** The same for a fatal error, after which a program may log a long shutdown. */
   private static final int FATAL_SURVIVAL_LINES = 50;
-
-  /** A runtime exits within this time after it has printed a fatal trace. */
-  private static final Duration MAX_EXIT_DELAY = Duration.ofSeconds(2);
 
   /** The number of the process, as Redis, PostgreSQL and syslog put it before the text. */
   private static final Pattern SPEAKER =
@@ -85,14 +82,7 @@ public final class LogReason {
 
   private String signal = "";
 
-  /** Null before the first trace. */
-  private LogTrace lastTrace;
-
-  /** The last trace that does not only pass on an earlier one. */
-  private LogTrace originalTrace;
-
-  private boolean followsError;
-  private int linesSinceTrace;
+  private final List<LogTrace> traces = new ArrayList<>();
 
   /**
    * @param log the lines since the program's start
@@ -130,36 +120,22 @@ public final class LogReason {
 
   /** The message of the last stack trace. */
   public static Optional<String> ofLastTrace(Collection<String> log) {
-    return Optional.ofNullable(new LogReason(log, pid -> false).lastTrace)
-        .map(trace -> text(new LogEntry(LogSeverity.ERROR, trace.message())));
+    return new LogReason(log, pid -> false)
+        .traces.reversed().stream()
+            .findFirst()
+            .map(trace -> text(new LogEntry(LogSeverity.ERROR, trace.message())));
   }
 
-  /**
-   * The trace with which a runtime ended the program. Empty if the program may have caught that
-   * error, or survived it.
-   *
-   * @param silence the time from the last line to the exit; empty if it is unknown
-   */
+  /** The last trace with which a runtime ends a program with this exit code, if the log has one. */
   public static Optional<LogTrace> ofCrash(
-      Collection<String> log, LongPredicate isNeighbour, int exitCode, Optional<Duration> silence) {
-    LogReason reason = new LogReason(log, isNeighbour);
-    LogTrace trace = reason.lastTrace;
-    if (trace == null || exitCode <= 0 || !trace.format.explainsExit(trace, exitCode)) {
-      return Optional.empty();
-    }
-    // Rust runs destructors after a panic, and has an exit code for that alone.
-    boolean isLast = reason.linesSinceTrace == 0 || trace.format == TraceFormat.RUST;
-    boolean isRecent =
-        silence
-            .map(it -> it.compareTo(MAX_EXIT_DELAY) <= 0)
-            .orElse(!trace.format.maySurvive(trace));
-    boolean wasCaught = trace.format == TraceFormat.PYTHON && reason.followsError;
-    return Optional.of(reason.originalTrace).filter(it -> isLast && isRecent && !wasCaught);
-  }
-
-  /** Whether the program has reported that it, or one of its threads, cannot continue. */
-  public static boolean tellsOfAnEnd(Collection<String> log) {
-    return new LogReason(log, pid -> false).failure().severity().isAtLeast(LogSeverity.SEVERE);
+      Collection<String> log, LongPredicate isNeighbour, int exitCode) {
+    // A trace may only pass on an earlier one.
+    return new LogReason(log, isNeighbour)
+        .traces.reversed().stream()
+            .filter(it -> exitCode > 0 && it.format.explainsExit(it, exitCode))
+            .min(
+                Comparator.comparing(LogTrace::mayBeCaught)
+                    .thenComparing(it -> CONSEQUENCE.matcher(it.message()).find()));
   }
 
   static String text(LogEntry entry) {
@@ -212,7 +188,7 @@ public final class LogReason {
       addDetail(LogSeverity.ERROR, line.text().substring(CAUSED_BY.length()));
     } else if (entry.severity() != LogSeverity.DECORATION) {
       lastLine = entry;
-      linesSinceTrace++;
+
       add(
           entry.severity().isAtLeast(LogSeverity.ERROR) && HARMLESS.matcher(entry.message()).find()
               ? new LogEntry(LogSeverity.ROUTINE, entry.message())
@@ -228,11 +204,7 @@ public final class LogReason {
     if (trace.format == TraceFormat.NATIVE || message.startsWith("{")) {
       message = LogEntry.of(message).message();
     }
-    originalTrace =
-        lastTrace != null && CONSEQUENCE.matcher(message).find() ? originalTrace : trace;
-    lastTrace = trace;
-    linesSinceTrace = 0;
-    followsError = endsWithError();
+    traces.add(trace);
     addDetail(severity, message);
   }
 

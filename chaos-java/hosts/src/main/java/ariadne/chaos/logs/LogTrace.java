@@ -64,6 +64,11 @@ public final class LogTrace {
     return SourceFrames.choose(frames());
   }
 
+  /** Whether a program that exits on purpose prints the same trace, with the same exit code. */
+  public boolean mayBeCaught() {
+    return format.mayBeCaught(this);
+  }
+
   /** Whether it is about a broken connection, as is normal under faults. */
   public boolean isOfConnection() {
     return isOfConnection(message);

@@ -88,7 +88,7 @@ enum TraceFormat {
     }
 
     @Override
-    boolean maySurvive(LogTrace trace) {
+    boolean mayBeCaught(LogTrace trace) {
       return true;
     }
   },
@@ -277,12 +277,12 @@ enum TraceFormat {
 
     @Override
     boolean explainsExit(LogTrace trace, int exitCode) {
-      return severity(trace) == LogSeverity.CRASH && (exitCode == 1 || !maySurvive(trace));
+      return severity(trace) == LogSeverity.CRASH && (exitCode == 1 || !mayBeCaught(trace));
     }
 
     /** A JVM outlives its main thread. */
     @Override
-    boolean maySurvive(LogTrace trace) {
+    boolean mayBeCaught(LogTrace trace) {
       return trace.first().startsWith(UNCAUGHT);
     }
   },
@@ -410,8 +410,8 @@ enum TraceFormat {
     return severity(trace) == LogSeverity.CRASH;
   }
 
-  /** Whether a program can print the same trace and keep running. */
-  boolean maySurvive(LogTrace trace) {
+  /** Whether a program can print the same trace itself, or outlive it. */
+  boolean mayBeCaught(LogTrace trace) {
     return false;
   }
 }

@@ -1,24 +1,49 @@
 package ariadne.chaos.process;
 
 import ariadne.chaos.evidence.HostState;
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Measures what on this machine, apart from the faults, can slow down or kill a node. */
 public final class HostMeter {
 
-  private final long oomKillsAtStart = oomKills();
+  /** A disk is full if it has less room than this, and less than a hundredth of its size. */
+  private static final long MIN_ROOM_BYTES = 64 << 20;
 
-  /** The state now, with the OOM kills since this meter was created. */
-  public HostState state(String labFailure, boolean labBroken, Optional<String> unseenSyncs) {
+  private final long oomKillsAtStart = oomKills();
+  private final File store;
+  private final LongSupplier clockNanos;
+
+  /** When the disk was last seen to have room before it was full. */
+  private long roomNanos;
+
+  private boolean wasFull;
+
+  /**
+   * @param store a directory on the disk with the nodes' files
+   */
+  public HostMeter(Path store, LongSupplier clockNanos) {
+    this.store = store.toFile();
+    this.clockNanos = clockNanos;
+  }
+
+  /** The state now, with the OOM kills and the full disk that it has seen since its creation. */
+  public synchronized HostState state(
+      String labFailure, boolean labBroken, Optional<String> unseenSyncs) {
+    long nanos = clockNanos.getAsLong();
+    wasFull |= store.getUsableSpace() < Math.min(MIN_ROOM_BYTES, store.getTotalSpace() / 100);
+    roomNanos = wasFull ? roomNanos : nanos;
     return new HostState(
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
         Runtime.getRuntime().availableProcessors(),
         oomKills() - oomKillsAtStart,
         labFailure,
         labBroken,
-        unseenSyncs);
+        unseenSyncs,
+        Optional.of(roomNanos).filter(it -> wasFull));
   }
 
   private static long oomKills() {

@@ -9,7 +9,6 @@ import ariadne.chaos.logs.LogReason;
 import ariadne.chaos.logs.LogSection;
 import ariadne.command.Secrets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +35,9 @@ public final class RunLog {
   private LogSection section;
   private Optional<LogCopier> copier = Optional.empty();
   private Optional<Long> listeningNanos = Optional.empty();
-  private boolean killed;
+
+  /** How the current process will have ended, by what the lab has done to it. */
+  private RunEnd ending = RunEnd.EXITED;
 
   /**
    * @param isOwnProcess whether a pid is that of a living process of the node. Any other number in
@@ -65,7 +66,7 @@ public final class RunLog {
     section = LogSection.fromNow(log);
     startNanos = System.nanoTime();
     listeningNanos = Optional.empty();
-    killed = false;
+    ending = RunEnd.EXITED;
     Process started = starter.get();
     current = started;
     var unused = started.onExit().thenRun(this::recordEnd); // At once, if it has already exited.
@@ -82,12 +83,13 @@ public final class RunLog {
   /** To be called just before the lab kills the node. */
   public synchronized void aboutToKill() {
     recordEnd();
-    killed = true;
+    ending = RunEnd.KILLED_BY_LAB;
   }
 
-  /** Where the output of the last process begins in the log. */
-  public synchronized long logStart() {
-    return section.offset(log);
+  /** To be called just before the lab sends the node SIGTERM. */
+  public synchronized void aboutToStop() {
+    recordEnd();
+    ending = ending == RunEnd.EXITED ? RunEnd.STOPPED_BY_LAB : ending;
   }
 
   /** Explains why the last process, or the formatting before the first one, failed. */
@@ -106,10 +108,20 @@ public final class RunLog {
     return runs;
   }
 
+  /** The same without the log of a running process. */
+  public synchronized List<NodeRun> runsSoFar() {
+    List<NodeRun> runs = new ArrayList<>(ended);
+    if (current != null) {
+      runs.add(
+          NodeRun.observed(
+              node, startNanos, listeningNanos, RunEnd.STILL_RUNNING, Optional.empty()));
+    }
+    return runs;
+  }
+
   private synchronized void recordEnd() {
     if (current != null && !current.isAlive()) {
-      ended.add(
-          run(killed ? RunEnd.KILLED_BY_LAB : RunEnd.EXITED, Optional.of(current.exitValue())));
+      ended.add(run(ending, Optional.of(current.exitValue())));
       current = null;
     }
   }
@@ -117,7 +129,8 @@ public final class RunLog {
   private NodeRun run(RunEnd end, Optional<Integer> exitCode) {
     NodeRun run = NodeRun.observed(node, startNanos, listeningNanos, end, exitCode);
     Map<Long, Boolean> own = new HashMap<>();
-    if (end == RunEnd.EXITED) {
+    boolean hasExited = end == RunEnd.EXITED || end == RunEnd.STOPPED_BY_LAB;
+    if (hasExited) {
       copier.ifPresent(LogCopier::flush);
     }
     LongPredicate isNeighbour =
@@ -125,13 +138,11 @@ public final class RunLog {
             end != RunEnd.STILL_RUNNING
                 && ProcessHandle.of(pid).isPresent()
                 && own.computeIfAbsent(pid, isOwnProcess::test);
-    long nowMillis = System.currentTimeMillis();
-    LogExcerpt excerpt = LogExcerpt.of(section, end == RunEnd.EXITED, isNeighbour);
-    Duration silence = Duration.ofMillis(nowMillis - excerpt.file().toFile().lastModified());
+    LogExcerpt excerpt = LogExcerpt.of(section, hasExited, isNeighbour);
     return run.withLog(
         excerpt.reason(),
         lastLines(excerpt.lines()),
-        fatalTrace(run, excerpt.lines(), isNeighbour, Optional.of(silence)));
+        fatalTrace(run, excerpt.lines(), isNeighbour));
   }
 
   /**
@@ -145,21 +156,21 @@ public final class RunLog {
         run.end() == RunEnd.EXITED
             ? LogReason.of(lines, isNeighbour)
             : LogReason.ofFailure(lines, isNeighbour);
-    return run.withLog(
-        reason, lastLines(lines), fatalTrace(run, lines, isNeighbour, Optional.empty()));
+    return run.withLog(reason, lastLines(lines), fatalTrace(run, lines, isNeighbour));
   }
 
   private static Optional<FatalTrace> fatalTrace(
-      NodeRun run, List<String> lines, LongPredicate isNeighbour, Optional<Duration> silence) {
+      NodeRun run, List<String> lines, LongPredicate isNeighbour) {
     return run.exitCode()
-        .filter(code -> run.end() == RunEnd.EXITED && run.signal().isEmpty())
-        .flatMap(code -> LogReason.ofCrash(lines, isNeighbour, code, silence))
+        .filter(code -> run.end() != RunEnd.KILLED_BY_LAB && run.signal().isEmpty())
+        .flatMap(code -> LogReason.ofCrash(lines, isNeighbour, code))
         .map(
             trace ->
                 new FatalTrace(
                     shortened(trace.message()),
                     trace.source(),
-                    trace.lines().stream().limit(TRACE_LINES).map(RunLog::shortened).toList()));
+                    trace.lines().stream().limit(TRACE_LINES).map(RunLog::shortened).toList(),
+                    Optional.of(trace.mayBeCaught())));
   }
 
   private static List<String> lastLines(List<String> lines) {

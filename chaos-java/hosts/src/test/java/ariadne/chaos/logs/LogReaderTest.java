@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -99,23 +98,23 @@ final class LogReaderTest {
       delimiter = '|',
       textBlock =
           """
-      ERROR slow peer;ERROR log has a gap | log has a gap
-      ERROR log has a gap;INFO shutting down;wal is flushed;bye | log has a gap
-      ERROR log has a gap;ERROR Exiting JVM with code 1 | log has a gap
-      ERROR slow peer;INFO follower;FATAL exiting: log has a gap | exiting: log has a gap
-      ERROR slow peer;INFO closing idle stream;INFO follower;cannot restore | cannot restore
-      CRITICAL slow peer;INFO follower;ERROR log has a gap | log has a gap
-      serving;panic: raft exited early | raft exited early
-          serving;closing connection;log has a gap;bye | log has a gap
-          ERROR slow peer;INFO aborting pipeline replication;log has a gap | log has a gap
-          FATAL cannot save;Caused by: disk is full | disk is full
-          FATAL log has a gap;ERROR slow peer | log has a gap
-      ERROR slow peer;INFO a;INFO b;INFO c;INFO d;INFO e;INFO f | f
-      level=ERROR msg=slow;level=INFO msg="cannot restore" err=EOF | cannot restore: EOF
-      ERROR slow peer;panic: dial: connection refused | dial: connection refused
-      ERROR slow peer;INFO follower;Aborted (core dumped) | Aborted
-      flag provided but not defined: -x;Usage of kv:;  -id int | flag provided but not defined: -x
-      """)
+          ERROR slow peer;ERROR log has a gap | log has a gap
+          ERROR log has a gap;INFO shutting down;wal is flushed;bye | log has a gap
+          ERROR log has a gap;ERROR Exiting JVM with code 1 | log has a gap
+          ERROR slow peer;INFO follower;FATAL exiting: log has a gap | exiting: log has a gap
+          ERROR slow peer;INFO closing idle stream;INFO follower;cannot restore | cannot restore
+          CRITICAL slow peer;INFO follower;ERROR log has a gap | log has a gap
+          serving;panic: raft exited early | raft exited early
+              serving;closing connection;log has a gap;bye | log has a gap
+              ERROR slow peer;INFO aborting pipeline replication;log has a gap | log has a gap
+              FATAL cannot save;Caused by: disk is full | disk is full
+              FATAL log has a gap;ERROR slow peer | log has a gap
+          ERROR slow peer;INFO a;INFO b;INFO c;INFO d;INFO e;INFO f | f
+          level=ERROR msg=slow;level=INFO msg="cannot restore" err=EOF | cannot restore: EOF
+          ERROR slow peer;panic: dial: connection refused | dial: connection refused
+          ERROR slow peer;INFO follower;Aborted (core dumped) | Aborted
+          flag provided but not defined: -x;Usage of kv:;  -id int | flag provided but not defined: -x
+          """)
   void theReasonIsTheErrorThatTheProgramDidNotSurvive(String log, String reason) {
     assertThat(LogReason.of(List.of(log.split(";")), pid -> false)).isEqualTo(reason);
   }
@@ -131,13 +130,8 @@ final class LogReaderTest {
     assertThat(LogExcerpt.of(LogSection.fromNow(output), true, pid -> false).reason()).isEmpty();
   }
 
-  private static Optional<String> crash(List<String> log, int exitCode, Integer silentSeconds) {
-    return LogReason.ofCrash(
-            log,
-            pid -> false,
-            exitCode,
-            Optional.ofNullable(silentSeconds).map(Duration::ofSeconds))
-        .map(LogTrace::source);
+  private static Optional<String> crash(List<String> log, int exitCode) {
+    return LogReason.ofCrash(log, pid -> false, exitCode).map(LogTrace::source);
   }
 
   @ParameterizedTest
@@ -162,20 +156,18 @@ final class LogReaderTest {
     "rust-hook, 101, rs.rs:23",
     "rust-join, 101, kv.rs:6"
   })
-  void aTraceEndedTheProgramUnlessItRanOn(String name, int exitCode, String source)
+  void aTraceAndItsExitCodeAloneShowACrash(String name, int exitCode, String source)
       throws IOException {
     List<String> log = new ArrayList<>(sample(name));
     log.removeIf("Aborted"::equals);
     log.addAll(0, SURVIVED);
 
-    assertThat(crash(log, exitCode, 0)).contains(source);
-    assertThat(crash(log, 0, 0)).as("a clean exit").isEmpty();
-    assertThat(crash(log, exitCode, 3)).as("a later exit").isEmpty();
-    assertThat(crash(log, exitCode, null).isEmpty())
-        .as("an unknown delay")
+    assertThat(crash(log, exitCode)).contains(source);
+    assertThat(crash(log, 0)).as("a clean exit").isEmpty();
+    assertThat(LogReason.ofCrash(log, pid -> false, exitCode).orElseThrow().mayBeCaught())
         .isEqualTo(name.matches("(java|python).*"));
-    log.add("lost the quorum, exiting");
-    assertThat(crash(log, 1, 0)).as("a deliberate exit").isEmpty();
+    log.add("the start script says that the store has ended");
+    assertThat(crash(log, exitCode)).as("a further line").contains(source);
   }
 
   @ParameterizedTest
@@ -195,16 +187,14 @@ final class LogReaderTest {
   void aTraceThatTheRuntimeDidNotExitWithIsNoCrash(String name, int exitCode) throws IOException {
     List<String> log = sample(name);
 
-    assertThat(crash(log, exitCode, 0)).isEmpty();
-    assertThat(crash(log.subList(0, log.size() - 1), exitCode, 0)).isEmpty();
+    assertThat(crash(log, exitCode)).isEmpty();
+    assertThat(crash(log.subList(0, log.size() - 1), exitCode)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "Traceback (most recent call last):;  File \"kv.py\", line 8, in beat;OSError: no quorum",
-        "ERROR:root:stops;Traceback (most recent call last):;"
-            + "  File \"kv.py\", line 8, in <module>;OSError: no quorum",
         "java.io.IOException: no quorum;\tat Kv.main(Kv.java:4)",
         "Error: no quorum;    at beat (/app/kv.js:3:33)",
         "panic: no quorum",
@@ -213,6 +203,6 @@ final class LogReaderTest {
         "F0102 18:02:02.231199 15890 main.go:6] leaderelection lost"
       })
   void aLoggedErrorBeforeADeliberateExitIsNoCrash(String log) {
-    assertThat(crash(List.of(log.split(";")), 1, 0)).isEmpty();
+    assertThat(crash(List.of(log.split(";")), 1)).isEmpty();
   }
 }

@@ -11,8 +11,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class RunLogTest {
   private static final String PANIC =
@@ -54,18 +52,25 @@ final class RunLogTest {
   }
 
   @Test
-  void aPanicWhileTheLabStopsTheNodeIsNoCrash() throws Exception {
+  void aPanicWhileTheLabKillsTheNodeIsNoCrash() throws Exception {
     Process process = start("read line; " + PANIC + "exit 2");
     runs.aboutToKill();
 
     assertThat(trace(process)).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"touch -t 200001010000 \"$0\"; exit 2", "echo no quorum; exit 2", "kill -9 $$"})
-  void aProcessThatOutlivedItsTraceDidNotDieOfIt(String ending) throws Exception {
-    assertThat(trace(start(PANIC + ending))).isEmpty();
+  @Test
+  void aPanicWhileTheLabStopsTheNodeIsACrash() throws Exception {
+    Process process = start("read line; " + PANIC + "echo bye; exit 2");
+    runs.aboutToStop();
+    assertThat(trace(process)).isPresent();
+    assertThat(runs.runs().getLast().hasCrashed()).isTrue();
+    assertThat(runs.runs().getLast().endedUnasked()).isFalse();
+  }
+
+  @Test
+  void aProcessThatWasKilledDidNotDieOfItsTrace() throws Exception {
+    assertThat(trace(start(PANIC + "kill -9 $$"))).isEmpty();
   }
 
   @Test

@@ -6,12 +6,9 @@ import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.IneffectiveFault;
 import ariadne.chaos.results.RunResult.TestCoverage;
 import ariadne.chaos.results.StoredRounds;
-import ariadne.chaos.verdict.EvidenceFile;
-import ariadne.chaos.verdict.Judge;
 import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -85,8 +82,9 @@ public record RoundReplay(
         || result.failures().stream().anyMatch(it -> it.standing() != Standing.ALLOWED)) {
       return result.validity() == Validity.VALID;
     }
-    String evidence = Files.readString(result.directory().resolve(EvidenceFile.NAME));
-    return Judge.validity(EvidenceFile.parse(evidence).evidence(), List.of()) == Validity.VALID;
+    return EdnMap.read(result.directory().resolve(RunResult.TEST_FILE))
+        .texts("obstacles")
+        .isEmpty();
   }
 
   /** A minimized schedule may keep a fault that never had an effect, beside one that had. */

@@ -207,10 +207,11 @@ public record RegressionFile(
   /** Whether a test shows the file's bug. A lost write can look like any other wrong answer. */
   public boolean isShownBy(RunResult result) {
     return result.failures().stream()
-        .anyMatch(it ->
-            finding.isEmpty()
-                || FindingGroup.canCause(finding, it.group())
-                || FindingGroup.canCause(it.group(), finding));
+        .anyMatch(
+            it ->
+                finding.isEmpty()
+                    || FindingGroup.canCause(finding, it.group())
+                    || FindingGroup.canCause(it.group(), finding));
   }
 
   /** Writes the file, with paths that are relative to it. */

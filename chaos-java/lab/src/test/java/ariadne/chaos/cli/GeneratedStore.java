@@ -37,6 +37,10 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
           "TOPOLOGY=sharded",
           "FAULTS=kill-in-pause",
           "FAULTS=kill",
+          "FAULTS=late-kill",
+          "FAULTS=kill",
+          "FAULTS=restart",
+          "FAULTS=kill",
           "FAULTS=kill-in-cut",
           "FAULTS=cut",
           "FAULTS=classic",
@@ -130,9 +134,10 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     }
   }
 
-  /** Whether answers are dropped, or have two meanings. The right verdict may then be unknown. */
+  /** Whether the bug has no proof, or answers are dropped or have two meanings. */
   boolean mayBeUnknown() {
     return bug == StoreBug.CLIENT_DIES
+        || bug.isOnlySuspected()
         || bug == StoreBug.EMPTY_VALUE
         || has(StoreTrait.ABSENCE, "error|leader")
         || has(StoreTrait.FAILURE, "success|silent");
@@ -387,6 +392,9 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
           case "may-lag" -> List.of("--may-lag=1");
           default -> List.<String>of();
         });
+    if (has(StoreTrait.REPLICATION, "standby")) {
+      words.add("--quorum=all");
+    }
     if (bug == StoreBug.DEAD_CONNECTION) {
       words.add("--needs-restart=never");
     }
@@ -432,11 +440,14 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
           case "kill-in-cut" ->
               "cut %s / %s for 2.8\n1.3 kill %s for 1".formatted(last, allExcept(last), victim());
           case "blackout" -> "power %s for 0.3".formatted(String.join(" ", nodes()));
+          case "late-kill" -> "kill %s for 0.3".formatted(victim());
           case "silent-power" -> "power silent %s for 1".formatted(victim());
           default -> "%s %s for 1".formatted(faults, victim());
         };
+    String start = faults.equals("late-kill") ? "5 " : "1 ";
     Path file =
-        Files.writeString(directory.resolve("faults"), "ariadne schedule 1\n1 " + lines + "\n");
+        Files.writeString(
+            directory.resolve("faults"), "ariadne schedule 1\n" + start + lines + "\n");
     return List.of(timeLimit, "--schedule=" + file);
   }
 
@@ -453,6 +464,7 @@ record GeneratedStore(long seed, StoreBug bug, Map<StoreTrait, String> traits) {
     int usual =
         switch (traits.get(StoreTrait.FAULTS)) {
           case "classic" -> has(StoreTrait.SCENARIOS, "all") ? 40 : 9;
+          case "late-kill" -> 6;
           case "dense", "failover" -> 5;
           case "cut", "kill-in-pause", "kill-in-cut" -> 4;
           default -> 3;

@@ -72,7 +72,7 @@ final class HuntRecheckTest {
 
   @TempDir private Path store;
   private Path hunt;
-  private String evidence = "";
+  private String obstacles = "";
   private String rounds = "";
   private final List<String> options = new ArrayList<>(List.of("--start=true", "--rate=7"));
   private final List<TestSpec> tests = new ArrayList<>();
@@ -109,8 +109,9 @@ final class HuntRecheckTest {
             throw new LabException("n1 did not start");
           }
           Path directory = Files.createDirectory(test.store().resolve("test-" + tests.size()));
-          Files.writeString(directory.resolve("results.edn"), "{" + RESULTS.get(name) + "}");
-          Files.writeString(directory.resolve("evidence.edn"), evidence);
+          Files.writeString(
+              directory.resolve("results.edn"), "{" + RESULTS.get(name) + obstacles + "}");
+
           Files.writeString(directory.resolve("rounds.edn"), rounds);
           return new TestProcess.TestResult(0, "", 0, directory);
         };
@@ -328,11 +329,9 @@ final class HuntRecheckTest {
 
   @Test
   void anAllowedLossPassesOnlyIfTheDatabaseWasAvailable() throws Exception {
-    evidence =
-        Files.readString(
-            Path.of("../verdict/src/test/resources/ariadne/chaos/verdict/everysec.edn"));
+
     assertThat(recheck(1, "allowed").validity()).isEqualTo(Validity.VALID);
-    evidence = evidence.replace(":too-low false", ":too-low true");
+    obstacles = " :obstacles [:low-availability]";
     assertThat(recheck(1, "allowed").validity()).isEqualTo(Validity.UNKNOWN);
   }
 
@@ -389,15 +388,16 @@ final class HuntRecheckTest {
 
   private static void assertKeeps(Object actual, Object recorded) {
     ((Map<?, ?>) recorded)
-        .forEach((key, value) -> {
-          Object now = ((Map<?, ?>) actual).get(key);
-          switch (key.toString()) {
-            case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
-            case "findings" ->
-                assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
-            default -> assertThat(now).as("%s", key).isEqualTo(value);
-          }
-        });
+        .forEach(
+            (key, value) -> {
+              Object now = ((Map<?, ?>) actual).get(key);
+              switch (key.toString()) {
+                case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
+                case "findings" ->
+                    assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
+                default -> assertThat(now).as("%s", key).isEqualTo(value);
+              }
+            });
   }
 
   @Test

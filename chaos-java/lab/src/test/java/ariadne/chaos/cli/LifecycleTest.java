@@ -58,7 +58,7 @@ final class LifecycleTest {
     assertThat(Files.readAllLines(calls()))
         .endsWith("maintain compact on n1", "start on n1", "start on n1 2");
     assertThat(run.results()).content().containsPattern(":boot 2,?\\s+:no 0");
-    assertThat(run.folder().resolve("evidence.edn"))
+    assertThat(run.folder().resolve("journal.edn"))
         .content()
         .contains(":exit-code 143")
         .doesNotContain(":exit-code 137");

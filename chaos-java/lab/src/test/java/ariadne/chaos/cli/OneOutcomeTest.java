@@ -117,6 +117,26 @@ final class OneOutcomeTest {
     assertOutcome(exitCode, "store/latest", LATE, reason);
   }
 
+  @ParameterizedTest
+  @CsvSource({"TERM, 143", "HUP, 129", "KILL, 137"})
+  void aProofSurvivesASignal(String signal, int exitCode) throws Exception {
+    start("test --nodes=2 --schedule=late");
+    Path latest = place.resolve("store/latest");
+
+    signalWhen(signal, () -> read("terminal").contains("FAILED") && analyze(latest) == 1);
+    assertThat(process.waitFor()).isEqualTo(exitCode);
+    assertThat(analyze(latest)).isOne();
+    if (!signal.equals("KILL")) {
+      assertThat(read("terminal")).contains("Invalid.", "a signal ended the run");
+      assertThat(read("store/latest/results.json")).contains("\"verdict\":\"invalid", "proved");
+      assertThat(RunResult.read(latest).failures()).hasSize(1);
+    }
+  }
+
+  private static int analyze(Path test) {
+    return CommandOutput.of("analyze", test.toString()).exitCode();
+  }
+
   @Test
   void aRecheckRepeatsTheRoundsThatABugNeeds() throws Exception {
     String hunt = "hunt --nodes=1 --nemesis=none --workload=register --time-limit=1 --clusters=1";

@@ -22,13 +22,13 @@ final class RuntimeErrorTest {
       delimiter = '|',
       textBlock =
           """
-          uncaught         | 1   | without recovery checks
+          uncaught         | 2   | Its stack trace says
           caught           | 2   | --may-exit pause
           in-calibration   | 1   | the workload did not begin
           before-listening | 254 | n1 crashed with a runtime error: IndexError
           """)
-  void onlyAnUncaughtExceptionOfANodeThatListenedFailsTheTest(
-      String ending, int exitCode, String text) throws Exception {
+  void aTracebackIsQuotedAndProvesNothingByItself(String ending, int exitCode, String text)
+      throws Exception {
     assumeTrue(Files.isExecutable(Path.of(PYTHON)), "there is no Python");
     Path program = Path.of(getClass().getResource("crashing_store.py").toURI());
     Path faults =

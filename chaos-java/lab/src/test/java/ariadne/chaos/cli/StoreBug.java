@@ -28,11 +28,14 @@ enum StoreBug {
   EXIT("unexplained-exit", "FAULTS=none"),
   FATAL_SIGNAL("fatal-signal", "FAULTS=none,cut"),
   RUNTIME_ERROR("runtime-error", "FAULTS=cut ROUNDS=1"),
+  STOP_CRASH("fatal-signal", "FAULTS=restart"),
   LOGGED_CRASH("logged-crash", "FAULTS=none,cut,pause"),
   FAILS_TO_START("fails-to-start", "FAULTS=RESTARTS"),
   NO_RECOVERY("no-recovery", "FAULTS=RESTARTS CONTRACT=none,may-lag"),
   DEAD_CONNECTION("no-recovery", "FAULTS=silent-power"),
-  /** The failure is proved only if a drawn fault has left the victim in a bare majority. */
+  NEEDS_RESTART(
+      "needs-restart",
+      "FAULTS=late-kill TOPOLOGY=leaderless ERRORS=none,some CONTRACT=none,may-lag"),
   DEAD_FOLLOWER(
       "dead-replica",
       "FAULTS=dense,failover TOPOLOGY=fixed REPLICATION=majority NODES=3 ROLES=none ROUNDS=1"),
@@ -70,6 +73,11 @@ enum StoreBug {
 
   String label() {
     return EdnRecords.keyword(this).name();
+  }
+
+  /** A correct store can look the same, so the right verdict is unknown. */
+  boolean isOnlySuspected() {
+    return this == DEAD_FOLLOWER || this == NEEDS_RESTART;
   }
 
   boolean isOfMonitor() {

@@ -12,7 +12,6 @@ import ariadne.checker.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -74,25 +73,14 @@ final class StoreOracle {
   /** Whether the journal rules out a pass. */
   boolean mustFail() {
     return store.forbidsBug()
-        && !lacksBaseline()
-        && (!journal.all("crashes").isEmpty()
+        && (store.bug() == StoreBug.DEAD_FOLLOWER
+            || !journal.all("crashes").isEmpty()
             || journal.all("wrong").size() >= MIN_WRONG_ANSWERS
             || store.nodes().stream()
                 .anyMatch(
                     node ->
                         journal.all("exposed").stream().filter(it -> it.node().equals(node)).count()
                             >= EXPOSURES_PER_SECOND));
-  }
-
-  /**
-   * One node may reject every cas by design, unless all nodes have served some before the fault.
-   */
-  private boolean lacksBaseline() {
-    List<String> served =
-        journal.between("did-cas", 0, FAULT_NANOS * 9 / 10).stream().map(it -> it.node()).toList();
-    return store.bug() == StoreBug.STUCK_CAS
-        && store.has(StoreTrait.TOPOLOGY, "leaderless")
-        && store.nodes().stream().anyMatch(node -> Collections.frequency(served, node) < 2);
   }
 
   /** On a busy machine, even a correct store may take so long to answer that it breaks --served. */
@@ -145,9 +133,16 @@ final class StoreOracle {
     } else if (exitCode == 1 && store.bug() == StoreBug.NONE) {
       assertThat(wasStarved()).as("false alarm").isTrue();
     } else if (exitCode == 1) {
-      assertThat(mayFail()).as("false alarm").isTrue();
+      assertThat(mayFail() && !store.bug().isOnlySuspected()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
       checkExample();
+    } else if (mustFail() && store.bug().isOnlySuspected()) {
+      assertThat(results.maps("findings"))
+          .as("unnamed bug")
+          .anyMatch(
+              it ->
+                  it.texts("tags").containsAll(store.bug().tags())
+                      && it.texts("nodes").contains(store.victim()));
     } else if (mustFail() && !store.mayBeUnknown() && !hadIdleClients()) {
       // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
       // If most nodes reject updates, answers are so rare that a short outage may be chance.
@@ -220,12 +215,12 @@ final class StoreOracle {
             StoreBug.EXIT,
             StoreBug.FATAL_SIGNAL,
             StoreBug.RUNTIME_ERROR,
+            StoreBug.STOP_CRASH,
             StoreBug.LOGGED_CRASH,
             StoreBug.FAILS_TO_START,
             StoreBug.ROLE_FAILS_TO_START,
             StoreBug.ROLE_STAYS_UNREADY,
             StoreBug.NO_RECOVERY,
-            StoreBug.DEAD_FOLLOWER,
             StoreBug.SPLIT_BRAIN,
             StoreBug.DIVERGED_COPY)
         .contains(store.bug())) {
@@ -305,9 +300,7 @@ final class StoreOracle {
     if (store.bug() == StoreBug.REORDER && !store.forbidsBug()) {
       assertThat(output).as("unnamed gap").contains("--append-order");
     }
-    if (store.bug() == StoreBug.DEAD_FOLLOWER) {
-      assertThat(output).as("unnamed node").contains(store.victim() + " may be dead");
-    }
+
     if (store.bug() == StoreBug.NO_RECOVERY && store.has(StoreTrait.TOPOLOGY, "moving")) {
       assertThat(output).as("unnamed node").contains(store.victim() + " rejected a write");
     }

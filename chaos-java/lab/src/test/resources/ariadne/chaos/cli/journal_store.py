@@ -21,7 +21,6 @@ import re
 import signal
 import socket
 import socketserver
-import sys
 import threading
 import time
 import traceback
@@ -235,6 +234,8 @@ def is_forgotten(key):
 def is_stuck():
     if BUG == "dead-connection" and NODE != VICTIM and data.age():
         return load("session-" + NODE) != load("process-" + VICTIM)
+    if OWN_BUG == "needs-restart":
+        return not IS_RESTARTED and data.age() > 0.5
     return OWN_BUG == "no-recovery" and IS_RESTARTED
 
 
@@ -278,10 +279,12 @@ def is_exposed():
 def crash():
     note("crashes")
     if BUG == "runtime-error":
-        sys.stdout = None  # The other threads run until the interpreter has shut down.
-        raise IndexError("the index is corrupt")
+        os.write(1, b"panic: the index is corrupt\n\ngoroutine 1 [running]:\nmain.main()\n"
+                    b"\t/app/kv.go:9\n")
+        time.sleep(BEAT_SECONDS)  # The other threads keep logging.
+        os._exit(2)
     print("panic: the index is corrupt", flush=True)
-    if BUG == "fatal-signal":
+    if BUG in ("fatal-signal", "stop-crash"):
         os.kill(os.getpid(), signal.SIGSEGV)
     if BUG != "logged-crash":
         os._exit(3)
@@ -512,6 +515,8 @@ def main():
     pathlib.Path(os.environ["LAB_DATA"], "started").write_text(NODE)
     if OWN_BUG == "fails-to-start" and IS_RESTARTED:
         crash()
+    if OWN_BUG == "stop-crash":
+        signal.signal(signal.SIGTERM, lambda *_: crash())
     if BUG == "lost-tail" and IS_RESTARTED:
         lose_tail()
     data.catch_up()

@@ -31,7 +31,8 @@ public record EdnMap(Map<?, ?> map) {
     }
   }
 
-  private static EdnMap of(Object value) {
+  /** The map that this EDN value is; empty for any other value. */
+  public static EdnMap of(Object value) {
     return new EdnMap(value instanceof Map<?, ?> map ? map : Map.of());
   }
 
@@ -42,7 +43,8 @@ public record EdnMap(Map<?, ?> map) {
     return new EdnMap(copy);
   }
 
-  private Object value(String key) {
+  /** The EDN value; null if there is none. */
+  public Object value(String key) {
     return map.get(Keyword.of(key));
   }
 
@@ -88,7 +90,7 @@ public record EdnMap(Map<?, ?> map) {
     return elements(key).map(String::valueOf).toList();
   }
 
-  private Stream<?> elements(String key) {
+  public Stream<?> elements(String key) {
     return value(key) instanceof List<?> list ? list.stream() : Stream.empty();
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param obstacles those that the other components do not show; empty in the files of earlier
  *     releases
  * @param quorums in the order of time; empty in the files of earlier releases
+ * @param followsFaults whether an earlier round had faults; empty in the files of earlier releases
  */
 public record Evidence(
     List<String> nodes,
@@ -28,30 +29,8 @@ public record Evidence(
     Availability availability,
     HostState host,
     Optional<List<Obstacle>> obstacles,
-    Optional<List<QuorumTrial>> quorums) {
-  public Evidence(
-      List<String> nodes,
-      List<InjectedFault> faults,
-      List<NodeRun> runs,
-      List<LoggedCrash> loggedCrashes,
-      RecoveryEvidence recovery,
-      HistoryEvidence history,
-      List<UnsyncedFile> unsynced,
-      Availability availability,
-      HostState host) {
-    this(
-        nodes,
-        faults,
-        runs,
-        loggedCrashes,
-        recovery,
-        history,
-        unsynced,
-        availability,
-        host,
-        Optional.empty(),
-        Optional.empty());
-  }
+    Optional<List<QuorumTrial>> quorums,
+    Optional<Boolean> followsFaults) {
 
   /**
    * A log line that the target declares to be a crash.
@@ -121,7 +100,8 @@ public record Evidence(
         availability,
         host,
         Optional.of(all),
-        quorums);
+        quorums,
+        followsFaults);
   }
 
   /** The processes of one node, in the order of their starts. */

@@ -16,7 +16,6 @@ import java.util.TreeSet;
  * @param effectNanos by when the lab had injected all of it; empty in the files of earlier releases
  * @param spans where and when it held; empty while the test runs, and in the files of earlier
  *     releases
- * @param healingNanos when the lab began to end it; empty in the files of earlier releases
  */
 public record InjectedFault(
     FaultKind kind,
@@ -27,31 +26,7 @@ public record InjectedFault(
     String aftermath,
     List<DiskErrors> diskErrors,
     Optional<Long> effectNanos,
-    Optional<List<FaultSpan>> spans,
-    Optional<Long> healingNanos) {
-
-  public InjectedFault(
-      FaultKind kind,
-      List<String> nodes,
-      long startNanos,
-      long endNanos,
-      String description,
-      String aftermath,
-      List<DiskErrors> diskErrors,
-      Optional<Long> effectNanos,
-      Optional<List<FaultSpan>> spans) {
-    this(
-        kind,
-        nodes,
-        startNanos,
-        endNanos,
-        description,
-        aftermath,
-        diskErrors,
-        effectNanos,
-        spans,
-        Optional.empty());
-  }
+    Optional<List<FaultSpan>> spans) {
 
   public InjectedFault(
       FaultKind kind,
@@ -96,8 +71,17 @@ public record InjectedFault(
         aftermath,
         diskErrors,
         effectNanos,
-        Optional.of(held),
-        healingNanos);
+        Optional.of(held));
+  }
+
+  /** A fault whose end is unknown. A disk fault may have returned an error to each node. */
+  public InjectedFault activeUntil(long nanos) {
+    List<DiskErrors> errors =
+        nodes.stream()
+            .filter(it -> kind == FaultKind.DISK)
+            .map(it -> new DiskErrors(it, 1, nanos))
+            .toList();
+    return new InjectedFault(kind, nodes, startNanos, nanos, description, aftermath, errors);
   }
 
   /** The fault as one node experienced it: a pause ends with the process that it stopped. */
@@ -117,8 +101,7 @@ public record InjectedFault(
         aftermath,
         diskErrors,
         effectNanos,
-        spans,
-        healingNanos);
+        spans);
   }
 
   /** The links of a partition; empty if they are not known, or if any of them leaked. */

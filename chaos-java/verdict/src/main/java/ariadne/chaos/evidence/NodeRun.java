@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param exitCode as a shell reports it, so 128 plus the number of a fatal signal
  * @param reason the log line that most likely says why it failed; may be empty
  * @param lastLines the end of what it logged
- * @param fatalTrace present if its log and its exit code show that a runtime error ended it
+ * @param fatalTrace present if its log has a fatal trace that fits its exit code
  */
 public record NodeRun(
     String node,
@@ -26,33 +26,12 @@ public record NodeRun(
     List<String> lastLines,
     Optional<FatalTrace> fatalTrace) {
 
-  public NodeRun(
-      String node,
-      long startNanos,
-      Optional<Long> listeningNanos,
-      Optional<Long> lastWriteNanos,
-      long endNanos,
-      RunEnd end,
-      Optional<Integer> exitCode,
-      String reason,
-      List<String> lastLines) {
-    this(
-        node,
-        startNanos,
-        listeningNanos,
-        lastWriteNanos,
-        endNanos,
-        end,
-        exitCode,
-        reason,
-        lastLines,
-        Optional.empty());
-  }
-
   /** How a process ended. */
   public enum RunEnd {
     STILL_RUNNING,
     KILLED_BY_LAB,
+    /** The lab sent it SIGTERM, and it ended before any kill. */
+    STOPPED_BY_LAB,
     /** It ended, and the lab had not killed it. */
     EXITED,
     /** On a remote machine, another process of the node had taken its place. */
@@ -63,12 +42,34 @@ public record NodeRun(
   public static NodeRun observed(
       String node, long start, Optional<Long> listening, RunEnd end, Optional<Integer> code) {
     return new NodeRun(
-        node, start, listening, Optional.empty(), System.nanoTime(), end, code, "", List.of());
+        node,
+        start,
+        listening,
+        Optional.empty(),
+        System.nanoTime(),
+        end,
+        code,
+        "",
+        List.of(),
+        Optional.empty());
   }
 
   /** Whether it ended without the lab's doing. */
   public boolean endedUnasked() {
     return end == RunEnd.EXITED || end == RunEnd.RESTARTED_BY_OTHERS;
+  }
+
+  /** Whether a fatal signal or a panic ended it. A segmentation fault may just precede a kill. */
+  public boolean hasCrashed() {
+    return end == RunEnd.KILLED_BY_LAB
+        ? signal().equals(Optional.of(FatalSignal.SIGSEGV))
+        : signal().filter(it -> !it.comesFromOutside()).isPresent()
+            || fatalTrace.filter(it -> !it.mayBeCaught().orElse(false)).isPresent();
+  }
+
+  /** Whether a signal ended it that neither the lab nor the program itself had sent. */
+  public boolean wasKilledFromOutside() {
+    return endedUnasked() && signal().filter(FatalSignal::comesFromOutside).isPresent();
   }
 
   /** The signal that ended it, if its exit code says so. */

@@ -10,11 +10,8 @@ import java.util.stream.Stream;
  * isolated.
  *
  * @param error of the last write; empty if one was acknowledged
- * @param workedNanos when the same quorum had last acknowledged one of these writes, on the same
- *     key, before the final reads
  */
-public record QuorumTrial(
-    QuorumIsolation isolation, Optional<String> error, Optional<Long> workedNanos) {
+public record QuorumTrial(QuorumIsolation isolation, Optional<String> error) {
 
   /**
    * The time in which only these nodes were connected.

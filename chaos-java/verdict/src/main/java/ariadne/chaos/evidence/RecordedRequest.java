@@ -1,6 +1,7 @@
 package ariadne.chaos.evidence;
 
 import ariadne.checker.history.ReplyOutcome;
+import java.util.List;
 
 /**
  * A request of the lab, with times of the test. An operation of the workload or a probe is one
@@ -21,6 +22,27 @@ public record RecordedRequest(
     long endNanos,
     ReplyOutcome outcome,
     String error) {
+  /** The kind of the probe that runs the target's program {@code ready}. */
+  public static final String READINESS = "readiness check";
+
+  /** The kind and the key, as {@code write of key 7}. */
+  public static String name(String kind, String key) {
+    return key.isEmpty() ? kind : kind + " of key " + key;
+  }
+
+  public String name() {
+    return name(kind, key);
+  }
+
+  public boolean isReadiness() {
+    return kind.equals(READINESS);
+  }
+
+  /** Whether one of these nodes answered it. A redirect may lead to any other. */
+  public boolean isAnsweredBy(List<String> nodes) {
+    return isAnswered() && nodes.contains(responder);
+  }
+
   public boolean isAnswered() {
     return outcome == ReplyOutcome.DONE;
   }

@@ -1,154 +1,84 @@
 package ariadne.chaos.verdict;
 
-import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.verdict.Shortfall.NodeSymptom;
+import ariadne.chaos.evidence.NodeFailure;
+import ariadne.chaos.evidence.NodeFailure.FailureExtent;
+import ariadne.chaos.evidence.NodeFailure.NodeSymptom;
+import ariadne.chaos.evidence.RecoveryEvidence.ClusterState;
+import ariadne.chaos.verdict.ExcusedCuts.ExcusedCut;
 import ariadne.faults.FaultKind;
 import ariadne.faults.NodeRoles;
 import ariadne.faults.NodeRoles.NodeRole;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sorts the nodes that have not recovered by whether they can be held responsible. */
 public final class ClusterHealth {
-  private final Baseline baseline;
-  private final List<NodeObservation> now;
+  private final ClusterState state;
   private final List<InjectedFault> faults;
   private final Contract contract;
   private final NodeRoles roles;
-  private final List<Shortfall> shortfalls;
-  private final Map<String, List<ProbeAnswer>> unmet = new HashMap<>();
-  private final Set<String> served;
 
-  /**
-   * @param now an observation of every node
-   */
-  public ClusterHealth(Baseline baseline, List<NodeObservation> now, List<InjectedFault> faults) {
-    this.baseline = baseline;
-    this.now = now;
+  public ClusterHealth(
+      ClusterState state, Contract contract, List<String> nodes, List<InjectedFault> faults) {
+    this.state = state;
     this.faults = faults;
-    this.contract = baseline.contract();
-    this.roles = contract.roles(now.stream().map(NodeObservation::node).toList());
-    this.shortfalls = baseline.shortfalls(now);
-    this.served = Baseline.served(now);
-    now.forEach(node -> unmet.put(node.node(), baseline.unmet(node, now)));
+    this.contract = contract;
+    this.roles = contract.roles(nodes);
   }
 
-  public List<Shortfall> shortfalls() {
-    return shortfalls;
-  }
-
-  /** The keys that this node should be asked for: those that it owes, or that nobody has served. */
-  public Stream<ProbeAnswer> owedKeys(String node) {
-    return Stream.concat(
-            unmet.get(node).stream(),
-            unmet.values().stream().flatMap(List::stream).filter(it -> !served.contains(it.name())))
-        .filter(it -> it.key().isPresent());
+  public List<NodeFailure> failures() {
+    return state.failures();
   }
 
   /**
-   * The fault that entitles a node to fall short: its data was damaged or may be lost, and the
-   * failure began no earlier. A key that no node serves may have had its only copy on another node.
+   * The fault that entitles a node to fail: its data was damaged or may be lost, and the failure
+   * began no earlier. A key that answers nothing may have had its only copy on another node.
    */
-  Optional<InjectedFault> excuse(Shortfall node) {
-    return damage(node, lacksAnsweredKey(node) ? List.of(node.node()) : roles.clientNodes())
-        .filter(fault -> onsets(node).noneMatch(it -> it.precedes(fault)))
+  Optional<InjectedFault> excuse(NodeFailure node) {
+    return damage(
+            node,
+            node.extent() == FailureExtent.LOST_KEYS ? roles.clientNodes() : List.of(node.node()))
+        .filter(fault -> fault.startNanos() <= node.onsetNanos())
         .findFirst();
   }
 
-  /**
-   * A fault that may explain a shortfall without excusing it: it damaged a role that clients do not
-   * ask, or it hit a node that may still have been recovering.
-   */
-  Optional<InjectedFault> doubt(Shortfall node) {
-    return damage(node, roles.nodes())
-        .filter(fault -> onsets(node).noneMatch(it -> it.rulesOut(fault)))
-        .findFirst();
+  /** A fault that may explain a failure, even if it does not excuse it. */
+  Optional<InjectedFault> doubt(NodeFailure node) {
+    return damage(node, node.isShared() ? roles.nodes() : List.of(node.node())).findFirst();
   }
 
-  /** A key that still answers other kinds of requests has not lost its only copy. */
-  private boolean lacksAnsweredKey(Shortfall node) {
-    Set<String> keys =
-        now.stream()
-            .flatMap(it -> it.answers().stream())
-            .filter(ProbeAnswer::isDone)
-            .flatMap(it -> it.key().stream())
-            .collect(Collectors.toSet());
-    return unmet.get(node.node()).stream()
-        .flatMap(it -> it.key().stream())
-        .anyMatch(keys::contains);
-  }
-
-  private Stream<InjectedFault> damage(Shortfall node, List<String> keyHolders) {
-    return (lacksOnlyLostKeys(node) ? keyHolders : List.of(node.node()))
-        .stream().flatMap(this::excuses);
-  }
-
-  /** Whether the node works, except for keys that no node serves. */
-  boolean lacksOnlyLostKeys(Shortfall node) {
-    return node.answer().isPresent()
-        && unmet.get(node.node()).stream()
-            .allMatch(it -> it.key().isPresent() && !served.contains(it.name()));
-  }
-
-  Stream<FailureOnset> onsets(Shortfall node) {
-    return unmet.get(node.node()).stream().flatMap(it -> it.onset().stream());
+  private Stream<InjectedFault> damage(NodeFailure failure, List<String> nodes) {
+    return nodes.stream().filter(it -> !failure.precedesFaults()).flatMap(this::damage);
   }
 
   /** The faults that may have destroyed the data of a node. */
-  Stream<InjectedFault> excuses(String node) {
-    Stream<InjectedFault> damage =
+  Stream<InjectedFault> damage(String node) {
+    return Stream.concat(
         faults.stream()
-            .filter(it -> it.kind() == FaultKind.CORRUPTION || it.kind() == FaultKind.MEMBERSHIP);
-    Stream<InjectedFault> cuts =
-        ExcusedCuts.of(contract, faults, roles.nodes()).all().stream()
-            .filter(cut -> cut.givesUpEverything() && cut.role().nodes().contains(node))
-            .map(ExcusedCuts.ExcusedCut::fault);
-    return Stream.concat(damage, cuts).filter(fault -> fault.hits(node));
+            .filter(it -> it.kind() == FaultKind.CORRUPTION || it.kind() == FaultKind.MEMBERSHIP)
+            .filter(it -> it.hits(node)),
+        ExcusedCuts.of(contract, faults, roles.nodes()).totalLosses(node).map(ExcusedCut::fault));
   }
 
-  List<Shortfall> excused() {
-    return shortfalls.stream().filter(it -> excuse(it).isPresent()).toList();
+  List<NodeFailure> excused() {
+    return failures().stream().filter(it -> excuse(it).isPresent()).toList();
   }
 
   /**
-   * The nodes that may be unavailable. If clients are served by no node, that includes the nodes
-   * that get no probes and may have lost data: they may listen although their data is gone.
+   * The nodes that may be unavailable. If no node serves clients, that includes the nodes that get
+   * no probes and may have lost data: they may listen although their data is gone. A replaced node
+   * has to fetch its data from the others.
    */
   List<String> excusedNodes() {
-    boolean isOutage = unexcused().findAny().isPresent() && !someNodeWorks();
-    return Stream.concat(
-            excused().stream().map(Shortfall::node),
-            unprobed().filter(node -> isOutage && mayHaveLostData(node)))
-        .filter(node -> !isRuledOut(node))
-        .toList();
-  }
-
-  /** Whether the other nodes had begun to fail before this one was damaged. */
-  private boolean isRuledOut(String node) {
-    List<FailureOnset> onsets = unexcused().flatMap(this::onsets).toList();
-    return excuses(node).findAny().isPresent()
-        && excuses(node).allMatch(fault -> onsets.stream().anyMatch(it -> it.rulesOut(fault)));
-  }
-
-  /** A replaced node has to fetch its data from the others. */
-  private boolean mayHaveLostData(String node) {
-    return excuses(node).anyMatch(fault -> fault.kind() != FaultKind.MEMBERSHIP);
-  }
-
-  private Stream<String> unprobed() {
-    return now.stream()
-        .filter(it -> it.listening() && it.answers().isEmpty())
-        .map(NodeObservation::node)
-        .filter(node -> !roles.of(node).hasClients());
+    Stream<String> hidden =
+        state.unprobed().stream()
+            .filter(node -> !isAcceptable() && !state.isServing())
+            .filter(node -> damage(node).anyMatch(it -> it.kind() != FaultKind.MEMBERSHIP));
+    return unexcused().anyMatch(NodeFailure::precedesFaults)
+        ? List.of()
+        : Stream.concat(excused().stream().map(NodeFailure::node), hidden).toList();
   }
 
   /** Whether each node has recovered, or is entitled not to. */
@@ -156,78 +86,55 @@ public final class ClusterHealth {
     return unexcused().findAny().isEmpty();
   }
 
-  private Stream<Shortfall> unexcused() {
-    return shortfalls.stream().filter(it -> excuse(it).isEmpty());
+  private Stream<NodeFailure> unexcused() {
+    return failures().stream().filter(it -> excuse(it).isEmpty());
   }
 
-  /** Nodes without a process, and without an excuse. */
-  public List<Shortfall> down() {
+  /** The nodes without a process, and without an excuse. */
+  public List<NodeFailure> down() {
     return unexcused().filter(it -> it.symptom() == NodeSymptom.DOWN).toList();
   }
 
-  /** Nodes that may only be slow. */
-  List<Shortfall> inconclusive() {
-    return unexcused().filter(Shortfall::isInconclusive).toList();
+  /** The nodes that may only be slow. */
+  List<NodeFailure> inconclusive() {
+    return unexcused().filter(NodeFailure::isInconclusive).toList();
   }
 
-  /**
-   * Idle nodes that run, and of them those with the worst symptom: the others may be waiting for
-   * these. A node that once did what it now fails comes first.
-   */
-  List<Shortfall> stuck() {
-    List<Shortfall> idle =
+  /** The idle nodes that run and have the worst symptom. The others may be waiting for these. */
+  List<NodeFailure> stuck() {
+    List<NodeFailure> idle =
         unexcused().filter(it -> it.symptom() != NodeSymptom.DOWN && !it.isInconclusive()).toList();
     return idle.stream()
         .filter(it -> idle.stream().allMatch(other -> other.symptom().compareTo(it.symptom()) <= 0))
-        .sorted(Comparator.comparing(it -> !baseline.didBefore(it)))
         .toList();
   }
 
   /**
-   * Whether the cluster is known not to need the excused and the slow nodes: by its declared
-   * quorum, or because some node does all that it did before.
+   * The roles that may need their excused and slow nodes. The others have their declared quorum, or
+   * some node does all that it did before.
    */
-  boolean hasQuorum() {
-    return rolesWithoutQuorum().isEmpty();
-  }
-
   List<NodeRole> rolesWithoutQuorum() {
-    return roles.select(role -> !hasQuorum(role));
+    List<String> absent =
+        Stream.concat(excusedNodes().stream(), inconclusive().stream().map(NodeFailure::node))
+            .toList();
+    return roles.select(
+        role -> {
+          int size = role.nodes().size();
+          long left = role.nodes().stream().filter(it -> !absent.contains(it)).count();
+          return left < size
+              && !contract.of(role).quorum(size).map(it -> left >= it).orElse(state.isServing());
+        });
   }
 
-  private boolean hasQuorum(NodeRole role) {
-    int size = role.nodes().size();
-    long absent =
-        Stream.concat(excusedNodes().stream(), inconclusive().stream().map(Shortfall::node))
-            .filter(role.nodes()::contains)
-            .count();
-    return absent == 0
-        || contract
-            .of(role)
-            .quorum(size)
-            .map(quorum -> size - absent >= quorum)
-            .orElseGet(this::someNodeWorks);
-  }
-
-  private boolean someNodeWorks() {
-    return now.stream()
-        .filter(node -> roles.of(node.node()).hasClients())
-        .anyMatch(NodeObservation::works);
-  }
-
-  /**
-   * Whether every node that falls short is idle and listens, so that it shows no sign of starting.
-   */
+  /** Whether every failing node is idle and listens, so that it shows no sign of starting. */
   public boolean isStalled() {
-    return shortfalls.stream()
+    return failures().stream()
         .allMatch(it -> it.symptom().compareTo(NodeSymptom.NO_ANSWER) <= 0 && !it.isInconclusive());
   }
 
   /** The nodes for which a restart would tell a bug from a need to be restarted. */
   public List<String> worthRestarting() {
-    return down().isEmpty() && hasQuorum()
-        ? stuck().stream().map(Shortfall::node).filter(this::mayNeedRestart).toList()
-        : List.of();
+    return restartable(curable().map(NodeFailure::node));
   }
 
   /**
@@ -235,12 +142,16 @@ public final class ClusterHealth {
    * any of them may be the one that it waits for.
    */
   public List<String> hiddenSuspects() {
-    return down().isEmpty() && hasQuorum() && !stuck().isEmpty()
-        ? unprobed().filter(this::mayNeedRestart).toList()
-        : List.of();
+    return restartable(state.unprobed().stream().filter(it -> curable().findAny().isPresent()));
   }
 
-  private boolean mayNeedRestart(String node) {
-    return !contract.ofNode(node).needsRestart().never();
+  private Stream<NodeFailure> curable() {
+    return down().isEmpty() && rolesWithoutQuorum().isEmpty()
+        ? stuck().stream().filter(it -> !it.precedesFaults())
+        : Stream.empty();
+  }
+
+  private List<String> restartable(Stream<String> nodes) {
+    return nodes.filter(node -> !contract.ofNode(node).needsRestart().never()).toList();
   }
 }

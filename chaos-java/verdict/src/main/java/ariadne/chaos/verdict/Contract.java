@@ -223,6 +223,12 @@ public record Contract(
                 });
   }
 
+  /** How many nodes of a role must work together. Without a declaration, it is a majority. */
+  public int quorumOf(NodeRole nodes) {
+    int size = nodes.nodes().size();
+    return Math.min(size, of(nodes).quorum(size).orElse(nodes.majority()));
+  }
+
   /** The declaration that the contract has for a key. */
   Declaration declared(ContractKey key) {
     String label = label(keys, key, role);

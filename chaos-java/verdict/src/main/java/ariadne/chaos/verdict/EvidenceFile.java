@@ -1,7 +1,9 @@
 package ariadne.chaos.verdict;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import ariadne.checker.edn.Keyword;
@@ -10,7 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The file {@code evidence.edn}: both arguments of {@link Judge#findings}, to judge a test again.
+ * The file {@code evidence.edn} of releases up to 0.8: both arguments of {@link Judge#findings}.
+ * Its probes lack what the rules of recovery need, so it is read without them.
  */
 public record EvidenceFile(Evidence evidence, Contract contract) {
   public static final String NAME = "evidence.edn";
@@ -39,13 +42,8 @@ public record EvidenceFile(Evidence evidence, Contract contract) {
     }
   }
 
-  public String text() {
-    List<StoredKey> keys = StoredKey.of(contract);
-    return Edn.pretty(EdnRecords.toEdn(new StoredEvidence(FORMAT, keys, evidence))) + "\n";
-  }
-
   /**
-   * Reads what {@link #text} wrote.
+   * Reads the text of the file.
    *
    * @throws IllegalArgumentException if it is malformed or has another format
    */
@@ -60,7 +58,11 @@ public record EvidenceFile(Evidence evidence, Contract contract) {
         || !Long.valueOf(FORMAT).equals(map.get(Keyword.of("format")))) {
       throw new IllegalArgumentException("this is not evidence of :format " + FORMAT);
     }
-    StoredEvidence stored = EdnRecords.fromEdn(StoredEvidence.class, edn);
+    EdnMap file = new EdnMap(map);
+    EdnMap evidence =
+        file.nested("evidence").with("recovery", EdnRecords.toEdn(RecoveryEvidence.NONE));
+    StoredEvidence stored =
+        EdnRecords.fromEdn(StoredEvidence.class, file.with("evidence", evidence.map()).map());
     return new EvidenceFile(stored.evidence(), StoredKey.contract(stored.contract()));
   }
 }

@@ -5,6 +5,7 @@ import ariadne.chaos.verdict.LossAllowance.LossWindow;
 import ariadne.faults.NodeRoles.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The power cuts that {@code may-lose} covers. A role may have its own value. */
 public record ExcusedCuts(List<ExcusedCut> all) {
@@ -25,6 +26,13 @@ public record ExcusedCuts(List<ExcusedCut> all) {
           .forEach(cut -> all.add(new ExcusedCut(cut, role, own)));
     }
     return new ExcusedCuts(all);
+  }
+
+  /** The cuts in which this node may have lost all its data. */
+  Stream<ExcusedCut> totalLosses(String node) {
+    return all.stream()
+        .filter(
+            it -> it.givesUpEverything() && it.role.nodes().contains(node) && it.fault.hits(node));
   }
 
   /** The times whose acknowledged operations may be lost. */

@@ -1,15 +1,12 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
-import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
-import ariadne.chaos.verdict.TestFinding.ShareBasis;
-import ariadne.chaos.verdict.TestFinding.TallyBasis;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -56,19 +53,17 @@ public final class FindingGroup {
           case ExitBasis exit -> exit.run().reason();
           case ProbeBasis probe ->
               probe
-                  .shortfall()
-                  .answer()
-                  .map(ProbeAnswer::text)
+                  .failure()
+                  .request()
+                  .map(RecordedRequest::error)
                   .or(
                       () ->
                           evidence
-                              .runAt(probe.shortfall().node(), finding.nanos())
+                              .runAt(probe.failure().node(), finding.nanos())
                               .map(NodeRun::reason))
                   .orElse("");
           case QuoteBasis quote -> quote.text();
-          case ShareBasis share -> "";
-          case TallyBasis tally -> "";
-          case QuorumBasis quorum -> "";
+          default -> "";
         };
     return (said.isEmpty() ? finding.type().label() : generalized(said))
         + (finding.standing() == Standing.ALLOWED ? ALLOWED : "");

@@ -7,23 +7,30 @@ import ariadne.chaos.evidence.HistoryEvidence.MissingWrites;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeCheck;
+import ariadne.chaos.evidence.NodeFailure;
+import ariadne.chaos.evidence.NodeFailure.FailureExtent;
+import ariadne.chaos.evidence.NodeFailure.NodeSymptom;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.QuorumTrial;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryEvidence.NodeOutage;
+import ariadne.chaos.evidence.RecoveryEvidence.OutageType;
+import ariadne.chaos.service.RecoveryModel;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.Contract.Declaration;
-import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
+import ariadne.chaos.verdict.TestFinding.OutageBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.chaos.verdict.TestFinding.TallyBasis;
-import ariadne.checker.history.ReplyOutcome;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
 import ariadne.command.Secrets;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,12 +44,11 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   /** What was observed, and what the contract says or could say about it. */
   public String sentence(TestFinding finding) {
-    String syncs =
-        Judge.unseenSyncs(finding, evidence)
-            .map(it -> " " + ExplanationText.unseenSyncs(it))
-            .orElse("");
-    return plain(
-        observation(finding) + syncs + corruptionRemark(finding) + contractRemark(finding));
+    List<String> sentences = new ArrayList<>(List.of(observation(finding)));
+    if (finding.standing() == Standing.SUSPECTED) {
+      sentences.addAll(Judge.doubts(finding, evidence, contract));
+    }
+    return plain(String.join(" ", sentences) + contractRemark(finding));
   }
 
   /** A few words without names of nodes, times or counts. */
@@ -56,7 +62,8 @@ public record FindingText(Evidence evidence, Contract contract) {
       case BROKEN_INVARIANT -> "the state of the nodes is inconsistent";
       case FAILS_TO_START -> "a node fails to start" + after;
       case NO_RECOVERY -> "a node does not recover" + after;
-      case DEAD_REPLICA -> "a node can no longer be part of a quorum";
+      case DEAD_REPLICA -> "a node is in no working quorum";
+      case LONG_OUTAGE -> "an outage lasts longer than a recovery may take";
       case FATAL_SIGNAL -> "a node crashes with " + ending(((ExitBasis) finding.basis()).run());
       case RUNTIME_ERROR -> "a node crashes with a runtime error";
       case UNEXPLAINED_EXIT -> "a node exits, and no fault explains it";
@@ -69,8 +76,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case OUTSIDE_KILL -> "a node is killed from outside the lab";
       case SLOW_RECOVERY -> "a node misses its deadline" + after;
       case NEEDS_RESTART -> "a node needs a restart" + under;
-      case EXIT_UNDER_FAULT ->
-          "a node exits" + (under.isEmpty() ? " while another is down" : under);
+      case EXIT_UNDER_FAULT -> "a node exits" + under;
       case NO_QUORUM -> "nodes are unavailable while another is down";
       case EXIT_ON_DISK_ERROR -> "a node exits on a disk error";
       case REJECTS_DAMAGED_DATA -> "a node rejects damaged data";
@@ -118,11 +124,14 @@ public record FindingText(Evidence evidence, Contract contract) {
       case ProbeBasis probe -> recovery(finding, probe);
       case QuorumBasis(var trial) ->
           format(
-              "%s did not recover as a replica. %s. The same quorum had acknowledged a write"
-                  + " at %.1f s, and the other nodes still do.",
-              labels(finding.nodes()),
-              capitalized(failure(trial)),
-              trial.workedNanos().orElseThrow() / 1e9);
+              "%s may be dead as a replica: %s, although a quorum of other nodes did. A database"
+                  + " with a fixed standby behaves like that.",
+              labels(finding.nodes()), failure(trial));
+      case OutageBasis(NodeOutage it) ->
+          outage(it)
+              + (it.type() == OutageType.CURED
+                  ? ", while its peers answered. It recovered only when a fault restarted it."
+                  : ". Even without the fault windows, that is longer than --start-seconds.");
       case QuoteBasis quote ->
           finding.nodes().isEmpty()
               ? quote.text()
@@ -130,7 +139,7 @@ public record FindingText(Evidence evidence, Contract contract) {
       case ShareBasis share ->
           availability(share.percent())
               + (finding.standing() == Standing.SUSPECTED
-                  ? " Answers were so rare that the shortfall may be chance; a higher --rate tells."
+                  ? " Answers were so rare that the failure may be chance; a higher --rate tells."
                   : "");
       case TallyBasis(var it) ->
           format(
@@ -185,11 +194,6 @@ public record FindingText(Evidence evidence, Contract contract) {
               " got a " + ending(run) + when + " that the lab did not send" + oomKills();
           case FATAL_SIGNAL -> " crashed with " + ending(run) + when + fault;
           case RUNTIME_ERROR -> " crashed with a runtime error" + when + fault;
-          case EXIT_UNDER_FAULT ->
-              " exited with "
-                  + ending(run)
-                  + when
-                  + (fault.isEmpty() ? ", when another node was down" : fault);
           case UNEXPLAINED_EXIT ->
               " exited with " + ending(run) + when + ", and no fault explains that";
           default -> " exited with " + ending(run) + when + fault;
@@ -197,6 +201,20 @@ public record FindingText(Evidence evidence, Contract contract) {
     boolean logSaysWhy =
         finding.type() != FindingType.OUTSIDE_KILL && finding.type() != FindingType.OUTSIDE_RESTART;
     return contract.nodeLabel(run.node()) + what + "." + (logSaysWhy ? logged(run) : "");
+  }
+
+  /** The requests that failed in an outage, as a clause. */
+  public String outage(NodeOutage it) {
+    String count =
+        it.failures() == 0 ? "every " + it.kind() : format("%,d %ss", it.failures(), it.kind());
+    return format(
+        "%s failed %s%s from %.1f to %.1f s%s",
+        labels(it.nodes()),
+        count,
+        it.type() == OutageType.UNRELIABLE || it.failures() == 0 ? "" : " in a row",
+        it.fromNanos() / 1e9,
+        it.toNanos() / 1e9,
+        it.error().isEmpty() ? "" : " (" + plain(it.error()) + ")");
   }
 
   /** The failure of a quorum, as a clause. */
@@ -244,11 +262,11 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private String recovery(TestFinding finding, ProbeBasis basis) {
-    Shortfall shortfall = basis.shortfall();
+    NodeFailure failure = basis.failure();
     String nodes = labels(finding.nodes().stream().sorted().toList());
-    List<String> hidden = RecoveryRules.hiddenRestarts(evidence, contract);
-    String subject = finding.nodes().size() == 1 ? "it" : shortfall.node();
-    boolean wasRestarted = evidence.recovery().restarted().contains(shortfall.node());
+    List<String> hidden = evidence.recovery().hiddenRestarts();
+    String subject = finding.nodes().size() == 1 ? "it" : failure.node();
+    boolean wasRestarted = evidence.recovery().restarted().contains(failure.node());
     String head =
         switch (finding.type()) {
           case NEEDS_RESTART ->
@@ -257,33 +275,36 @@ public record FindingText(Evidence evidence, Contract contract) {
                   + (hidden.isEmpty()
                       ? finding.nodes().size() == 1 ? "it" : "them"
                       : labels(hidden))
-                  + waited(shortfall)
+                  + waited(failure)
                   + ". Until then ";
           case NO_QUORUM ->
               nodes
                   + " did not recover while "
                   + labels(basis.absent())
-                  + (basis.absent().stream().allMatch(this::hasRecovered)
+                  + (basis.absent().stream().noneMatch(evidence.recovery().last()::fails)
                       ? " may have lost data"
                       : " stayed down")
                   + ", which is allowed: ";
-          case SLOW_RECOVERY -> nodes + " had not recovered" + waited(shortfall) + ": ";
+          case SLOW_RECOVERY -> nodes + " had not recovered" + waited(failure) + ": ";
           default ->
-              contract.nodeLabel(shortfall.node())
-                  + (shortfall.symptom() == NodeSymptom.DOWN
+              contract.nodeLabel(failure.node())
+                  + (failure.symptom() == NodeSymptom.DOWN
                       ? " did not start again"
                       : " did not recover")
-                  + after(finding, shortfall.node())
+                  + after(finding, failure.node())
                   + others(finding)
                   + (wasRestarted ? ", even after a restart: " : ": ");
         };
-    String symptom = symptom(shortfall, evidence.runsOf(shortfall.node()));
+    String symptom = symptom(failure, evidence.runsOf(failure.node()));
     return head
         + subject
         + " "
         + closed(symptom)
-        + (finding.type() == FindingType.SLOW_RECOVERY
-            ? activity(shortfall.observation().activity())
+        + (finding.type() == FindingType.SLOW_RECOVERY ? activity(failure.check()) : "")
+        + (finding.type() == FindingType.NO_RECOVERY
+                && failure.extent() == FailureExtent.NODE
+                && finding.failsTest()
+            ? " If it is only slow, raise --start-seconds."
             : "")
         + damageRemark(finding, basis)
         + run(finding)
@@ -293,13 +314,9 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private String damageRemark(TestFinding finding, ProbeBasis basis) {
-    boolean isOfKey = basis.shortfall().answer().flatMap(ProbeAnswer::key).isPresent();
     return basis
         .damage()
-        .filter(
-            it ->
-                finding.standing() == Standing.SUSPECTED
-                    || (isOfKey && finding.standing() == Standing.ALLOWED))
+        .filter(it -> finding.standing() == Standing.SUSPECTED || basis.failure().isShared())
         .map(
             it ->
                 format(
@@ -316,11 +333,6 @@ public record FindingText(Evidence evidence, Contract contract) {
         .orElse("");
   }
 
-  private boolean hasRecovered(String node) {
-    return new Baseline(evidence.recovery().baseline(), contract)
-        .shortfalls(evidence.recovery().last()).stream().noneMatch(it -> it.node().equals(node));
-  }
-
   private String labels(List<String> nodes) {
     return String.join(", ", nodes.stream().map(contract::nodeLabel).toList());
   }
@@ -330,54 +342,50 @@ public record FindingText(Evidence evidence, Contract contract) {
     return others.isEmpty() ? "" : ", nor did " + String.join(" or ", others);
   }
 
-  private String waited(Shortfall shortfall) {
+  private String waited(NodeFailure failure) {
     return format(
         " %.0f s after the faults had ended",
-        (shortfall.observation().nanos() - evidence.recovery().healedNanos()) / 1e9);
+        (failure.check().nanos() - evidence.recovery().healedNanos()) / 1e9);
   }
 
   /** Names a node that no longer does what it did, although that is no finding. */
-  public static String lostRole(Shortfall node, Contract contract) {
-    ProbeAnswer answer = node.answer().orElseThrow();
-    if (answer.isReadiness()) {
-      return plain(
-          contract.nodeLabel(node.node())
-              + " answers requests at the end, but fails "
-              + probe(answer));
-    }
-    return plain(
-        ("%s %s at the end, but had accepted one before the faults. This is correct only if"
-                + " another node now leads")
-            .formatted(contract.nodeLabel(node.node()), symptom(node, List.of())));
+  public static String lostRole(RecordedRequest failed, Contract contract) {
+    String pattern =
+        failed.isReadiness()
+            ? "%s answers requests at the end, but %s"
+            : "%s %s at the end, but had accepted one before the faults. This is correct only if"
+                + " another node now leads";
+    return plain(pattern.formatted(contract.nodeLabel(failed.asked()), failure(failed)));
   }
 
-  private static String symptom(Shortfall shortfall, List<NodeRun> runs) {
-    return switch (shortfall.symptom()) {
+  private static String symptom(NodeFailure failure, List<NodeRun> runs) {
+    return switch (failure.symptom()) {
       case DOWN ->
           runs.isEmpty() ? "was down" : "exited with " + ending(runs.getLast()) + " at each start";
       case NOT_LISTENING -> "was running but accepted no connections";
-      case NO_ANSWER ->
-          (shortfall.answer().orElseThrow().outcome() == ReplyOutcome.DROPPED
-                  ? "gave no readable answer to "
-                  : "did not answer ")
-              + probe(shortfall.answer().orElseThrow());
-      case REJECTS -> "rejected " + probe(shortfall.answer().orElseThrow());
+      case NO_ANSWER, REJECTS -> failure(failure.request().orElseThrow());
     };
   }
 
-  private static String probe(ProbeAnswer answer) {
-    return (answer.operation().matches("[aeio].*") ? "an " : "a ")
-        + answer.name()
-        + (answer.text().isEmpty() ? "" : " (" + answer.text() + ")");
+  private static String failure(RecordedRequest request) {
+    String verb =
+        switch (request.outcome()) {
+          case REJECTED -> request.isReadiness() ? "fails" : "rejected";
+          case DROPPED -> "gave no readable answer to";
+          default -> "did not answer";
+        };
+    return verb
+        + (request.kind().matches("[aeio].*") ? " an " : " a ")
+        + request.name()
+        + (request.error().isEmpty() ? "" : " (" + request.error() + ")");
   }
 
-  private String activity(NodeActivity activity) {
+  private String activity(NodeCheck node) {
     HostState host = evidence.host();
+    NodeActivity activity = node.activity();
     String doing =
-        !activity.needsCpu()
-            ? activity.progressLine().isEmpty()
-                ? ""
-                : " It still logged: " + closed(activity.progressLine())
+        !RecoveryModel.isBusy(node)
+            ? ""
             : activity.waitShare() > activity.cpuShare()
                 ? format(
                     " It was waiting for a CPU, at a load of %.1f on %d cores.",
@@ -399,14 +407,6 @@ public record FindingText(Evidence evidence, Contract contract) {
         + contract.minAvailablePercent().orElseThrow().toPlainString()
         + " %."
         + (silence.isEmpty() ? "" : " " + capitalized(silence) + ".");
-  }
-
-  private String corruptionRemark(TestFinding finding) {
-    String remark = " This followed disk corruption, which the target does not promise to survive";
-    return Judge.unpromisedCorruption(finding, evidence, contract)
-        .filter(it -> finding.standing() == Standing.SUSPECTED)
-        .map(it -> remark + " (" + it.line() + ").")
-        .orElse("");
   }
 
   private String contractRemark(TestFinding finding) {
@@ -454,8 +454,9 @@ public record FindingText(Evidence evidence, Contract contract) {
   public Optional<NodeRun> run(TestFinding finding) {
     return switch (finding.basis()) {
       case ExitBasis exit -> Optional.of(exit.run());
-      case ProbeBasis probe -> evidence.runAt(probe.shortfall().node(), finding.nanos());
+      case ProbeBasis probe -> evidence.runAt(probe.failure().node(), finding.nanos());
       case QuorumBasis quorum -> evidence.runAt(finding.nodes().getFirst(), finding.nanos());
+      case OutageBasis outage -> evidence.runAt(finding.nodes().getFirst(), finding.nanos());
       default -> Optional.empty();
     };
   }

@@ -13,7 +13,7 @@ public enum FindingType {
   BROKEN_INVARIANT(FindingKind.CONSISTENCY, Standing.PROVED),
   FAILS_TO_START(FindingKind.RECOVERY, Standing.PROVED, ContractKey.MAY_LOSE),
   NO_RECOVERY(FindingKind.RECOVERY, Standing.PROVED, ContractKey.MAY_LOSE),
-  DEAD_REPLICA(FindingKind.RECOVERY, Standing.PROVED, ContractKey.NEEDS_RESTART),
+
   FATAL_SIGNAL(FindingKind.CRASH, Standing.PROVED, ContractKey.MAY_EXIT),
   RUNTIME_ERROR(FindingKind.CRASH, Standing.PROVED, ContractKey.MAY_EXIT),
   UNEXPLAINED_EXIT(FindingKind.CRASH, Standing.PROVED),
@@ -23,6 +23,8 @@ public enum FindingType {
   OUTSIDE_KILL(FindingKind.CRASH, Standing.SUSPECTED),
   SLOW_RECOVERY(FindingKind.RECOVERY, Standing.SUSPECTED),
   NEEDS_RESTART(FindingKind.RECOVERY, Standing.SUSPECTED, ContractKey.NEEDS_RESTART),
+  LONG_OUTAGE(FindingKind.RECOVERY, Standing.SUSPECTED),
+  DEAD_REPLICA(FindingKind.RECOVERY, Standing.SUSPECTED, ContractKey.NEEDS_RESTART),
   EXIT_UNDER_FAULT(FindingKind.CRASH, Standing.SUSPECTED, ContractKey.MAY_EXIT),
   NO_QUORUM(FindingKind.AVAILABILITY, Standing.SUSPECTED, ContractKey.QUORUM),
   EXIT_ON_DISK_ERROR(FindingKind.CRASH, Standing.ALLOWED),

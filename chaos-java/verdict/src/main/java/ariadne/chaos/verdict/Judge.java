@@ -4,13 +4,13 @@ import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.HistoryEvidence;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.HostState;
+import ariadne.chaos.evidence.NodeFailure.NodeSymptom;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.ExcusedCuts.ExcusedCut;
 import ariadne.chaos.verdict.LossAllowance.LossWindow;
-import ariadne.chaos.verdict.Shortfall.NodeSymptom;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
@@ -72,10 +72,9 @@ public final class Judge {
         .ifPresent(all::add);
     return all.stream()
         .map(finding -> underClockSkew(finding, evidence, contract))
-        .map(finding -> afterCorruption(finding, evidence, contract))
         .map(
             it ->
-                it.standing() == Standing.PROVED && unseenSyncs(it, evidence).isPresent()
+                it.standing() == Standing.PROVED && !doubts(it, evidence, contract).isEmpty()
                     ? it.suspected()
                     : it)
         .sorted(ORDER)
@@ -95,7 +94,7 @@ public final class Judge {
       all.add(new Obstacle(ObstacleKind.LAB_FAILED, "the lab failed: " + host.labFailure()));
     }
     all.addAll(evidence.obstacles().orElse(List.of()));
-    host.leakingCuts().ifPresent(it -> all.add(new Obstacle(ObstacleKind.LEAKING_CUTS, it)));
+
     HistoryCheck check = evidence.history().whole();
     if (check.validity() == Validity.UNKNOWN) {
       all.add(new Obstacle(ObstacleKind.UNDECIDED_HISTORY, check.explanation()));
@@ -112,7 +111,7 @@ public final class Judge {
    */
   private static boolean covers(TestFinding recovery, TestFinding exit) {
     return recovery.basis() instanceof ProbeBasis probe
-        && probe.shortfall().symptom() == NodeSymptom.DOWN
+        && probe.failure().symptom() == NodeSymptom.DOWN
         && recovery.nodes().containsAll(exit.nodes())
         && exit.basis() instanceof ExitBasis ended
         && ended.run().lastWorkedNanos().isEmpty()
@@ -220,30 +219,28 @@ public final class Judge {
         .map(contract::ofNode);
   }
 
-  /** Corruption can spread from its node at any later time, so it may explain any later failure. */
-  private static TestFinding afterCorruption(
-      TestFinding finding, Evidence evidence, Contract contract) {
-    return finding.standing() == Standing.PROVED
-            && unpromisedCorruption(finding, evidence, contract).isPresent()
-        ? finding.suspected()
-        : finding;
-  }
-
-  /** Present if an earlier power cut may have dropped data that the node had synced. */
-  static Optional<String> unseenSyncs(TestFinding finding, Evidence evidence) {
-    boolean followsCut =
-        evidence.faults().stream()
-            .anyMatch(it -> it.kind() == FaultKind.POWER && finding.mayFollow(it));
-    return evidence.host().unseenSyncs().filter(it -> followsCut);
-  }
-
-  /** The declaration by which an earlier corruption need not be survived. */
-  static Optional<Contract.Declaration> unpromisedCorruption(
-      TestFinding finding, Evidence evidence, Contract contract) {
-    return hitBefore(finding, FaultKind.CORRUPTION, evidence, contract)
+  /** A sentence for each way in which the lab or its machine may have caused a finding. */
+  static List<String> doubts(TestFinding finding, Evidence evidence, Contract contract) {
+    List<String> doubts = new ArrayList<>();
+    HostState host = evidence.host();
+    if (hitBefore(finding, FaultKind.POWER, evidence, contract).findAny().isPresent()) {
+      host.unseenSyncs().map(ExplanationText::unseenSyncs).ifPresent(doubts::add);
+    }
+    // Corruption can spread from its node at any later time.
+    hitBefore(finding, FaultKind.CORRUPTION, evidence, contract)
         .filter(it -> !it.survivesCorruption())
+        .map(it -> it.declared(ContractKey.SURVIVES_CORRUPTION).line())
         .findFirst()
-        .map(it -> it.declared(ContractKey.SURVIVES_CORRUPTION));
+        .map(
+            "This followed disk corruption, which the target does not promise to survive (%s)."
+                ::formatted)
+        .ifPresent(doubts::add);
+    // A full disk excuses an exit or an error, but never a wrong answer.
+    host.fullDiskNanos()
+        .filter(nanos -> nanos <= finding.nanos() && !finding.type().isOfHistory())
+        .filter(nanos -> finding.type() != FindingType.BROKEN_INVARIANT)
+        .ifPresent(nanos -> doubts.add("The host's disk was full, which may be the cause."));
+    return doubts;
   }
 
   /** The findings that a sentence of the checker or a line of a log proves. */

@@ -1,28 +1,32 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence;
-import ariadne.chaos.evidence.FatalSignal;
 import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.evidence.NodeObservation;
+import ariadne.chaos.evidence.NodeFailure;
+import ariadne.chaos.evidence.NodeFailure.NodeSymptom;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.QuorumTrial;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RecoveryEvidence.ClusterState;
+import ariadne.chaos.evidence.RecoveryEvidence.NodeOutage;
+import ariadne.chaos.evidence.RecoveryEvidence.OutageType;
+import ariadne.chaos.service.FaultWindows;
 import ariadne.chaos.verdict.Contract.ContractKey;
-import ariadne.chaos.verdict.Shortfall.NodeSymptom;
+import ariadne.chaos.verdict.ExcusedCuts.ExcusedCut;
+import ariadne.chaos.verdict.TestFinding.OutageBasis;
 import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.faults.FaultKind;
-import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Compares the nodes after the last fault with the nodes before the first. */
+/** Judges the nodes that failed what they owe: the rules 3, 4 and 5 of docs/judging.md. */
 final class RecoveryRules {
   private final Evidence evidence;
   private final Contract contract;
@@ -35,34 +39,37 @@ final class RecoveryRules {
     this.contract = contract;
     this.recovery = evidence.recovery();
     this.windows = new FaultWindows(evidence.faults());
-    this.health =
-        new ClusterHealth(
-            new Baseline(recovery.baseline(), contract), recovery.last(), evidence.faults());
+    this.health = health(recovery.last());
+  }
+
+  private ClusterHealth health(ClusterState state) {
+    return new ClusterHealth(state, contract, evidence.nodes(), evidence.faults());
   }
 
   List<TestFinding> findings() {
     List<TestFinding> findings = new ArrayList<>();
-    Map<Boolean, List<Shortfall>> excused =
-        health.excused().stream().collect(Collectors.partitioningBy(health::lacksOnlyLostKeys));
+    Map<Boolean, List<NodeFailure>> excused =
+        health.excused().stream().collect(Collectors.partitioningBy(NodeFailure::isShared));
     excused.get(false).forEach(node -> findings.add(excused(List.of(node))));
     if (!excused.get(true).isEmpty()) {
       findings.add(excused(excused.get(true)));
     }
+    boolean hasQuorum = health.rolesWithoutQuorum().isEmpty();
     if (health.down().isEmpty()) { // Else the others were not given their full time.
       health
           .inconclusive()
           .forEach(node -> findings.add(finding(FindingType.SLOW_RECOVERY, List.of(node))));
     }
-    List<Shortfall> failing = health.down().isEmpty() ? health.stuck() : health.down();
+    List<NodeFailure> failing = health.down().isEmpty() ? health.stuck() : health.down();
     if (failing.isEmpty()) {
       cured().ifPresent(findings::add);
-    } else if (!health.hasQuorum() && !health.excusedNodes().isEmpty()) {
+    } else if (!hasQuorum && !health.excusedNodes().isEmpty()) {
       findings.add(withoutQuorum(failing));
     } else if (!health.down().isEmpty()) {
       failing.stream()
-          .filter(node -> !wasKilledFromOutside(node))
+          .filter(node -> runAt(node).filter(NodeRun::wasKilledFromOutside).isEmpty())
           .forEach(node -> findings.add(finding(FindingType.FAILS_TO_START, List.of(node))));
-    } else if (health.hasQuorum()) {
+    } else if (hasQuorum) {
       // The restart is the proof. Without it, as after Ctrl-C, only a deadline has passed.
       boolean isProved = recovery.restarted().containsAll(health.worthRestarting());
       TestFinding finding =
@@ -70,30 +77,47 @@ final class RecoveryRules {
       findings.add(
           ((ProbeBasis) finding.basis()).damage().isPresent() ? finding.suspected() : finding);
     }
+    recovery.outages().forEach(it -> ended(it).ifPresent(findings::add));
     deadReplica().ifPresent(findings::add);
     return findings;
   }
 
-  /**
-   * A node is dead if a quorum without it works, and none with it does. A failed quorum alone could
-   * lack a leader that the database does not replace.
-   */
+  /** An outage that lasted until the end has its finding already. */
+  private Optional<TestFinding> ended(NodeOutage outage) {
+    long nanos = outage.fromNanos();
+    if (outage.type() == OutageType.UNRELIABLE
+        || outage.nodes().stream()
+            .anyMatch(it -> recovery.afterFaults().fails(it) || isExcused(it, nanos))) {
+      return Optional.empty();
+    }
+    FindingType type =
+        outage.type() == OutageType.CURED ? FindingType.NEEDS_RESTART : FindingType.LONG_OUTAGE;
+    TestFinding finding = TestFinding.of(type, outage.nodes(), nanos, new OutageBasis(outage));
+    return Optional.of(
+        type == FindingType.LONG_OUTAGE
+            ? finding
+            : declared(finding, contract.ofNode(outage.nodes().getFirst()), windows.at(nanos)));
+  }
+
+  /** A process may stop working after an I/O error or damage to its data, as it may exit. */
+  private boolean isExcused(String node, long nanos) {
+    return health.damage(node).anyMatch(it -> it.startNanos() <= nanos)
+        || evidence.runAt(node, nanos).flatMap(run -> windows.diskError(run, nanos)).isPresent();
+  }
+
+  /** A node may be dead if a quorum without it works, and none with it does. */
   private Optional<TestFinding> deadReplica() {
     List<QuorumTrial> trials = evidence.quorums().orElse(List.of());
     List<String> silent = QuorumTrial.silentNodes(trials);
     if (trials.stream().allMatch(QuorumTrial::hasFailed)
-        || silent.stream().flatMap(health::excuses).findAny().isPresent()
-        || silent.stream().anyMatch(this::runsSinceDiskError)
-        || evidence.runs().stream()
-            .anyMatch(
-                run ->
-                    run.endedUnasked()
-                        && run.endNanos() >= trials.getFirst().isolation().startNanos())) {
+        || !recovery.afterFaults().failures().isEmpty()
+        || silent.stream()
+            .anyMatch(it -> isExcused(it, trials.getFirst().isolation().startNanos()))) {
       return Optional.empty();
     }
+    Optional<InjectedFault> declared = contract.needsRestart().firstOf(evidence.faults());
     return trials.stream()
-        .filter(it -> it.isolation().hadFullTime() && it.workedNanos().isPresent())
-        .filter(it -> !Collections.disjoint(it.quorum(), silent))
+        .filter(it -> it.isolation().hadFullTime() && !Collections.disjoint(it.quorum(), silent))
         .findFirst()
         .map(
             trial ->
@@ -103,28 +127,14 @@ final class RecoveryRules {
                     trial.isolation().endNanos(),
                     new QuorumBasis(trial)))
         .map(
-            finding ->
-                contract
-                    .needsRestart()
-                    .firstOf(evidence.faults())
-                    .map(
-                        it ->
-                            finding
-                                .after(Optional.of(it))
-                                .allowedBy(contract.declared(ContractKey.NEEDS_RESTART)))
-                    .orElse(finding));
+            it ->
+                declared.isPresent()
+                    ? it.after(declared).allowedBy(contract.declared(ContractKey.NEEDS_RESTART))
+                    : it.declarableBy(contract.proposed(ContractKey.QUORUM, "all")));
   }
 
-  /** A node may stop replicating after an I/O error, as it may exit. */
-  private boolean runsSinceDiskError(String node) {
-    return evidence.runsOf(node).reversed().stream()
-        .limit(1)
-        .anyMatch(
-            run -> evidence.faults().stream().anyMatch(it -> FaultWindows.gaveDiskError(it, run)));
-  }
-
-  private TestFinding excused(List<Shortfall> nodes) {
-    Shortfall first = nodes.getFirst();
+  private TestFinding excused(List<NodeFailure> nodes) {
+    NodeFailure first = nodes.getFirst();
     Optional<InjectedFault> fault = health.excuse(first);
     if (fault.orElseThrow().kind() != FaultKind.POWER) {
       return finding(FindingType.REJECTS_DAMAGED_DATA, nodes).after(fault);
@@ -132,15 +142,15 @@ final class RecoveryRules {
     FindingType type =
         first.symptom() == NodeSymptom.DOWN ? FindingType.FAILS_TO_START : FindingType.NO_RECOVERY;
     Contract excusing =
-        ExcusedCuts.of(contract, evidence.faults(), evidence.nodes()).all().stream()
-            .filter(it -> it.fault().equals(fault.get()) && it.givesUpEverything())
-            .min(Comparator.comparing(it -> !it.role().nodes().contains(first.node())))
-            .orElseThrow()
-            .contract();
+        Stream.concat(Stream.of(first.node()), fault.get().nodes().stream())
+            .flatMap(ExcusedCuts.of(contract, List.of(fault.get()), evidence.nodes())::totalLosses)
+            .findFirst()
+            .map(ExcusedCut::contract)
+            .orElse(contract);
     return finding(type, nodes).after(fault).allowedBy(excusing.declared(ContractKey.MAY_LOSE));
   }
 
-  private TestFinding withoutQuorum(List<Shortfall> failing) {
+  private TestFinding withoutQuorum(List<NodeFailure> failing) {
     TestFinding finding = finding(FindingType.NO_QUORUM, failing).after(Optional.empty());
     Contract ofRole = contract.of(health.rolesWithoutQuorum().getFirst());
     return ofRole.declared(ContractKey.QUORUM).value() != null
@@ -148,116 +158,77 @@ final class RecoveryRules {
         : finding.declarableBy(ofRole.proposed(ContractKey.QUORUM, "all"));
   }
 
-  /** Then {@link ExitRules} has said all that is known. */
-  private boolean wasKilledFromOutside(Shortfall node) {
-    List<NodeRun> runs = evidence.runsOf(node.node());
-    return !runs.isEmpty()
-        && runs.getLast().signal().filter(FatalSignal::comesFromOutside).isPresent()
-        && runs.getLast().endedUnasked();
-  }
-
-  /** The nodes that work only because the lab restarted them. */
+  /** The nodes that work only because the lab restarted them after the last fault. */
   private Optional<TestFinding> cured() {
-    Set<String> failing =
-        health.shortfalls().stream().map(Shortfall::node).collect(Collectors.toSet());
-    List<String> hidden = hiddenRestarts(evidence, contract);
-    ClusterHealth before =
-        new ClusterHealth(
-            new Baseline(recovery.baseline(), contract), recovery.afterFaults(), evidence.faults());
-    List<Shortfall> cured =
-        before.stuck().stream()
-            .filter(
-                node ->
-                    (recovery.restarted().contains(node.node()) || !hidden.isEmpty())
-                        && !failing.contains(node.node()))
+    List<String> hidden = recovery.hiddenRestarts();
+    List<NodeFailure> cured =
+        health(recovery.afterFaults()).stuck().stream()
+            .filter(it -> recovery.restarted().contains(it.node()) || !hidden.isEmpty())
+            .filter(it -> !recovery.last().fails(it.node()))
             .toList();
     if (cured.isEmpty()) {
       return Optional.empty();
     }
-    TestFinding finding = finding(FindingType.NEEDS_RESTART, cured, before);
-    List<InjectedFault> earlier = evidence.faults().stream().filter(finding::mayFollow).toList();
-    if (earlier.isEmpty()) {
-      return Optional.of(finding.after(Optional.empty()).proved());
+    TestFinding finding = finding(FindingType.NEEDS_RESTART, cured);
+    List<Optional<InjectedFault>> errors =
+        cured.stream()
+            .map(it -> runAt(it).flatMap(run -> windows.diskError(run, it.onsetNanos())))
+            .toList();
+    if (errors.stream().allMatch(Optional::isPresent)) {
+      return Optional.of(finding.after(errors.getFirst()).allowed());
     }
     List<InjectedFault> near =
         cured.stream()
-            .flatMap(node -> faultsOfStall(node).stream())
-            .filter(earlier::contains)
+            .flatMap(it -> runAt(it).stream().map(run -> windows.ofStall(run, finding.nanos())))
+            .flatMap(List::stream)
             .toList();
-    // A background task may notice the damage long after the fault.
+    // Each stuck node needed its restart. Of the hidden ones, any one may have.
+    Stream<TestFinding> byRole =
+        (hidden.isEmpty() ? finding.nodes() : hidden)
+            .stream().map(node -> declared(finding, contract.ofNode(node), near));
+    return byRole.min(
+        Comparator.comparing(it -> (it.standing() == Standing.ALLOWED) == hidden.isEmpty()));
+  }
+
+  /** A background task may notice the damage long after the fault, outside every window. */
+  private TestFinding declared(TestFinding finding, Contract own, List<InjectedFault> near) {
     List<InjectedFault> faults =
-        near.isEmpty() ? List.of(finding.fault().orElse(earlier.getLast())) : near;
-    return Optional.of(
-        hidden.isEmpty() ? declaredByAll(finding, faults) : declaredByAny(finding, hidden, faults));
-  }
-
-  /** The restarted nodes that had shown no symptom, because the lab has no probe for them. */
-  static List<String> hiddenRestarts(Evidence evidence, Contract contract) {
-    NodeRoles roles = contract.roles(evidence.nodes());
-    return evidence.recovery().afterFaults().stream()
-        .filter(it -> it.listening() && it.answers().isEmpty())
-        .map(NodeObservation::node)
-        .filter(node -> evidence.recovery().restarted().contains(node))
-        .filter(node -> !roles.of(node).hasClients())
-        .toList();
-  }
-
-  /** Each of these nodes needed its restart, so the role of each must declare that. */
-  private TestFinding declaredByAll(TestFinding finding, List<InjectedFault> faults) {
-    return finding.nodes().stream()
-        .map(node -> declared(finding, contract.ofNode(node), faults))
-        .min(Comparator.comparing(it -> it.standing() == Standing.ALLOWED))
-        .orElseThrow();
-  }
-
-  /** The lab does not know which of these nodes needed the restart. */
-  private TestFinding declaredByAny(
-      TestFinding finding, List<String> nodes, List<InjectedFault> faults) {
-    return nodes.stream()
-        .map(node -> declared(finding, contract.ofNode(node), faults))
-        .min(Comparator.comparing(it -> it.standing() != Standing.ALLOWED))
-        .orElseThrow();
-  }
-
-  private static TestFinding declared(
-      TestFinding finding, Contract own, List<InjectedFault> faults) {
+        !near.isEmpty()
+            ? near
+            : Stream.concat(
+                    finding.fault().stream(),
+                    evidence.faults().reversed().stream().filter(finding::mayFollow))
+                .limit(1)
+                .toList();
     Optional<InjectedFault> declared = own.needsRestart().firstOf(faults);
+    if (declared.isPresent()) {
+      return finding.after(declared).allowedBy(own.declared(ContractKey.NEEDS_RESTART));
+    } else if (faults.isEmpty() || own.needsRestart().never()) {
+      return finding;
+    }
     String extended = own.needsRestart().extendedBy(faults.getFirst().kind());
-    return declared.isPresent()
-        ? finding.after(declared).allowedBy(own.declared(ContractKey.NEEDS_RESTART))
-        : finding
-            .after(Optional.of(faults.getFirst()))
-            .declarableBy(own.proposed(ContractKey.NEEDS_RESTART, extended));
+    return finding
+        .after(Optional.of(faults.getFirst()))
+        .declarableBy(own.proposed(ContractKey.NEEDS_RESTART, extended));
   }
 
-  private List<InjectedFault> faultsOfStall(Shortfall node) {
-    long nanos = node.observation().nanos();
-    return evidence
-        .runAt(node.node(), nanos)
-        .map(run -> windows.ofStall(run, nanos))
-        .orElse(List.of());
+  private Optional<NodeRun> runAt(NodeFailure node) {
+    return evidence.runAt(node.node(), node.check().nanos());
   }
 
-  private TestFinding finding(FindingType type, List<Shortfall> nodes) {
-    return finding(type, nodes, health);
-  }
-
-  private TestFinding finding(FindingType type, List<Shortfall> nodes, ClusterHealth then) {
-    Shortfall first = nodes.getFirst();
+  private TestFinding finding(FindingType type, List<NodeFailure> nodes) {
+    NodeFailure first = nodes.getFirst();
     List<NodeRun> runs = evidence.runsOf(first.node());
     Optional<InjectedFault> damage =
-        then.doubt(first)
-            .filter(it -> nodes.stream().allMatch(node -> then.doubt(node).isPresent()));
+        health
+            .doubt(first)
+            .filter(it -> nodes.stream().allMatch(node -> health.doubt(node).isPresent()));
     TestFinding finding =
         TestFinding.of(
             type,
-            nodes.stream().map(Shortfall::node).toList(),
-            first.observation().nanos(),
-            new ProbeBasis(
-                first,
-                health.excusedNodes(),
-                nodes.stream().flatMap(then::onsets).toList(),
-                damage));
+            nodes.stream().map(NodeFailure::node).toList(),
+            first.check().nanos(),
+            new ProbeBasis(first, health.excusedNodes(), damage));
     FaultWindows earlier =
         new FaultWindows(evidence.faults().stream().filter(finding::mayFollow).toList());
     return finding.after(runs.isEmpty() ? Optional.empty() : earlier.lastBlow(runs));

@@ -1,11 +1,12 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence.RequestTally;
-import ariadne.chaos.evidence.FailureOnset;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeFailure;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.QuorumTrial;
+import ariadne.chaos.evidence.RecoveryEvidence.NodeOutage;
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.chaos.verdict.Contract.Declaration;
 import java.math.BigDecimal;
@@ -48,20 +49,18 @@ public record TestFinding(
   public record ExitBasis(NodeRun run) implements FindingBasis {}
 
   /**
-   * A difference from the node's behaviour before the faults.
+   * A node that fails what it owes after the faults.
    *
    * @param absent other nodes that may be down
-   * @param onsets of the failures that the workload had shown
    * @param damage a fault that may have destroyed the data that the nodes need
    */
-  public record ProbeBasis(
-      Shortfall shortfall,
-      List<String> absent,
-      List<FailureOnset> onsets,
-      Optional<InjectedFault> damage)
+  public record ProbeBasis(NodeFailure failure, List<String> absent, Optional<InjectedFault> damage)
       implements FindingBasis {}
 
-  /** A quorum that no longer acknowledges writes. */
+  /** An outage that has ended. */
+  public record OutageBasis(NodeOutage outage) implements FindingBasis {}
+
+  /** A quorum that acknowledges no write. */
   public record QuorumBasis(QuorumTrial trial) implements FindingBasis {}
 
   /** A line of a log, or a sentence of the checker. */
@@ -94,8 +93,7 @@ public record TestFinding(
   /** Whether the failure may have begun after this fault did. No fault excuses an earlier one. */
   boolean mayFollow(InjectedFault earlier) {
     return earlier.startNanos() <= nanos
-        && !(basis instanceof ProbeBasis probe
-            && probe.onsets().stream().anyMatch(it -> it.rulesOut(earlier)));
+        && !(basis instanceof ProbeBasis probe && probe.failure().precedesFaults());
   }
 
   TestFinding after(Optional<InjectedFault> preceding) {
@@ -104,6 +102,10 @@ public record TestFinding(
 
   TestFinding allowedBy(Declaration line) {
     return new TestFinding(type, Standing.ALLOWED, nodes, nanos, basis, fault, Optional.of(line));
+  }
+
+  TestFinding allowed() {
+    return new TestFinding(type, Standing.ALLOWED, nodes, nanos, basis, fault, declaration);
   }
 
   TestFinding declarableBy(Declaration line) {

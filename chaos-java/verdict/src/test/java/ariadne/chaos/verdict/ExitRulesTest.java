@@ -3,6 +3,7 @@ package ariadne.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.HostState;
+import ariadne.chaos.service.FaultWindows;
 import ariadne.faults.FaultKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,8 @@ final class ExitRulesTest {
           1   | 13   | 13.1 | valid; allowed exit-on-disk-error n1
           1   | 10.4 | 25   | valid; allowed exit-on-disk-error n1
           135 | 10.4 | 10.6 | valid; allowed exit-on-disk-error n1
-          1   | 10.4 | 60   | invalid; proved unexplained-exit n1
-          1   | 14   | 14.1 | invalid; proved unexplained-exit n1
+          1   | 10.4 | 60   | unknown; suspected unexplained-exit n1
+          1   | 14   | 14.1 | unknown; suspected unexplained-exit n1
           0   | 9    | 9.1  | invalid; proved unexplained-exit n1
           139 | 10.4 | 10.6 | invalid; proved fatal-signal n1
           134 | 10.4 | 10.6 | invalid; proved fatal-signal n1 may-exit=disk
@@ -43,7 +44,7 @@ final class ExitRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "n1, 12, invalid; proved unexplained-exit n1",
+    "n1, 12, unknown; suspected unexplained-exit n1",
     "n1, 11.9, unknown; suspected exit-under-fault n1 may-exit=disk",
     "n2, 12, unknown; suspected exit-under-fault n1 may-exit=disk"
   })
@@ -63,7 +64,7 @@ final class ExitRulesTest {
   @Test
   void aDiskErrorDoesNotExcuseTheNextProcess() {
     assertThat(new Scenario().diskError(10, 10.5, 12).exit(1, 12, 13, 13.1).verdict())
-        .isEqualTo("invalid; proved unexplained-exit n1");
+        .isEqualTo("unknown; suspected unexplained-exit n1");
   }
 
   @ParameterizedTest
@@ -86,7 +87,9 @@ final class ExitRulesTest {
         .endsWith("suspected exit-under-fault n1 may-exit=partition,pause");
     Scenario late =
         new Scenario().declaring("may-exit", "partition").fault(FaultKind.PARTITION, "n1", 10, 15);
-    assertThat(late.exit(1, 20).verdict()).isEqualTo("invalid; proved unexplained-exit n1");
+    assertThat(late.exit(1, 20).verdict()).isEqualTo("unknown; suspected unexplained-exit n1");
+    assertThat(late.declaring("may-exit", "never").verdict())
+        .isEqualTo("invalid; proved unexplained-exit n1");
   }
 
   @Test
@@ -107,16 +110,47 @@ final class ExitRulesTest {
     assertThat(new Scenario().fault(FaultKind.KILL, "n1", 10, 11).exit(1, 11, -1, 19).verdict())
         .isEqualTo("unknown; suspected exit-under-fault n1 may-exit=kill");
     assertThat(new Scenario().fault(FaultKind.POWER, "n1", 10, 11).exit(1, 11, 12, 12.1).verdict())
-        .isEqualTo("invalid; proved unexplained-exit n1");
+        .isEqualTo("unknown; suspected unexplained-exit n1");
   }
 
   @Test
-  void anExitWhileAnotherNodeIsDownMayBeALostQuorum() {
-    assertThat(new Scenario().peerDown(10, 20).exit(75, 22).verdict())
-        .isEqualTo(
-            "unknown; suspected outside-kill n2; suspected exit-under-fault n1 may-exit=kill");
-    assertThat(new Scenario().peerDown(10, 20).exit(75, 24).verdict())
-        .startsWith("invalid; proved unexplained-exit n1");
+  void anExitMayFollowFromAKillThatTheLabDidNotSend() {
+    assertThat(new Scenario().peerDown(10, 20).exit(75, 50).verdict())
+        .isEqualTo("unknown; suspected unexplained-exit n1; suspected outside-kill n2");
+    assertThat(new Scenario().peerDown(10, 20).exit(75, 10).verdict()).startsWith("invalid");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "139, invalid; proved fatal-signal n1",
+    "143, valid",
+    "137, valid",
+    "1, valid",
+    "0, valid"
+  })
+  void onlyACrashCountsWhileTheLabStopsANode(int code, String verdict) {
+    assertThat(new Scenario().fault(FaultKind.RESTART, "n1", 10, 11).stopped(code, 10.1).verdict())
+        .isEqualTo(verdict);
+  }
+
+  @Test
+  void aPanicIsProvedAtAnyTime() {
+    assertThat(
+            new Scenario()
+                .fault(FaultKind.RESTART, "n1", 10, 11)
+                .stopped(1, 10.1)
+                .panicked()
+                .verdict())
+        .isEqualTo("invalid; proved runtime-error n1");
+    assertThat(new Scenario().fault(FaultKind.KILL, "n2", 10, 11).exit(2, 90).panicked().verdict())
+        .isEqualTo("invalid; proved runtime-error n1");
+  }
+
+  @Test
+  void aRestartFromOutsideIsProvedOnlyBeforeTheFirstFault() {
+    assertThat(new Scenario().restartedByOthers().verdict()).startsWith("invalid");
+    assertThat(new Scenario().fault(FaultKind.KILL, "n2", 1, 2).restartedByOthers().verdict())
+        .isEqualTo("unknown; suspected outside-restart n1");
   }
 
   @Test
@@ -163,30 +197,22 @@ final class ExitRulesTest {
   @Test
   void corruptionExcusesNoOtherNodeAndNoEarlierExit() {
     assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n2", 10, 11).exit(1, 50).verdict())
-        .isEqualTo("invalid; proved unexplained-exit n1");
+        .isEqualTo("unknown; suspected unexplained-exit n1");
     assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n1", 60, 61).exit(1, 50).verdict())
         .isEqualTo("invalid; proved unexplained-exit n1");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "PARTITION, 9, 10, unknown",
-    "PARTITION, 18, 19, unknown",
-    "PARTITION, 18.001, 19, invalid",
+    "PARTITION, 9, 10, unknown; suspected exit-under-fault",
+    "PARTITION, 18, 19, unknown; suspected exit-under-fault",
+    "PARTITION, 18.001, 19, unknown; suspected unexplained-exit",
     "CORRUPTION, 9, 10, valid"
   })
   void anExcuseLastsFromTheStartOfAFaultToThreeSecondsAfterIt(
       FaultKind kind, double lastWrite, double at, String verdict) {
     assertThat(new Scenario().fault(kind, "n1", 10, 15).exit(1, -1, lastWrite, at).verdict())
         .startsWith(verdict);
-  }
-
-  @Test
-  void onlyAnotherNodeThatWentDownEarlierExplainsAnExit() {
-    assertThat(new Scenario().peerDown(10, 20).exit(75, 10).verdict()).startsWith("invalid");
-    assertThat(new Scenario().peerDown(10, 20).exit(75, 23).verdict()).startsWith("unknown");
-    assertThat(new Scenario().exit(SIGKILL, 10).exit(75, 11, 12, 12.1).verdict())
-        .startsWith("invalid");
   }
 
   @Test
@@ -214,12 +240,7 @@ final class ExitRulesTest {
   }
 
   @Test
-  void theContractDecidesAnExitWithoutAPeerAndAnAbort() {
-    Scenario alone = new Scenario().peerDown(10, 20).exit(75, 22);
-    assertThat(alone.declaring("may-exit", "kill").verdict())
-        .contains("allowed exit-under-fault n1");
-    assertThat(alone.declaring("may-exit", "never").verdict())
-        .contains("proved unexplained-exit n1");
+  void anAbortIsProvedIfNodesMustNeverExit() {
     Scenario aborted = new Scenario().fault(FaultKind.PAUSE, "n1", 10, 15).exit(SIGABRT, 12);
     assertThat(aborted.declaring("may-exit", "never").verdict())
         .isEqualTo("invalid; proved fatal-signal n1");
@@ -250,7 +271,7 @@ final class ExitRulesTest {
           PARTITION    | never     | invalid; proved runtime-error n1
           PARTITION    | partition | valid; allowed runtime-error n1 may-exit=partition
           CORRUPTION   | ''        | valid; allowed rejects-damaged-data n1
-          CLIENT_RESET | ''        | invalid; proved unexplained-exit n1
+          CLIENT_RESET | ''        | invalid; proved runtime-error n1
           """)
   void aRuntimeErrorIsProvedUnlessItHasAnExcuse(FaultKind kind, String mayExit, String verdict) {
     Scenario scenario = new Scenario().declaring("may-exit", mayExit).fault(kind, "n1", 10, 15);
@@ -288,6 +309,5 @@ final class ExitRulesTest {
         .isEqualTo(
             "n1 crashed with a runtime error at 22.0 s."
                 + " Its stack trace says: panic: index out of range (log.go:7).");
-    assertThat(alone.declaring("may-exit", "kill").verdict()).contains("allowed runtime-error n1");
   }
 }

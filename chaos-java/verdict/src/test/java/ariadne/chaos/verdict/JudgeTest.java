@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.HostState;
-import ariadne.chaos.evidence.RecoveryEvidence;
 import ariadne.chaos.evidence.Validity;
 import ariadne.faults.FaultKind;
 import java.util.List;
@@ -54,12 +53,17 @@ final class JudgeTest {
     assertThat(scenario.on(new HostState(1, 2, 0, labFailure, false)).verdict()).isEqualTo(verdict);
   }
 
-  @Test
-  void leakingCutsPreventAPassButHideNoAnomaly() {
-    HostState host = new HostState(1, 2, 0, "", false).withLeakingCuts(Optional.of("a bypass"));
-    assertThat(new Scenario().on(host).verdict()).isEqualTo("unknown");
-    assertThat(new Scenario().on(host).checked(check(Validity.INVALID), List.of()).verdict())
-        .startsWith("invalid");
+  @ParameterizedTest
+  @CsvSource({"49, suspected", "51, proved"})
+  void aFullDiskOfTheHostMayExplainALaterCrashButNoWrongAnswer(double second, String standing) {
+    HostState host =
+        new HostState(1, 2, 0, "", false, Optional.empty(), Optional.of(Scenario.nanos(second)));
+    Scenario crashed = new Scenario().on(host).exit(139, 50);
+    assertThat(crashed.verdict()).endsWith(standing + " fatal-signal n1");
+    assertThat(crashed.sentence().contains("disk was full"))
+        .isEqualTo(standing.equals("suspected"));
+    assertThat(crashed.checked(check(Validity.INVALID), List.of()).verdict())
+        .startsWith("invalid; proved invalid-history");
   }
 
   @Test
@@ -91,12 +95,7 @@ final class JudgeTest {
   @ParameterizedTest
   @CsvSource({"++ -- ??, true", "++ ++ deaf, false", "++ ++ __, false"})
   void aClusterIsStalledOnlyIfNoNodeMayStillBeStarting(String probes, boolean stalled) {
-    RecoveryEvidence recovery =
-        new Scenario().probed("++ ++ ++", probes).file().evidence().recovery();
-    ClusterHealth health =
-        new ClusterHealth(
-            new Baseline(recovery.baseline(), Contract.NONE), recovery.last(), List.of());
-    assertThat(health.isStalled()).isEqualTo(stalled);
+    assertThat(new Scenario().probed("++ ++ ++", probes).health().isStalled()).isEqualTo(stalled);
   }
 
   @ParameterizedTest
@@ -116,6 +115,14 @@ final class JudgeTest {
   }
 
   @Test
+  void theFaultsOfEarlierRoundsCount() {
+    Scenario later = new Scenario().exit(1, 5).probed("++ ++ ++", "++ -- ++");
+    later.followsFaults = true;
+    assertThat(later.health().worthRestarting()).containsExactly("n2");
+    assertThat(later.verdict()).startsWith("unknown; suspected unexplained-exit n1");
+  }
+
+  @Test
   void aBrokenLabNeverPasses() {
     assertThat(new Scenario().on(new HostState(1, 2, 0, "", true)).verdict()).isEqualTo("unknown");
   }
@@ -127,7 +134,7 @@ final class JudgeTest {
     assertThat(skewed.exit(137, 50).verdict()).isEqualTo("unknown; suspected outside-kill n1");
     Scenario cut =
         new Scenario().declaring("may-exit", "power").fault(FaultKind.POWER, "n2", 10, 15);
-    HostState host = new HostState(1, 2, 0, "", false, Optional.of("no perl"));
+    HostState host = new HostState(1, 2, 0, "", false, Optional.of("no perl"), Optional.empty());
     assertThat(cut.exit(1, 12).on(host).verdict()).startsWith("valid; allowed");
   }
 

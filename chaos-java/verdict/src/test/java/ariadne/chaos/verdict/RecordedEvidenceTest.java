@@ -12,10 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Judges the evidence of real tests again. When the lab gets a verdict wrong, copy that test's
- * {@code evidence.edn} into the folder, and add the right verdict to {@code expected.tsv}.
- */
+/** Judges the {@code evidence.edn} of real tests of earlier releases. */
 final class RecordedEvidenceTest {
   private static final Path FOLDER = Path.of("src/test/resources/ariadne/chaos/verdict");
 

@@ -3,25 +3,18 @@ package ariadne.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.Evidence;
-import ariadne.chaos.evidence.InjectedFault;
-import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
-import ariadne.chaos.evidence.ProbeDuty;
-import ariadne.chaos.evidence.RecoveryEvidence;
-import ariadne.checker.history.ReplyOutcome;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryEvidence.OutageType;
+import ariadne.chaos.service.FaultWindows;
 import ariadne.faults.FaultKind;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** See {@link Scenario#probed} for the notation. Every error has the same text. */
 final class RecoveryRulesTest {
-  private static final String DEAD_N3 = "12+ 13-w 23- 13-wf";
+  private static final String DEAD_N3 = "12+ 13- 23- 13-f";
 
   @ParameterizedTest
   @CsvSource(
@@ -58,69 +51,17 @@ final class RecoveryRulesTest {
     assertThat(scenario.verdict()).startsWith(verdict).matches("[^;]*(;[^;]*)?");
   }
 
-  /** One node for each sign: + passes the probe, and - rejects it. */
-  private static List<NodeObservation> probed(String operation, String signs) {
-    List<NodeObservation> nodes = new ArrayList<>();
-    for (int i = 0; i < signs.length(); i++) {
-      ReplyOutcome outcome = signs.charAt(i) == '+' ? ReplyOutcome.DONE : ReplyOutcome.REJECTED;
-      nodes.add(
-          new NodeObservation(
-              "n" + (i + 1),
-              0,
-              true,
-              true,
-              List.of(new ProbeAnswer(operation, outcome, "")),
-              NodeActivity.IDLE));
-    }
-    return nodes;
-  }
-
   @Test
-  void someNodeMustPassTheProbeOfAKey() {
-    Baseline baseline = new Baseline(probed("write", "+++"), Contract.NONE);
-
-    assertThat(baseline.shortfalls(probed("write of key 7", "-+-"))).isEmpty();
-    assertThat(baseline.shortfalls(probed("write of key 7", "---"))).hasSize(3);
+  void aNodeThatLostItsRoleIsNamedUnlessItFailsOrWasNotAsked() {
+    assertThat(lostRoles("-+ ++ ++", "-+ ++ -+")).containsExactly("n3");
+    assertThat(lostRoles("-+ ++ ++", "-+ -+ -+")).isEmpty();
+    assertThat(lostRoles("_+ ++ ++", "++ _+ -+")).containsExactly("n3");
   }
 
-  @ParameterizedTest
-  @CsvSource({"CORRUPTION, '', true", "POWER, all, true", "POWER, '', false", "KILL, all, false"})
-  void onlyDamageExcusesAnUnavailableKey(FaultKind kind, String mayLose, boolean isExcused) {
-    ProbeAnswer lost =
-        new ProbeAnswer(
-            "write",
-            ReplyOutcome.REJECTED,
-            "",
-            Optional.of("7"),
-            Optional.of(ProbeDuty.OF_EACH_NODE),
-            Optional.empty());
-    List<NodeObservation> nodes = probed("write", "++");
-    var fault = new InjectedFault(kind, List.of("n1"), 1, 2, "", "", List.of());
-    Baseline baseline = new Baseline(nodes, Contract.of(Map.of("may-lose", mayLose)));
-    List<NodeObservation> after = nodes.stream().map(it -> it.withAnswers(List.of(lost))).toList();
-
-    assertThat(new ClusterHealth(baseline, after, List.of(fault)).isAcceptable())
-        .isEqualTo(isExcused);
-  }
-
-  @Test
-  void aNodeThatLostItsRoleIsNamedUnlessItFails() {
-    Baseline baseline = new Baseline(probed("write", "-++"), Contract.NONE);
-
-    assertThat(baseline.lostRoles(probed("write", "-+-")))
-        .extracting(Shortfall::node)
-        .containsExactly("n3");
-    assertThat(baseline.lostRoles(probed("write", "---"))).isEmpty();
-  }
-
-  @Test
-  void aProbeThatWasNotSentShowsNoLostRole() {
-    RecoveryEvidence probes =
-        new Scenario().probed("_+ ++ ++", "++ _+ -+").file().evidence().recovery();
-
-    assertThat(new Baseline(probes.baseline(), Contract.NONE).lostRoles(probes.afterFaults()))
-        .extracting(Shortfall::node)
-        .containsExactly("n3");
+  private static Stream<String> lostRoles(String before, String after) {
+    return new Scenario()
+        .probed(before, after).file().evidence().recovery().last().lostRoles().stream()
+            .map(RecordedRequest::asked);
   }
 
   private static Scenario withCorruptedNode(String after) {
@@ -157,26 +98,62 @@ final class RecoveryRulesTest {
 
   @Test
   void aNeedForARestartCanBeDeclaredForTheFaultThatCausesIt() {
-    assertThat(curedByARestart(10.4).declaring("needs-restart", "disk").verdict())
-        .isEqualTo("valid; allowed needs-restart n1 needs-restart=disk");
-    assertThat(curedByARestart(10.4).declaring("needs-restart", "kill").verdict())
-        .isEqualTo("unknown; suspected needs-restart n1 needs-restart=kill,disk");
-    assertThat(
-            curedByARestart(40)
-                .fault(FaultKind.PAUSE, "n1", 40, 42)
-                .declaring("needs-restart", "disk")
-                .verdict())
-        .isEqualTo("unknown; suspected needs-restart n1 needs-restart=pause,disk");
+    Scenario paused =
+        new Scenario()
+            .fault(FaultKind.PAUSE, "n1", 40, 42)
+            .running("n1", 40)
+            .probed("++ ++ ++", "-+ ++ ++")
+            .restarted("n1", "++ ++ ++");
+    assertThat(paused.declaring("needs-restart", "pause").verdict())
+        .isEqualTo("valid; allowed needs-restart n1 needs-restart=pause");
+    assertThat(paused.declaring("needs-restart", "kill").verdict())
+        .isEqualTo("unknown; suspected needs-restart n1 needs-restart=kill,pause");
   }
 
   @Test
-  void aStallIsProvedWithoutAnyFaultOrIfRestartsAreRuledOut() {
-    assertThat(new Scenario().probed("++ ++ ++", "?? ++ ++").restarted("n1", "++ ++ ++").verdict())
-        .isEqualTo("invalid; proved needs-restart n1");
+  void aDiskErrorExcusesItsProcessButNotTheNext() {
+    assertThat(curedByARestart(10.4).verdict()).isEqualTo("valid; allowed needs-restart n1");
+    assertThat(curedByARestart(10.4).restarted("n1", "-+ ++ ++").verdict())
+        .isEqualTo("invalid; proved no-recovery n1");
+  }
+
+  @Test
+  void aStallNeedsNoRestartWithoutAnyFaultOrIfRestartsAreRuledOut() {
+    Scenario stalled = new Scenario().probed("++ ++ ++", "?? ++ ++");
+    assertThat(stalled.health().worthRestarting()).isEmpty();
+    assertThat(stalled.verdict()).isEqualTo("invalid; proved no-recovery n1");
+    assertThat(stalled.fault(FaultKind.KILL, "n2", 1, 2).health().worthRestarting())
+        .containsExactly("n1");
+    assertThat(stalled.declaring("needs-restart", "never").verdict())
+        .isEqualTo("invalid; proved no-recovery n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # outage of n1 | fault at second 10 | needs-restart | verdict
+          CURED      | PARTITION  | ''        | unknown; suspected needs-restart n1 needs-restart=partition
+          CURED      | PARTITION  | partition | valid; allowed needs-restart n1 needs-restart=partition
+          CURED      | PARTITION  | never     | unknown; suspected needs-restart n1
+          CURED      | CORRUPTION | ''        | valid
+          TOO_LONG   | KILL       | ''        | unknown; suspected long-outage n1
+          TOO_LONG   | CORRUPTION | ''        | valid
+          UNRELIABLE | KILL       | ''        | valid
+          """)
+  void anOutageThatEndedIsSuspected(
+      OutageType type, FaultKind kind, String declared, String verdict) {
+    Scenario scenario = new Scenario().fault(kind, "n1", 10, 11).outage(type, 10.5, 90);
+    assertThat(scenario.declaring("needs-restart", declared).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void anOutageThatLastsHasOneFinding() {
     assertThat(
             new Scenario()
-                .declaring("needs-restart", "never")
-                .probed("++ ++ ++", "?? ++ ++")
+                .outage(OutageType.TOO_LONG, 1, 99)
+                .probed("++ ++ ++", "-- ++ ++")
                 .verdict())
         .isEqualTo("invalid; proved no-recovery n1");
   }
@@ -238,12 +215,6 @@ final class RecoveryRulesTest {
         .contains("allowed no-quorum n1");
   }
 
-  @Test
-  void aStallDuringAFaultOfAnotherNodeIsNotExcusedByAnOlderFault() {
-    Scenario scenario = curedByARestart(40).fault(FaultKind.PAUSE, "n2", 40, 42);
-    assertThat(scenario.declaring("needs-restart", "disk").verdict()).startsWith("unknown");
-  }
-
   /** The first fault hits n1 and ends at second 11; the second ends at second 21. */
   @ParameterizedTest
   @CsvSource({
@@ -296,47 +267,33 @@ final class RecoveryRulesTest {
     assertThat(new Scenario().probed("deaf deaf deaf", "-- -- --").verdict()).isEqualTo("valid");
   }
 
-  @Test
-  void aNodeWithoutAProcessIsDownWhateverElseWasObserved() {
-    var gone = new NodeObservation("n1", 0, false, true, List.of(), new NodeActivity(0.9, 0, ""));
-    var health =
-        new ClusterHealth(new Baseline(List.of(), Contract.NONE), List.of(gone), List.of());
-    assertThat(health.down()).hasSize(1);
-    assertThat(health.inconclusive()).isEmpty();
-    assertThat(health.stuck()).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({"++ -- ++, 1", "down -- ++, 0", "busy -- --, 0"})
   void aRestartIsTriedOnlyIfNoOtherNodeExplainsTheStall(String probes, int restarts) {
-    var recovery = new Scenario().probed("++ ++ ++", probes).file().evidence().recovery();
-    var health =
-        new ClusterHealth(
-            new Baseline(recovery.baseline(), Contract.NONE), recovery.last(), List.of());
-    assertThat(health.worthRestarting()).hasSize(restarts);
+    Scenario scenario = new Scenario().fault(FaultKind.KILL, "n3", 1, 2).probed("++ ++ ++", probes);
+    assertThat(scenario.health().worthRestarting()).hasSize(restarts);
   }
 
   @ParameterizedTest
   @CsvSource({
-    DEAD_N3 + ", invalid; proved dead-replica n3",
+    DEAD_N3 + ", unknown; suspected dead-replica n3 quorum=all",
     "12+ 13+, valid",
-    "23-wf 12+ 13+, valid",
-    "12+ 23- 13-f, valid",
-    "12+ 23- 13-w, valid",
-    "12-wf 13-w 23-w, valid"
+    "23-f 12+ 13+, valid",
+    "12+ 23- 13-, valid",
+    "12-f 13- 23-, valid"
   })
-  void aReplicaIsDeadIfOnlyItsQuorumsFailAndOneHadWorked(String quorums, String verdict) {
+  void aReplicaMayBeDeadIfOnlyItsQuorumsFailForTheFullTime(String quorums, String verdict) {
     assertThat(new Scenario().quorums(quorums).verdict()).isEqualTo(verdict);
   }
 
   @Test
   void onlyADiskErrorOfItsOwnProcessExcusesADeadReplica() {
-    String deadN1 = "23+ 13-w 12- 13-wf";
+    String deadN1 = "23+ 13- 12- 13-f";
 
     assertThat(new Scenario().running("n1", 99).diskError(10, 11, 12).quorums(deadN1).verdict())
         .isEqualTo("valid");
     assertThat(new Scenario().running("n1", 99).diskError(10, 11, 12).quorums(DEAD_N3).verdict())
-        .isEqualTo("invalid; proved dead-replica n3");
+        .startsWith("unknown; suspected dead-replica n3");
   }
 
   @Test
@@ -344,12 +301,11 @@ final class RecoveryRulesTest {
     Scenario cut = new Scenario().fault(FaultKind.PARTITION, "n3", 20, 25).quorums(DEAD_N3);
 
     assertThat(cut.sentence())
-        .startsWith("n3 did not recover as a replica. The quorum of n1 and n3");
+        .startsWith("n3 may be dead as a replica: the quorum of n1 and n3")
+        .contains("fixed standby", "--quorum all");
     assertThat(cut.declaring("needs-restart", "partition").verdict())
         .isEqualTo("valid; allowed dead-replica n3 needs-restart=partition");
     assertThat(new Scenario().fault(FaultKind.CORRUPTION, "n3", 20, 21).quorums(DEAD_N3).verdict())
         .isEqualTo("valid");
-    assertThat(new Scenario().quorums(DEAD_N3).exit(137, 180).verdict())
-        .isEqualTo("unknown; suspected outside-kill n1");
   }
 }

@@ -3,15 +3,9 @@ package ariadne.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import ariadne.chaos.evidence.Evidence;
-import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.verdict.Contract.ContractKey;
-import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,18 +22,6 @@ final class RoleRulesTest {
 
   private static Scenario privateStore(String declaration) {
     return tiers(declaration).declaring("clients", "gateway");
-  }
-
-  private static ClusterHealth health(Scenario scenario) {
-    EvidenceFile file = scenario.file();
-    Evidence evidence = file.evidence();
-    Baseline baseline = new Baseline(evidence.recovery().baseline(), file.contract());
-    return new ClusterHealth(baseline, evidence.recovery().afterFaults(), evidence.faults());
-  }
-
-  private static NodeObservation keyProbe(String node, ReplyOutcome outcome) {
-    List<ProbeAnswer> answers = List.of(new ProbeAnswer("read of key 7", outcome, ""));
-    return new NodeObservation(node, 0, true, true, answers, NodeActivity.IDLE);
   }
 
   @Test
@@ -180,20 +162,6 @@ final class RoleRulesTest {
     assertThat(scenario.verdict()).isEqualTo("invalid; proved " + finding);
   }
 
-  @ParameterizedTest
-  @CsvSource({"DONE, 0", "REJECTED, 3"})
-  void aNodeOfAnyRoleMayServeAKey(ReplyOutcome ofStore, int failingNodes) {
-    EvidenceFile file = tiers("").file();
-    Baseline baseline = new Baseline(file.evidence().recovery().baseline(), file.contract());
-    List<NodeObservation> now =
-        List.of(
-            keyProbe("n1", ofStore),
-            keyProbe("n2", ReplyOutcome.REJECTED),
-            keyProbe("n3", ReplyOutcome.REJECTED));
-
-    assertThat(baseline.shortfalls(now)).hasSize(failingNodes);
-  }
-
   @Test
   void aCutOfTwoRolesExcusesOnlyTheRoleThatMayLoseItsData() {
     Scenario scenario =
@@ -236,7 +204,7 @@ final class RoleRulesTest {
             .fault(FaultKind.POWER, "n1 n2 n3", 10, 12)
             .probed("listens ++ ++", "listens down down");
 
-    assertThat(health(scenario).excusedNodes()).containsExactly("n2", "n3");
+    assertThat(scenario.health().excusedNodes()).containsExactly("n2", "n3");
   }
 
   @ParameterizedTest
@@ -255,7 +223,9 @@ final class RoleRulesTest {
     Scenario scenario =
         privateStore("").declaring(parts[0], parts[1]).probed("listens ++ ++", after);
 
-    assertThat(String.join(" ", health(scenario).hiddenSuspects())).isEqualTo(suspects);
+    assertThat(
+            String.join(" ", scenario.fault(FaultKind.KILL, "n3", 1, 2).health().hiddenSuspects()))
+        .isEqualTo(suspects);
   }
 
   @ParameterizedTest
@@ -269,10 +239,9 @@ final class RoleRulesTest {
   void aRestartIsHiddenOnlyIfItsNodeCouldShowNoSymptom(
       String clients, String after, String restarted, String hidden) {
     EvidenceFile file =
-        tiers("clients=" + clients).probed("++ ++ ++", after).restarted(restarted, "").file();
+        tiers("clients=" + clients).probed("++ ++ ++", after).restarted(restarted, after).file();
 
-    assertThat(String.join(" ", RecoveryRules.hiddenRestarts(file.evidence(), file.contract())))
-        .isEqualTo(hidden);
+    assertThat(String.join(" ", file.evidence().recovery().hiddenRestarts())).isEqualTo(hidden);
   }
 
   @ParameterizedTest
@@ -317,15 +286,6 @@ final class RoleRulesTest {
             "crash");
     Contract contract = tiers("served=90").declaring("served.store", "50").file().contract();
     assertThat(contract.ofNode("n1").declared(ContractKey.SERVED).line()).isEqualTo("served=90");
-  }
-
-  @Test
-  void storedEvidenceKeepsTheRoles() {
-    Scenario scenario =
-        privateStore("may-exit.store=never").fault(FaultKind.PAUSE, "n1", 10, 20).exit(1, 15);
-
-    assertThat(Scenario.describe(EvidenceFile.parse(scenario.file().text())))
-        .isEqualTo("invalid; proved exit-under-fault n1");
   }
 
   @Test

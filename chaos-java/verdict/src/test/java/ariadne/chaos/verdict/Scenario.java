@@ -10,13 +10,19 @@ import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.InjectedFault.DiskErrors;
 import ariadne.chaos.evidence.NodeActivity;
-import ariadne.chaos.evidence.NodeObservation;
-import ariadne.chaos.evidence.NodeObservation.ProbeAnswer;
+import ariadne.chaos.evidence.NodeCheck;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.QuorumTrial;
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RecoveryCheck;
 import ariadne.chaos.evidence.RecoveryEvidence;
+import ariadne.chaos.evidence.RecoveryEvidence.NodeOutage;
+import ariadne.chaos.evidence.RecoveryEvidence.OutageType;
+import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.service.NodeDuties;
+import ariadne.chaos.service.RecoveryModel;
 import ariadne.checker.history.ReplyOutcome;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
@@ -46,10 +52,12 @@ final class Scenario {
   private final List<InjectedFault> faults = new ArrayList<>();
   private final List<NodeRun> runs = new ArrayList<>();
   private final Map<String, String> contract = new HashMap<>();
+  boolean followsFaults;
   private String before = "++ ++ ++";
   private String after = "++ ++ ++";
   private List<String> restarted = List.of();
   private String afterRestart = "";
+  private final List<NodeOutage> outages = new ArrayList<>();
   private final List<QuorumTrial> quorums = new ArrayList<>();
   private HistoryEvidence history = history(Validity.VALID, Optional.empty(), List.of());
   private HostState host = new HostState(1, 2, 0, "", false);
@@ -106,8 +114,15 @@ final class Scenario {
   /** A runtime error ended the last process that was added. */
   Scenario panicked() {
     NodeRun run = runs.removeLast();
-    FatalTrace trace = new FatalTrace("panic: index out of range", "log.go:7", List.of("panic"));
+    FatalTrace trace =
+        new FatalTrace("panic: index out of range", "log.go:7", List.of("panic"), Optional.empty());
     runs.add(run.withLog(run.reason(), run.lastLines(), Optional.of(trace)));
+    return this;
+  }
+
+  /** The lab stopped n1 with SIGTERM. */
+  Scenario stopped(int code, double at) {
+    runs.add(run("n1", -1, at - 0.01, at, RunEnd.STOPPED_BY_LAB, Optional.of(code)));
     return this;
   }
 
@@ -136,7 +151,8 @@ final class Scenario {
         how,
         code,
         "last words",
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /**
@@ -152,7 +168,7 @@ final class Scenario {
 
   /**
    * A word for each quorum that the lab tried, from second 170 on: the numbers of its nodes, then +
-   * for a write or - for none, w if it had worked earlier, and f if it had the full time.
+   * for a write or - for none, and f if it had the full time.
    */
   Scenario quorums(String words) {
     for (String word : words.split(" ")) {
@@ -160,8 +176,7 @@ final class Scenario {
       quorums.add(
           new QuorumTrial(
               new QuorumTrial.QuorumIsolation(nodes, nanos(170), nanos(230), word.contains("f")),
-              Optional.of("n1: timeout").filter(it -> word.contains("-")),
-              Optional.of(nanos(12)).filter(it -> word.contains("w"))));
+              Optional.of("n1: timeout").filter(it -> word.contains("-"))));
     }
     return this;
   }
@@ -239,37 +254,68 @@ final class Scenario {
     return this;
   }
 
-  private static List<NodeObservation> observations(String words, double at) {
-    List<NodeObservation> nodes = new ArrayList<>();
-    for (String word : words.isEmpty() ? new String[0] : words.split(" ")) {
-      boolean listens = word.length() == 2;
+  /** Returns the nodes' state, and adds the requests of their probes. */
+  private static List<NodeCheck> probe(
+      String words, RequestPurpose purpose, double at, List<RecordedRequest> requests) {
+    List<NodeCheck> nodes = new ArrayList<>();
+    for (String word : words.split(" ")) {
+      String node = NODES.get(nodes.size());
+      boolean answers = word.length() == 2;
+      for (int i = 0; answers && i < 2; i++) {
+        char sign = word.charAt(i);
+        requests.add(
+            new RecordedRequest(
+                purpose,
+                i == 0 ? "write" : "read",
+                "",
+                node,
+                node,
+                nanos(at),
+                nanos(at),
+                OUTCOMES.get(sign),
+                sign == '+' ? "" : "read-only replica"));
+      }
       nodes.add(
-          new NodeObservation(
-              NODES.get(nodes.size()),
+          new NodeCheck(
+              node,
               nanos(at),
               !word.equals("down"),
-              listens || word.equals("listens"),
-              listens
-                  ? List.of(answer("write", word.charAt(0)), answer("read", word.charAt(1)))
-                  : List.of(),
-              word.equals("busy") ? new NodeActivity(0.9, 0, "") : NodeActivity.IDLE));
+              answers || word.equals("listens"),
+              word.equals("busy") ? new NodeActivity(0.9, 0) : NodeActivity.IDLE));
     }
     return nodes;
   }
 
-  private static ProbeAnswer answer(String operation, char outcome) {
-    return new ProbeAnswer(
-        operation, OUTCOMES.get(outcome), outcome == '+' ? "" : "read-only replica");
+  /** The health of the nodes before any restart. */
+  ClusterHealth health() {
+    return new ClusterHealth(
+        file().evidence().recovery().afterFaults(), Contract.of(contract), NODES, faults);
+  }
+
+  /** An outage of n1 during the workload. */
+  Scenario outage(OutageType type, double from, double to) {
+    outages.add(
+        new NodeOutage(type, List.of("n1"), "write", nanos(from), nanos(to), 40, "no leader"));
+    return this;
   }
 
   EvidenceFile file() {
+    List<RecordedRequest> requests = new ArrayList<>();
+    probe(before, RequestPurpose.BASELINE, 0, requests);
+    List<RecoveryCheck> checks = new ArrayList<>();
+    checks.add(
+        new RecoveryCheck(
+            nanos(100), List.of(), probe(after, RequestPurpose.RECOVERY, 160, requests)));
+    if (!afterRestart.isEmpty()) {
+      checks.add(
+          new RecoveryCheck(
+              nanos(100), restarted, probe(afterRestart, RequestPurpose.RECOVERY, 220, requests)));
+    }
+    NodeDuties duties =
+        new NodeDuties(Contract.of(contract).roles(NODES), false, requests, List.of());
     RecoveryEvidence recovery =
-        new RecoveryEvidence(
-            observations(before, 0),
-            nanos(100),
-            observations(after, 160),
-            restarted,
-            observations(afterRestart, 220));
+        new RecoveryModel(duties, List.of(), faults, followsFaults)
+            .evidence(checks, requests, outages);
     return new EvidenceFile(
         new Evidence(
             NODES,
@@ -282,7 +328,8 @@ final class Scenario {
             availability,
             host,
             Optional.empty(),
-            Optional.of(quorums)),
+            Optional.of(quorums),
+            Optional.of(followsFaults)),
         Contract.of(contract));
   }
 

@@ -37,10 +37,11 @@ final class SuccessShareTest {
             base.history(),
             List.of(),
             availability,
-            base.host());
-    EvidenceFile stored =
-        EvidenceFile.parse(
-            new EvidenceFile(evidence, Contract.of(Map.of("availability", share))).text());
+            base.host(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    EvidenceFile stored = new EvidenceFile(evidence, Contract.of(Map.of("availability", share)));
     List<TestFinding> findings = Judge.findings(stored.evidence(), stored.contract());
     assertThat(Judge.validity(evidence, findings)).isEqualTo(expected);
     assertThat(findings)

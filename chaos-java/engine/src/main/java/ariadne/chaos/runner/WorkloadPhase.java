@@ -1,0 +1,113 @@
+package ariadne.chaos.runner;
+
+import ariadne.chaos.analysis.CoverageGoal;
+import ariadne.chaos.analysis.JournalEntries.WorkloadEnd;
+import ariadne.chaos.cluster.RoundClock;
+import ariadne.chaos.cluster.Supervisor;
+import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.report.ElectedLeader;
+import ariadne.chaos.terminal.TestProgress;
+import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.RoundDatabase;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+
+/**
+ * Runs the clients and the nemesis until the time limit, and then heals all faults.
+ *
+ * @param goal for whose requirements the workload may run on
+ */
+record WorkloadPhase(
+    RunningRound round,
+    CoverageGoal goal,
+    NemesisRecorder nemesis,
+    Supervisor supervisor,
+    RoundObserver observer,
+    StallMeter stalls,
+    RunningCheck check) {
+
+  void run() throws InterruptedException {
+    TestSpec plan = round.plan();
+    HistoryRecorder recorder = round.recorder();
+    List<String> nodes = round.serving().clientNodes();
+    LongFunction<Database> clients =
+        it -> RoundDatabase.of(round.cluster().open(it), round.number());
+    stalls.start();
+    WorkerThreads workers = new WorkerThreads(plan.concurrency());
+    for (int i = 0; i < plan.workers(); i++) {
+      String node = nodes.get(i % nodes.size());
+      workers.start(
+          new Worker(i, plan, round.workload(), clients, recorder, round.clock(), this::endNanos)
+              .withLoad(() -> nemesis.load(node)));
+    }
+    try (stalls;
+        check) {
+      nemesis.start(round.clock().originNanos());
+      check.start();
+      boolean isEarly = watch(workers);
+      round
+          .journal()
+          .add(new WorkloadEnd(Math.min(round.clock().getAsLong(), endNanos()), isEarly));
+    } finally {
+      if (!nemesis.activeFaults().isEmpty()) {
+        round.output().status("healing");
+      }
+      round.attempt(nemesis::heal);
+    }
+    workers.join(round.serving().timeScale().answerMillis());
+    round.journal().add(stalls.between(0, round.workloadEnd().nanos()).with(nemesis.writePauses()));
+    recorder.requireReadableAnswers();
+    if (recorder.isFull()) {
+      round.event(
+          "clients stopped early: the heap can't hold a longer history;"
+              + " set ARIADNE_HEAP=4g for more");
+    }
+  }
+
+  private long endNanos() {
+    return nemesis.length().endMillis() * 1_000_000 + nemesis.stalledNanos();
+  }
+
+  /** Blocks until the workload is over. Returns whether a failure ended it. */
+  private boolean watch(WorkerThreads workers) throws InterruptedException {
+    RoundClock clock = round.clock();
+    HistoryRecorder recorder = round.recorder();
+    TestProgress progress =
+        new TestProgress(
+            round.output(), nemesis.length()::endMillis, recorder::okCount, nemesis::activeFaults);
+    RequirementWatch requirements =
+        new RequirementWatch(
+            goal, round.plan().timeLimitSeconds(), () -> observer.tally(nemesis.failovers()));
+    while ((clock.getAsLong() < endNanos() || nemesis.isInProcedure()) && recorder.isOpen()) {
+      round.cluster().newLeader().ifPresent(this::leads);
+      round.attempt(
+          () ->
+              nemesis.forEachFreeNode(
+                  node -> {
+                    check.watch(node);
+                    supervisor.restartIfExited(node, nemesis.endedCount());
+                  }));
+      TimeUnit.MILLISECONDS.sleep(200);
+      long scheduleMillis = (clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000;
+      progress.second((int) (scheduleMillis / 1000));
+      if (!requirements.areMet(clock.getAsLong())) {
+        nemesis.length().runOn(scheduleMillis);
+      }
+      if (check.hasMetGoal()
+          || (round.checkAlarm() && round.plan().stopGoal().equals(StopGoal.ANY))) {
+        recorder.stop();
+        workers.endWaiting();
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void leads(String node) {
+    nemesis.onLeader(node);
+    round.journal().add(new ElectedLeader(node, round.clock().getAsLong()));
+    round.event(round.lab().roles().label(node) + " leads");
+  }
+}

@@ -1,0 +1,285 @@
+package ariadne.chaos.service;
+
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.report.Exercise;
+import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.service.Outages.Outage;
+import ariadne.checker.history.Op;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Measures what a test exercised until its clients stopped, in windows of half a second or more.
+ */
+public final class ExerciseMeter {
+  private final List<String> clientNodes;
+  private final QuorumTimes quorum;
+  private final LabDelays delays;
+  private final Outages outages;
+  private final long windowNanos;
+  private final long workedNanos;
+
+  /** Windows in which an operation was answered. */
+  private final BitSet served = new BitSet();
+
+  /** Windows in which an operation was under way: seldom ones can't succeed in every window. */
+  private final BitSet asked = new BitSet();
+
+  /** Windows for most of which the lab stalled. They count neither for nor against the database. */
+  private final BitSet stalled = new BitSet();
+
+  /** Windows that lie in an outage. */
+  private final BitSet silent = new BitSet();
+
+  public ExerciseMeter(
+      List<Op> ops, List<String> clientNodes, QuorumTimes quorum, LabDelays delays) {
+    this.clientNodes = clientNodes;
+    this.quorum = quorum;
+    this.delays = delays;
+    this.outages = new Outages(clientNodes, quorum.scale());
+    this.windowNanos = outages.windowNanos();
+    this.workedNanos = quorum.workedNanos();
+    ops.stream().filter(op -> op.timeNanos() < workedNanos).forEach(outages::add);
+    IntStream.range(0, windows())
+        .filter(i -> delays.dominate(i * windowNanos, (i + 1) * windowNanos))
+        .forEach(stalled::set);
+  }
+
+  /**
+   * Measures the test. Call it once.
+   *
+   * @param history the same operations as requests
+   * @param faults only effective ones are counted
+   * @param elections as {@link Exercise} has them
+   * @param restarts that were observed
+   */
+  public Exercise measure(
+      List<RecordedRequest> history, List<FaultRecord> faults, int elections, int restarts) {
+    List<Long> starts =
+        faults.stream().filter(it -> it.notReal().isEmpty()).map(FaultRecord::startNanos).toList();
+    TreeSet<Long> withoutWrite = new TreeSet<>(starts);
+    List<RecordedRequest> requests =
+        history.stream().filter(it -> it.startNanos() < workedNanos).toList();
+    for (RecordedRequest request : requests) {
+      asked.set(
+          window(request.startNanos()), window(Math.min(request.endNanos(), workedNanos - 1)) + 1);
+      if (request.isAnswered() && request.endNanos() < workedNanos) {
+        served.set(window(request.endNanos()));
+      }
+      if (RequestLog.isWrite(request)) {
+        withoutWrite.subSet(request.startNanos(), request.endNanos()).clear();
+      }
+    }
+    double possible =
+        Math.min(shareOutside(quorum.withoutQuorum()), (double) asked.cardinality() / windows());
+    boolean tooLittle =
+        (double) served.cardinality() / windows() < Thresholds.LEAST_PART * possible;
+    BitSet judged = windowsOutside(quorum.excused());
+    BitSet withQuorum = windowsOutside(quorum.withoutQuorum());
+    List<Outage> all = outages.until(workedNanos);
+    all.forEach(outage -> silent.or(windowsOf(outage)));
+    served.andNot(silent);
+    BitSet measured = windowsOutside(List.of());
+    measured.or(served); // A window with an answer counts even if the lab stalled in it.
+    BitSet available = without(judged, silent);
+    return new Exercise(
+        (double) served.cardinality()
+            / Math.max(1, windows() - without(stalled, served).cardinality()),
+        shareOutside(quorum.withoutMajority()),
+        tooLittle,
+        starts.size(),
+        (int) starts.stream().filter(start -> !withoutWrite.contains(start)).count(),
+        elections,
+        restarts,
+        judged.isEmpty()
+            ? OptionalDouble.empty()
+            : OptionalDouble.of((double) available.cardinality() / judged.cardinality()),
+        longestOfEachKind(all, judged, withQuorum),
+        (double) served.cardinality() / Math.max(1, measured.cardinality()),
+        all.stream()
+            .map(it -> silence(it, withQuorum))
+            .max(
+                Comparator.comparingLong(Silence::lengthNanos)
+                    .thenComparing(it -> !it.kind().equals(Outages.ANY_UPDATE)))
+            .orElseThrow(),
+        outages.resolutionNanos(Math.max(0, workedNanos - silent.cardinality() * windowNanos)),
+        keyOutage(requests, available),
+        (double) without(without(judged, certainWindows(all)), available).cardinality()
+            / Math.max(1, judged.cardinality()));
+  }
+
+  /** The windows that lie in an outage even if both of its ends are chance. */
+  private BitSet certainWindows(List<Outage> all) {
+    BitSet certain = new BitSet();
+    for (Outage outage : all) {
+      BitSet windows = windowsOf(outage);
+      long margin = outages.marginNanos(outage);
+      if (margin > 0) {
+        windows.clear(0, window(outage.startNanos() + margin) + 1);
+        windows.clear(window(Math.max(0, outage.endNanos() - margin)), windows());
+      }
+      certain.or(windows);
+      outage
+          .confirmed()
+          .ifPresent(
+              span -> {
+                BitSet confirmed = windowsOf(outage);
+                confirmed.clear(0, nearestWindow(span.startNanos()));
+                confirmed.clear(nearestWindow(span.endNanos()), windows() + 1);
+                certain.or(confirmed);
+              });
+    }
+    return certain;
+  }
+
+  /** One outage for each kind that had a long one, the worst first. */
+  private List<Silence> longestOfEachKind(List<Outage> all, BitSet judged, BitSet withQuorum) {
+    Map<String, Silence> worst = new TreeMap<>();
+    for (Outage outage : all) {
+      if (isLong(common(windowsOf(outage), judged))
+          && !List.of(Outages.ANY_OPERATION, Outages.ANY_UPDATE).contains(outage.kind())) {
+        worst.merge(
+            outage.kind(),
+            silence(outage, withQuorum),
+            BinaryOperator.maxBy(Comparator.comparingLong(Silence::majorityNanos)));
+      }
+    }
+    return worst.values().stream()
+        .sorted(Comparator.comparingLong(Silence::majorityNanos).reversed())
+        .toList();
+  }
+
+  /** The keys that were unavailable while others were not, if that went on for long. */
+  private Optional<Exercise.KeyOutage> keyOutage(List<RecordedRequest> requests, BitSet available) {
+    Map<List<String>, List<RecordedRequest>> failures = new HashMap<>();
+    Map<String, BitSet> byKey = new LinkedHashMap<>();
+    Consumer<List<RecordedRequest>> ended =
+        run -> {
+          if (run != null && isOfAllNodes(run)) {
+            BitSet windows = new BitSet();
+            windows.set(
+                nearestWindow(run.getFirst().startNanos()),
+                Math.max(
+                    nearestWindow(run.getFirst().startNanos()),
+                    nearestWindow(run.getLast().endNanos())));
+            windows.and(available);
+            if (!windows.isEmpty()) {
+              byKey.computeIfAbsent(run.getFirst().key(), key -> new BitSet()).or(windows);
+            }
+          }
+        };
+    for (RecordedRequest request : requests) {
+      List<String> subject = List.of(request.kind(), request.key());
+      if (request.isAnswered()) {
+        ended.accept(failures.remove(subject));
+      } else if (!request.key().isEmpty()) {
+        failures.computeIfAbsent(subject, it -> new ArrayList<>()).add(request);
+      }
+    }
+    failures.values().forEach(ended);
+    BitSet all = new BitSet();
+    byKey.values().forEach(all::or);
+    List<String> keys =
+        byKey.keySet().stream()
+            .sorted(
+                Comparator.comparingInt((String key) -> byKey.get(key).nextSetBit(0))
+                    .thenComparing(key -> key))
+            .toList();
+    return Optional.of(new Exercise.KeyOutage(keys, all.cardinality() * windowNanos))
+        .filter(it -> isLong(all));
+  }
+
+  private boolean isOfAllNodes(List<RecordedRequest> failures) {
+    Map<String, Long> byNode =
+        failures.stream()
+            .collect(Collectors.groupingBy(RecordedRequest::asked, Collectors.counting()));
+    return clientNodes.stream()
+        .allMatch(node -> byNode.getOrDefault(node, 0L) >= Thresholds.MIN_FAILURES_OF_EACH);
+  }
+
+  private boolean isLong(BitSet windows) {
+    return windows.cardinality() * windowNanos >= Math.max(Thresholds.LONG_NANOS, 2 * windowNanos);
+  }
+
+  /** The windows without an answer of its kind. */
+  private BitSet windowsOf(Outage outage) {
+    int until =
+        outage.isAnswered()
+            ? window(outage.endNanos())
+            : outage.endNanos() == workedNanos ? windows() : nearestWindow(outage.endNanos());
+    int afterAnswer = outage.answeredNanos() < 0 ? 0 : window(outage.answeredNanos()) + 1;
+    BitSet windows = new BitSet();
+    windows.set(Math.min(until, Math.max(afterAnswer, nearestWindow(outage.startNanos()))), until);
+    return windows;
+  }
+
+  /** Its length excludes the time in which the lab stalled or had no request in flight. */
+  private Silence silence(Outage outage, BitSet withQuorum) {
+    long lengthNanos = 0;
+    for (int i = window(outage.startNanos()); i <= window(outage.endNanos()); i++) {
+      long from = Math.max(outage.startNanos(), i * windowNanos);
+      long to = Math.min(outage.endNanos(), (i + 1) * windowNanos);
+      lengthNanos += asked.get(i) ? to - from - delays.within(from, to) : 0;
+    }
+    return new Silence(
+        outage.kind(),
+        outage.startNanos(),
+        lengthNanos,
+        common(windowsOf(outage), withQuorum).cardinality() * windowNanos);
+  }
+
+  private double shareOutside(List<TimeSpan> spans) {
+    return (double) (workedNanos - spans.stream().mapToLong(TimeSpan::lengthNanos).sum())
+        / workedNanos;
+  }
+
+  private int windows() {
+    return window(workedNanos - 1) + 1;
+  }
+
+  private int window(long nanos) {
+    return (int) (nanos / windowNanos);
+  }
+
+  /** The window whose start is nearest. */
+  private int nearestWindow(long nanos) {
+    return window(nanos + windowNanos / 2);
+  }
+
+  /**
+   * The windows outside these spans in which the lab had a request in flight, and did not stall.
+   */
+  private BitSet windowsOutside(List<TimeSpan> spans) {
+    BitSet windows = without(asked, stalled);
+    spans.forEach(
+        span -> windows.clear(window(span.startNanos()), window(span.endNanos() - 1) + 1));
+    return windows;
+  }
+
+  private static BitSet without(BitSet windows, BitSet others) {
+    BitSet rest = (BitSet) windows.clone();
+    rest.andNot(others);
+    return rest;
+  }
+
+  private static BitSet common(BitSet windows, BitSet others) {
+    BitSet both = (BitSet) windows.clone();
+    both.and(others);
+    return both;
+  }
+}

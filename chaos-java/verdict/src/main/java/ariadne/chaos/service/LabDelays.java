@@ -1,0 +1,110 @@
+package ariadne.chaos.service;
+
+import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.report.TimeSpan;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The times during which the lab's clients could not run, because the lab got no processor or was
+ * stopped. The database is not charged with them.
+ *
+ * @param stalls in the order of time, without overlaps
+ * @param writePauses during which the failover pace sent no writes; empty in the files of earlier
+ *     releases
+ */
+public record LabDelays(List<TimeSpan> stalls, Optional<List<TimeSpan>> writePauses) {
+  public static final LabDelays NONE = new LabDelays(List.of());
+
+  private static final long OVERLOAD_NANOS = 1_000_000_000;
+  private static final double OVERLOAD_SHARE = 0.05;
+
+  public LabDelays {
+    stalls = List.copyOf(stalls);
+  }
+
+  public LabDelays(List<TimeSpan> stalls) {
+    this(stalls, Optional.empty());
+  }
+
+  public LabDelays with(List<TimeSpan> pauses) {
+    return new LabDelays(stalls, Optional.of(pauses));
+  }
+
+  /** The same, but each pause of the writes counts as a stall, so that it is no outage. */
+  public LabDelays includingPauses() {
+    List<TimeSpan> all = new ArrayList<>(stalls);
+    writePauses.ifPresent(all::addAll);
+    all.sort(Comparator.comparingLong(TimeSpan::startNanos));
+    List<TimeSpan> merged = new ArrayList<>();
+    for (TimeSpan span : all) {
+      boolean overlaps = !merged.isEmpty() && span.startNanos() <= merged.getLast().endNanos();
+      TimeSpan first = overlaps ? merged.removeLast() : span;
+      merged.add(new TimeSpan(first.startNanos(), Math.max(first.endNanos(), span.endNanos())));
+    }
+    return new LabDelays(merged);
+  }
+
+  /** For how long the lab stalled between these times. */
+  public long within(long fromNanos, long toNanos) {
+    int found =
+        Collections.binarySearch(
+            stalls,
+            new TimeSpan(fromNanos, fromNanos),
+            Comparator.comparingLong(TimeSpan::endNanos));
+    long sum = 0;
+    for (int i = found < 0 ? -found - 1 : found;
+        i < stalls.size() && stalls.get(i).startNanos() < toNanos;
+        i++) {
+      sum += stalls.get(i).overlapNanos(fromNanos, toNanos);
+    }
+    return sum;
+  }
+
+  /** Whether the lab stalled for most of this time. */
+  boolean dominate(long fromNanos, long toNanos) {
+    return 2 * within(fromNanos, toNanos) > toNanos - fromNanos;
+  }
+
+  public long totalNanos() {
+    return stalls.stream().mapToLong(TimeSpan::lengthNanos).sum();
+  }
+
+  public long longestNanos() {
+    return stalls.stream().mapToLong(TimeSpan::lengthNanos).max().orElse(0);
+  }
+
+  /** Whether the stalls distort the figures of a workload of this length. */
+  public boolean isOverload(long workedNanos) {
+    return longestNanos() >= OVERLOAD_NANOS
+        || totalNanos() >= Math.max(OVERLOAD_NANOS, OVERLOAD_SHARE * workedNanos);
+  }
+
+  /** Counts the requests, except those that did not succeed while the lab stalled. */
+  public Evidence.RequestTally tally(List<Op> ops) {
+    Map<Object, Long> invoked = new HashMap<>();
+    long ok = 0;
+    long total = 0;
+    for (Op op : ops) {
+      if (!op.byClient()) {
+        continue;
+      }
+      if (op.type() == OpType.INVOKE) {
+        invoked.put(op.process(), op.timeNanos());
+        total++;
+      } else if (op.isServed()) {
+        ok++;
+      } else if (dominate(invoked.get(op.process()), op.timeNanos())) {
+        total--;
+      }
+    }
+    return new Evidence.RequestTally(ok, total);
+  }
+}

@@ -1,0 +1,119 @@
+package ariadne.chaos.service;
+
+import ariadne.chaos.evidence.RecordedRequest;
+import ariadne.chaos.evidence.RequestPurpose;
+import ariadne.checker.history.ReplyOutcome;
+import ariadne.faults.NodeRoles;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What each node owes, by its answers during calibration.
+ *
+ * <p>If all nodes of a role answered a kind of operation, each owes it for every key. Otherwise it
+ * belongs to a leader or a shard, and those move: one node must answer each key, and the others may
+ * reject it, but not time out unless they did then.
+ */
+public final class NodeDuties {
+  private final NodeRoles roles;
+  private final boolean isUniform;
+  private final LastAnswers calibration;
+  private final Set<String> answeredKinds = new HashSet<>();
+  private final Map<List<Object>, Boolean> ofEachNode = new HashMap<>();
+
+  /**
+   * @param isUniform whether every node is known to answer everything, without a calibration
+   * @param probes the requests outside the history
+   */
+  public NodeDuties(
+      NodeRoles roles,
+      boolean isUniform,
+      List<RecordedRequest> probes,
+      List<RecordedRequest> history) {
+    this.roles = roles;
+    this.isUniform = isUniform;
+    calibration = LastAnswers.since(Long.MIN_VALUE, RequestPurpose.BASELINE, probes);
+    Stream.concat(roles.nodes().stream().flatMap(calibration::of), history.stream())
+        .filter(RecordedRequest::isAnswered)
+        .forEach(it -> answeredKinds.add(it.kind()));
+  }
+
+  NodeRoles roles() {
+    return roles;
+  }
+
+  public LastAnswers calibration() {
+    return calibration;
+  }
+
+  /** Whether any node has ever answered this kind. Nobody owes one that never worked. */
+  public boolean isOwed(String kind) {
+    return answeredKinds.contains(kind);
+  }
+
+  /** Whether each node of this node's role must answer. The key is empty for a node's probe. */
+  public boolean isOfEachNode(String node, String kind, String key) {
+    return isUniform
+        || ofEachNode.computeIfAbsent(
+            List.of(node, kind, key.isEmpty()), it -> wasAnsweredByRole(node, kind, key));
+  }
+
+  private boolean wasAnsweredByRole(String node, String kind, String key) {
+    List<String> peers = roles.of(node).nodes();
+    List<RecordedRequest> sent =
+        sentToRole(node)
+            .filter(it -> it.kind().equals(kind) && (!key.isEmpty() || it.key().isEmpty()))
+            .toList();
+    return sent.stream().allMatch(RecordedRequest::isAnswered)
+        && sent.stream().map(RecordedRequest::asked).toList().containsAll(peers)
+        && (key.isEmpty()
+            || peers.containsAll(roles.clientNodes())
+            || sent.stream().map(RecordedRequest::key).distinct().count()
+                >= Thresholds.CALIBRATION_KEYS);
+  }
+
+  private Stream<RecordedRequest> sentToRole(String node) {
+    return roles.of(node).nodes().stream().flatMap(calibration::of);
+  }
+
+  /** Whether a failure breaks a duty, given what the nodes that listen have last answered. */
+  boolean isBrokenBy(RecordedRequest failed, LastAnswers now) {
+    if (failed.isReadiness() && now.works(failed.asked())) {
+      return false; // A readiness check overrules no answer.
+    }
+    return isBrokenByAlone(failed)
+        || (failed.key().isEmpty()
+            ? calibration.isAnswered(failed.name(), roles.of(failed.asked()).nodes())
+                && !now.isAnswered(failed.name(), roles.of(failed.asked()).nodes())
+            // The shard of a key may belong to any role.
+            : isOwed(failed.kind()) && !now.isAnswered(failed.name(), roles.nodes()));
+  }
+
+  /** Whether a failure breaks a duty even if another node answers the same request. */
+  boolean isBrokenByAlone(RecordedRequest failed) {
+    ReplyOutcome worst =
+        worst(sentToRole(failed.asked()).filter(it -> it.kind().equals(failed.kind())))
+            .or(() -> worst(sentToRole(failed.asked())))
+            .orElse(ReplyOutcome.REJECTED);
+    return isOfEachNode(failed.asked(), failed.kind(), failed.key())
+        || (isOwed(failed.kind()) && failed.outcome().compareTo(worst) < 0);
+  }
+
+  private static Optional<ReplyOutcome> worst(Stream<RecordedRequest> requests) {
+    return requests
+        .filter(it -> !it.isAnswered())
+        .map(RecordedRequest::outcome)
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Whether this node answered the request during calibration that it fails now. */
+  boolean wasAnswered(RecordedRequest failed) {
+    return calibration.isAnswered(failed.name(), List.of(failed.asked()));
+  }
+}
